@@ -138,7 +138,9 @@ class StepDiagram extends Diagram {
     const side = other && this.column(other).x > column.x && !isTight ? -1 : 1;
     let x = column.x + side * 12;
     for (const { text, ...style } of this.outcome(step, column)) {
-      x += side * (8 + (style.pill ? this.pill(text, x, y, side, style) : this.text(text, x, y, { align: side > 0 ? "left" : "right", room: side > 0 ? Math.min(230, this.width - x - 10) : x - Diagram.GUTTER, ...style })));
+      const room = side > 0 ? Math.min(230, this.width - x - 10) : x - Diagram.GUTTER;
+      if (room < 20) break; // A program may print many lines in one step; the details list them all.
+      x += side * (8 + (style.pill ? this.pill(text, x, y, side, style) : this.text(text, x, y, { align: side > 0 ? "left" : "right", room, ...style })));
     }
   }
 
