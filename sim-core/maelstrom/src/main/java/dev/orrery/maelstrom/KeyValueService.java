@@ -131,7 +131,10 @@ final class KeyValueService implements Process {
                 }
                 yield held == null || held.value().equals(body.path("from"))
                         ? write(state, key, body.path("to"), number, "cas_ok")
-                        : error(PRECONDITION_FAILED, "expected " + body.path("from") + ", but had " + held.value());
+                        : error(
+                                PRECONDITION_FAILED,
+                                "expected " + JsonTrees.write(body.path("from")) + ", but had "
+                                        + JsonTrees.write(held.value()));
             }
             default -> error(NOT_SUPPORTED, "unknown type " + body.path("type"));
         };

@@ -1,11 +1,8 @@
 package dev.orrery.maelstrom;
 
 import dev.orrery.sim.node.SelfDescribingMessage;
-import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
-import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -15,20 +12,13 @@ import tools.jackson.databind.node.ObjectNode;
  * @param contents the whole line
  */
 record Line(String kind, String contents) implements SelfDescribingMessage {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     /**
      * Parses a line that a program has written.
      *
      * @throws ProgramException if it is not a message
      */
     static JsonNode parse(String text) {
-        JsonNode line;
-        try {
-            line = JSON.readTree(text);
-        } catch (JacksonException notJson) {
-            line = NullNode.getInstance();
-        }
+        JsonNode line = JsonTrees.read(text);
         if (!line.isObject()) {
             throw new ProgramException(
                     "wrote a line to its standard output that is not a JSON object; write each message on one line, and"
@@ -44,23 +34,18 @@ record Line(String kind, String contents) implements SelfDescribingMessage {
     }
 
     static Line of(String from, String to, ObjectNode body) {
-        ObjectNode line = JSON.createObjectNode().put("src", from).put("dest", to);
+        ObjectNode line = JsonNodeFactory.instance.objectNode().put("src", from).put("dest", to);
         line.set("body", body);
-        return new Line(body.path("type").asString(), line.toString());
+        return new Line(body.path("type").asString(), JsonTrees.write(line));
     }
 
     /** Returns the beginning of a body. */
     static ObjectNode body(String type) {
-        return JSON.createObjectNode().put("type", type);
-    }
-
-    /** Returns a value as JSON. */
-    static JsonNode json(@Nullable Object value) {
-        return value == null ? NullNode.getInstance() : JSON.valueToTree(value);
+        return JsonNodeFactory.instance.objectNode().put("type", type);
     }
 
     JsonNode body() {
-        return JSON.readTree(contents).get("body");
+        return JsonTrees.read(contents).get("body");
     }
 
     @Override

@@ -20,10 +20,10 @@ final class LogReader {
         return switch (f) {
             case Kafka.SEND -> {
                 List<?> step = (List<?>) ((List<?>) value).get(0);
-                yield Line.body(f).put("key", String.valueOf(step.get(1))).set("msg", Line.json(step.get(2)));
+                yield Line.body(f).put("key", String.valueOf(step.get(1))).set("msg", JsonTrees.of(step.get(2)));
             }
-            case Kafka.POLL -> Line.body(f).set("offsets", Line.json(next));
-            default -> Line.body("list_committed_offsets").set("keys", Line.json(value));
+            case Kafka.POLL -> Line.body(f).set("offsets", JsonTrees.of(next));
+            default -> Line.body("list_committed_offsets").set("keys", JsonTrees.of(value));
         };
     }
 
@@ -63,7 +63,7 @@ final class LogReader {
     /** Returns the request that follows a poll and tells the server what was read; null if nothing was found. */
     static @Nullable ObjectNode commit(JsonNode body) {
         Map<String, Long> read = read(body);
-        return read.isEmpty() ? null : Line.body("commit_offsets").set("offsets", Line.json(read));
+        return read.isEmpty() ? null : Line.body("commit_offsets").set("offsets", JsonTrees.of(read));
     }
 
     /** Returns the highest offset that a poll has found in each log. */

@@ -100,13 +100,13 @@ final class ProtocolClient implements Client {
     private static ObjectNode request(Invocation invocation) {
         ObjectNode body = Line.body(invocation.f().equals("increment") ? "add" : invocation.f());
         if (invocation.key() != null) {
-            body.set("key", Line.json(invocation.key()));
+            body.set("key", JsonTrees.of(invocation.key()));
         }
         if (invocation.value() instanceof CompareAndSet change) {
-            body.set("from", Line.json(change.from()));
-            body.set("to", Line.json(change.to()));
+            body.set("from", JsonTrees.of(change.from()));
+            body.set("to", JsonTrees.of(change.to()));
         } else if (invocation.value() != null) {
-            body.set(argument(invocation.f()), Line.json(invocation.value()));
+            body.set(argument(invocation.f()), JsonTrees.of(invocation.value()));
         }
         return body;
     }
@@ -186,6 +186,6 @@ final class ProtocolClient implements Client {
         }
         return json.canConvertToExactIntegral() && json.canConvertToLong()
                 ? (Object) json.asLong()
-                : json.isString() ? json.asString() : json.toString();
+                : json.isString() ? json.asString() : JsonTrees.write(json);
     }
 }
