@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +52,15 @@ public record SystemSpec(SystemProvider provider, List<Node> nodes, Options opti
         public Node(String name, @Nullable String zone) {
             this(name, zone, 1, 0);
         }
+    }
+
+    /** Returns the path of the servers' program, as the systems {@code wasm} and {@code script} have it; empty for any other system. */
+    public Optional<String> program() {
+        return provider.options().stream()
+                .filter(option -> option.name().equals("program")
+                        && List.of("wasm", "script").contains(provider.name()))
+                .findFirst()
+                .map(option -> String.valueOf(options.get(option)));
     }
 
     /** Creates the cluster for a run. */

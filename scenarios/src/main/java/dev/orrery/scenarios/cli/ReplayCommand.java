@@ -12,6 +12,7 @@ import dev.orrery.scenarios.cli.output.ReplaySummary;
 import dev.orrery.scenarios.cli.output.StatusSymbols;
 import dev.orrery.scenarios.corpus.Corpus;
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.ProgramHash;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.folder.RunFolder.NewFile;
 import dev.orrery.scenarios.folder.SavedRun;
@@ -187,7 +188,7 @@ final class ReplayCommand implements Callable<Integer> {
         return replay;
     }
 
-    private void compareOrigin(String writtenBy, String sha256, Subject subject) {
+    private void compareOrigin(String writtenBy, String sha256, Subject subject) throws IOException {
         String version = Version.current().stamp();
         if (!writtenBy.equals(version)) {
             notes.add("it was written by orrery " + writtenBy + "; this is " + version);
@@ -195,6 +196,7 @@ final class ReplayCommand implements Callable<Integer> {
         if (!sha256.equals(subject.sha256())) {
             notes.add("the scenario was changed after the run: its hash does not match");
         }
+        ProgramHash.change(trace().resolveSibling("."), subject.scenario()).ifPresent(notes::add);
     }
 
     private CommandOutput output() {

@@ -46,6 +46,9 @@ public final class RunFolder implements AutoCloseable {
     /** The text of the scenario. */
     public static final String SCENARIO = "scenario.yaml";
 
+    /** The hash of the servers' program, if the scenario names one. */
+    public static final String PROGRAM_HASH = "program.sha256";
+
     /** The scenario with the executed faults in place of the planned ones. */
     public static final String PLAN = "plan.yaml";
 
@@ -78,7 +81,7 @@ public final class RunFolder implements AutoCloseable {
 
     /** The files of an earlier run that are deleted even if the later run has no file of the same name. */
     static final Set<String> REPLACED =
-            Set.of(RESULT, HISTORY, SCENARIO, PLAN, TRACE, REPORT, EXPLANATION, STUDY, CHARTS);
+            Set.of(RESULT, HISTORY, SCENARIO, PROGRAM_HASH, PLAN, TRACE, REPORT, EXPLANATION, STUDY, CHARTS);
 
     private final Path base;
     private final String scenario;

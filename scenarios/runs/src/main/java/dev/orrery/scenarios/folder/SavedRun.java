@@ -66,6 +66,7 @@ public record SavedRun(
     private static SavedRun save(RunFolder folder, Subject subject, RunResult result, History history, String reproduce)
             throws FolderException {
         folder.write(RunFolder.SCENARIO, out -> out.write(subject.text()));
+        ProgramHash.save(folder, subject.scenario());
         folder.write(RunFolder.HISTORY, out -> EdnWriter.write(history, out));
         folder.write(RunFolder.RESULT, out -> ResultJson.DOCUMENT.write(new ResultDocument(result, reproduce), out));
         List<String> notices = new ArrayList<>(result.notices());

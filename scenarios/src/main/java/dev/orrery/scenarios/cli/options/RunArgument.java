@@ -2,6 +2,7 @@ package dev.orrery.scenarios.cli.options;
 
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.TextFile;
+import dev.orrery.scenarios.folder.ProgramHash;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.language.Overrides;
@@ -81,9 +82,12 @@ public record RunArgument(
                                 + folder);
             }
             Seed seed = chosen == null ? recorded.source().seed() : chosen;
-            return subject == null
-                    ? null
-                    : new RunArgument(subject, seed, folder, subject.scenario().name());
+            if (subject == null) {
+                return null;
+            }
+            ProgramHash.change(folder, subject.scenario())
+                    .ifPresent(change -> command.getErr().println("warning: " + change));
+            return new RunArgument(subject, seed, folder, subject.scenario().name());
         } catch (IOException failed) {
             throw new ParameterException(command, "cannot read " + folder + ": " + failed.getMessage(), failed);
         } catch (RunFolderException none) {

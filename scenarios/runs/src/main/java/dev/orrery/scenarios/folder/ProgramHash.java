@@ -1,0 +1,50 @@
+package dev.orrery.scenarios.folder;
+
+import dev.orrery.reports.text.TextFile;
+import dev.orrery.scenarios.Scenario;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/** The hash of the program that a scenario names. The scenario has only its path, and another program gives another run. */
+public final class ProgramHash {
+    private ProgramHash() {}
+
+    /** Writes the hash as {@code sha256sum} does, if the scenario has a program that can be read. */
+    static void save(RunFolder folder, Scenario scenario) throws FolderException {
+        Optional<String> line =
+                scenario.system().program().flatMap(program -> of(program).map(hash -> hash + "  " + program + "\n"));
+        if (line.isPresent()) {
+            folder.write(RunFolder.PROGRAM_HASH, out -> out.write(line.get()));
+        }
+    }
+
+    /** Returns a note for the user if the program is no longer that of the run in a folder. */
+    public static Optional<String> change(Path folder, Scenario scenario) throws IOException {
+        Path file = folder.resolve(RunFolder.PROGRAM_HASH);
+        if (!Files.isRegularFile(file)) {
+            return Optional.empty();
+        }
+        String recorded = TextFile.read(file);
+        return scenario.system()
+                .program()
+                .filter(program -> of(program).filter(recorded::startsWith).isEmpty())
+                .map(program -> "the program " + program + " was changed after the run: its hash does not match");
+    }
+
+    private static Optional<String> of(String program) {
+        try {
+            byte[] bytes = Files.readAllBytes(Path.of(program));
+            return Optional.of(HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(bytes)));
+        } catch (IOException missing) {
+            return Optional.empty();
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("every Java has SHA-256", impossible);
+        }
+    }
+}
