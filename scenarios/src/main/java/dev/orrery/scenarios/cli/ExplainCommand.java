@@ -77,6 +77,10 @@ import picocli.CommandLine.Spec;
             "  orrery explain election-timeout"
         })
 final class ExplainCommand implements Callable<Integer> {
+    /** The defaults for a program in another language, each run of which starts all its servers. */
+    private static final int POINTS_OF_A_PROGRAM = 5;
+
+    private static final int TRIES_OF_A_PROGRAM = 4;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -100,14 +104,16 @@ final class ExplainCommand implements Callable<Integer> {
             paramLabel = "K",
             defaultValue = "20",
             description = "The number of moments at which the probability of the failure is measured. By default"
-                    + " ${DEFAULT-VALUE}.")
+                    + " ${DEFAULT-VALUE}; for a script or WebAssembly " + POINTS_OF_A_PROGRAM + ".")
     private int points = 20;
 
     @Option(
             names = "--tries",
             paramLabel = "N",
             defaultValue = "20",
-            description = "The number of runs for each of them, with different seeds. By default ${DEFAULT-VALUE}.")
+            description =
+                    "The number of runs for each of them, with different seeds. By default ${DEFAULT-VALUE}; for a script or WebAssembly "
+                            + TRIES_OF_A_PROGRAM + ".")
     private int tries = 20;
 
     @Option(names = "--json", description = "Print the explanation as JSON, and nothing else.")
@@ -155,7 +161,12 @@ final class ExplainCommand implements Callable<Integer> {
         try (Interruption interruption = Interruption.watch()) {
             ParseResult given = spec.commandLine().getParseResult();
             boolean thresholds = given.hasMatchedOption("--points") || given.hasMatchedOption("--tries");
-            RunExplainer explaining = new RunExplainer(points, tries, thresholds, interruption.progress());
+            boolean isProgram = argument.subject().scenario().system().program().isPresent();
+            RunExplainer explaining = new RunExplainer(
+                    isProgram && !given.hasMatchedOption("--points") ? POINTS_OF_A_PROGRAM : points,
+                    isProgram && !given.hasMatchedOption("--tries") ? TRIES_OF_A_PROGRAM : tries,
+                    thresholds,
+                    interruption.progress());
             Optional<Explanation> explanation = explaining.explain(argument.subject(), argument.seed());
             if (interruption.isRequested()) {
                 return ExitCode.INTERRUPTED;
