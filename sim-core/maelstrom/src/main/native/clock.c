@@ -32,6 +32,8 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "confine.h"
+
 #define FOREVER INT64_MAX
 #define MILLISECOND 1000000LL
 #define SECOND 1000000000LL
@@ -274,12 +276,28 @@ int sched_yield(void) {
 
 static void forked(void) { waiting = 0, threads = 0, pid = 0; }
 
+// Replaces the first process, which is "sh -c TEXT PROGRAM ARGUMENT...", with the program. So all of the program's code runs confined, whatever it is.
+// Without a program, the exit status is the version of Landlock.
+static void launch(char **command) {
+    if (!*command) _exit(landlock_version());
+    // Memory has the same addresses in each run, since programs order things by them.
+    personality(personality(0xffffffff) | ADDR_NO_RANDOMIZE);
+    if (confine(REAL(getenv)("ORRERY_READABLE"), REAL(getenv)("ORRERY_WRITABLE"))) {
+        perror("cannot confine the program");
+    } else {
+        // The addresses would depend on the lengths of the paths.
+        REAL(unsetenv)("ORRERY_READABLE");
+        REAL(unsetenv)("ORRERY_WRITABLE");
+        execv(*command, command);
+        perror(*command);
+    }
+    _exit(126);
+}
+
 __attribute__((constructor)) static void begin(int count, char **arguments) {
     static struct thread first;
+    if (REAL(getenv)("ORRERY_READABLE")) launch(arguments + 3);
     if (!REAL(getenv)("ORRERY_SEED")) return;
-    // Memory has the same addresses in each run, since programs order things by them.
-    int kept = personality(0xffffffff);
-    if (kept >= 0 && !(kept & ADDR_NO_RANDOMIZE) && personality(kept | ADDR_NO_RANDOMIZE) >= 0) execv("/proc/self/exe", arguments);
     if (!REAL(getenv)("ORRERY_INPUT")) {
         char inode[24];
         snprintf(inode, sizeof inode, "%020llu", (unsigned long long)input_inode());
@@ -484,9 +502,6 @@ char *fgets(char *to, int size, FILE *stream) { return REAL(fgets)(to, size, fil
 ssize_t __getdelim(char **to, size_t *size, int end, FILE *stream) { return REAL(getdelim)(to, size, end, filled(stream)); }
 
 ssize_t getline(char **to, size_t *size, FILE *stream) { return __getdelim(to, size, '\n', stream); }
-
-// A server has no network but its messages.
-int socket(int domain, int type, int protocol) { return fail(EACCES); }
 
 // Rust, C++ and Node.js ask the kernel directly for some of the above.
 long syscall(long call, ...) {

@@ -320,7 +320,8 @@ final class MaelstromCommandTest {
     @Test
     void shellScriptWithAPipelineCanStartTheNode() throws IOException {
         assumeTrue(Files.exists(Path.of("/bin/bash")), "this test needs /bin/bash");
-        usePython("#!/bin/bash\nword=$(echo reply | cat)\n/usr/bin/python3 '" + NODES.resolve("echo.py") + "' $word\n");
+        usePython("#!/bin/bash\nword=$(echo reply | cat)\n/usr/bin/python3 \"${0%/*}/echo.py\" $word\n");
+        Files.copy(NODES.resolve("echo.py"), folder.resolve("echo.py"));
         Outcome outcome = maelstrom("echo", "--time-limit", "5", "--node-count", "1", "--seed", "1");
         assertEquals(0, outcome.exitCode(), outcome::toString);
     }

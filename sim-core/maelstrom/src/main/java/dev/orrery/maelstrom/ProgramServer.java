@@ -137,6 +137,11 @@ abstract class ProgramServer implements Process {
         lastLines.add(shortened(line));
     }
 
+    /** Returns whether one of the last lines of the standard error has a match. */
+    final boolean hasPrinted(Pattern text) {
+        return lastLines.stream().anyMatch(text.asPredicate());
+    }
+
     /** Prints a line of the standard error. */
     final void print(String line) {
         remember(line);

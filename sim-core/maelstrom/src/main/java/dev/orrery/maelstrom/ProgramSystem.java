@@ -67,7 +67,7 @@ abstract class ProgramSystem implements SystemProvider {
     }
 
     /** Throws a {@link ProgramException} if a file is not a program for this system. */
-    abstract void check(Path program);
+    abstract void check(Path program, Options options);
 
     /** Returns the factory for the servers of one run. */
     abstract ServerFactory servers(Path program, List<String> arguments, Options options);
@@ -83,7 +83,7 @@ abstract class ProgramSystem implements SystemProvider {
     }
 
     @Override
-    public final List<Option<?>> options() {
+    public List<Option<?>> options() {
         return List.of(PROGRAM, ARGUMENTS, TOPOLOGY, ISOLATION);
     }
 
@@ -130,7 +130,7 @@ abstract class ProgramSystem implements SystemProvider {
             if (options.get(PROGRAM).isEmpty()) {
                 throw new ProgramException("'program' is missing: the file that each server runs");
             }
-            check(Path.of(options.get(PROGRAM)));
+            check(Path.of(options.get(PROGRAM)), options);
             return null;
         } catch (ProgramException wrong) {
             return wrong.getMessage();

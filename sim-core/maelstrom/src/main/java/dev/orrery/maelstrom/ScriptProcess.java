@@ -66,7 +66,7 @@ final class ScriptProcess implements AutoCloseable {
      * @param clocks the times in nanoseconds, as {@link #resume} takes them
      */
     @SuppressWarnings("FutureReturnValueIgnored") // The pipe tells of the end.
-    ScriptProcess(List<String> command, Path folder, long seed, String clocks) throws IOException {
+    ScriptProcess(Sandbox sandbox, Path folder, long seed, String clocks) throws IOException {
         pipes = Folders.createIn(folder.resolveSibling("."), "pipes");
         File waitsFile = pipes.resolve("waits").toFile();
         File continuesFile = pipes.resolve("continues").toFile();
@@ -75,18 +75,16 @@ final class ScriptProcess implements AutoCloseable {
         if (await(new ProcessBuilder("mkfifo", waitsFile.getPath(), continuesFile.getPath()).start()) != 0) {
             throw new IOException("mkfifo cannot create pipes in " + pipes);
         }
-        ProcessBuilder builder = new ProcessBuilder(command)
+        ProcessBuilder builder = sandbox.builder(List.of(folder, pipes))
                 .directory(folder.toFile())
                 .redirectOutput(outputFile)
                 .redirectError(logFile);
         Map<String, String> environment = builder.environment();
-        // These tell interpreters where their libraries are.
-        environment.keySet().removeIf(name -> !name.endsWith("PATH") && !name.endsWith("HOME"));
+        environment.put("TMPDIR", folder.toString());
         environment.put("LANG", "C.UTF-8");
         environment.put("TZ", "UTC");
         // A run must not leave files that change the next one.
         environment.put("PYTHONDONTWRITEBYTECODE", "1");
-        environment.put("LD_PRELOAD", ScriptSystem.library().toString());
         environment.put("ORRERY_SEED", Long.toUnsignedString(seed));
         environment.put("ORRERY_NOW", clocks);
         environment.put("ORRERY_WAITS", waitsFile.getPath());

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A server whose program is a {@link ScriptProcess}. */
@@ -14,7 +13,7 @@ final class ScriptServer extends ProgramServer {
     /** The number of bytes that are written to the standard input at once: fewer than fit into a pipe. */
     private static final int MAX_GIVEN = 32_768;
 
-    private final List<String> command;
+    private final Sandbox sandbox;
     private final Path folder;
     private final long seed;
     private final ByteArrayOutputStream input = new ByteArrayOutputStream();
@@ -28,9 +27,9 @@ final class ScriptServer extends ProgramServer {
      *
      * @param folder the working directory, which belongs to this node
      */
-    ScriptServer(Host host, List<String> command, Path folder, Surroundings surroundings) {
+    ScriptServer(Host host, Sandbox sandbox, Path folder, Surroundings surroundings) {
         super(host, surroundings);
-        this.command = command;
+        this.sandbox = sandbox;
         this.folder = folder;
         seed = host.random().next();
     }
@@ -52,7 +51,7 @@ final class ScriptServer extends ProgramServer {
             ScriptProcess process = running;
             long until;
             if (process == null) {
-                process = new ScriptProcess(command, folder, seed, clocks);
+                process = new ScriptProcess(sandbox, folder, seed, clocks);
                 running = process;
                 until = listen(process);
             } else {
@@ -96,7 +95,8 @@ final class ScriptServer extends ProgramServer {
         output.write(process.output());
         if (told.equals(ScriptProcess.ENDED)) {
             log.flush();
-            throw failure(ended(process.exitStatus()));
+            String ending = ended(process.exitStatus());
+            throw failure(hasPrinted(Sandbox.REFUSAL) ? ending + "; " + Sandbox.CURE : ending);
         }
         awaitsInput = told.charAt(0) == '1';
         return Long.parseLong(told.substring(2));

@@ -2,21 +2,26 @@ package dev.orrery.maelstrom;
 
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The system {@code script}: servers that are processes of this machine, such as programs in Python. */
 public final class ScriptSystem extends ProgramSystem {
-    private static final int MAX_FIRST_LINE_BYTES = 256;
+    private static final Option<String> READABLE = Option.text(
+            "readable",
+            "",
+            "Further files and folders that the program may read, separated by colons. It may always read its own folder, its interpreter and"
+                    + " the folders of the system.");
 
     /** The folder for the files of all runs of this process, which is deleted at its end; null before the first run. */
     private static @Nullable Path work;
@@ -25,18 +30,31 @@ public final class ScriptSystem extends ProgramSystem {
     public ScriptSystem() {
         super(
                 "script",
-                "Servers in Python or another language whose programs begin with the line #!. " + PROTOCOL
-                        + " Each is a real process, which can also use the files of this machine: run only programs that you trust.");
+                "Servers in Python or another language whose programs begin with the line #!, and native programs that load glibc. "
+                        + PROTOCOL
+                        + " Each is a real process, which has no network and writes only to a folder of its own.");
     }
 
-    private static String libraryName() {
+    @Override
+    public List<Option<?>> options() {
+        return Stream.concat(super.options().stream(), Stream.of(READABLE)).toList();
+    }
+
+    @Override
+    public @Nullable String doubt(Options options) {
+        return libraryName() == null || Sandbox.limitsFiles()
+                ? null
+                : "this Linux has no Landlock, so the script can read and write your files; run only scripts that you trust, or use Linux"
+                        + " 5.13 or later with Landlock enabled";
+    }
+
+    /** Returns the name of the library for this machine; null if there is none. */
+    private static @Nullable String libraryName() {
         boolean isLinux = System.getProperty("os.name", "").equals("Linux");
         return switch (isLinux ? System.getProperty("os.arch", "") : "") {
             case "amd64", "x86_64" -> "clock-x86_64.so";
             case "aarch64" -> "clock-aarch64.so";
-            default ->
-                throw new ProgramException(
-                        "scripts run only on Linux with x86-64 or arm64; compile the program to WebAssembly");
+            default -> null;
         };
     }
 
@@ -55,11 +73,12 @@ public final class ScriptSystem extends ProgramSystem {
 
     /** Returns the library that programs load first. */
     static synchronized Path library() {
-        Path library = work().resolve(libraryName());
+        String name = Objects.requireNonNull(libraryName());
+        Path library = work().resolve(name);
         if (Files.notExists(library)) {
-            try (InputStream in = ScriptSystem.class.getResourceAsStream(libraryName())) {
+            try (InputStream in = ScriptSystem.class.getResourceAsStream(name)) {
                 if (in == null) {
-                    throw new IllegalStateException(libraryName() + " is missing from the class path");
+                    throw new IllegalStateException(name + " is missing from the class path");
                 }
                 Files.copy(in, library);
             } catch (IOException full) {
@@ -69,29 +88,21 @@ public final class ScriptSystem extends ProgramSystem {
         return library;
     }
 
+    private static List<Path> readable(Options options) {
+        return ReadablePaths.split(options.get(READABLE)).toList();
+    }
+
     @Override
-    void check(Path program) {
-        libraryName();
-        String first;
-        try (InputStream in = Files.newInputStream(program)) {
-            first = new String(in.readNBytes(MAX_FIRST_LINE_BYTES), StandardCharsets.UTF_8).split("\n", 2)[0];
-        } catch (IOException missing) {
-            throw new ProgramException("the program cannot be read: " + program);
-        }
-        if (!first.startsWith("#!")) {
-            throw new ProgramException("the program has no first line such as #!/usr/bin/env python3: " + program);
-        }
-        if (first.endsWith("\r")) {
+    void check(Path program, Options options) {
+        Executable.of(program);
+        if (libraryName() == null) {
             throw new ProgramException(
-                    "the program has the line ends of Windows: " + program + "; save it with those of Unix");
+                    "scripts run only on Linux with x86-64 or arm64; compile the program to WebAssembly");
         }
-        String interpreter = first.substring(2).strip().split("\\s", 2)[0];
-        if (!new File(interpreter).canExecute()) {
-            throw new ProgramException("the interpreter '" + interpreter + "' in the first line of " + program
-                    + " does not exist; install it, or write a line such as #!/usr/bin/env python3");
-        }
-        if (!Files.isExecutable(program)) {
-            throw new ProgramException("the program cannot be executed; allow it with 'chmod +x " + program + "'");
+        for (Path path : readable(options)) {
+            if (Files.notExists(path)) {
+                throw new ProgramException("'readable' names " + path + ", which does not exist");
+            }
         }
     }
 
@@ -99,13 +110,16 @@ public final class ScriptSystem extends ProgramSystem {
     ServerFactory servers(Path program, List<String> arguments, Options options) {
         List<String> command = new ArrayList<>(List.of(program.toAbsolutePath().toString()));
         command.addAll(arguments);
+        List<Path> readable = new ArrayList<>(readable(options));
+        readable.addAll(new ReadablePaths(System.getenv()).of(Executable.of(program)));
+        Sandbox sandbox = new Sandbox(command, readable);
         Path run;
         try {
             run = Folders.createIn(work(), "run");
         } catch (IOException full) {
             throw new UncheckedIOException("cannot create a folder for the servers", full);
         }
-        return (host, surroundings) -> new ScriptServer(host, command, folder(run, host), surroundings);
+        return (host, surroundings) -> new ScriptServer(host, sandbox, folder(run, host), surroundings);
     }
 
     private static Path folder(Path run, Host host) {

@@ -20,8 +20,10 @@ import java.util.stream.IntStream;
 record WasmProgram(CompiledClasses classes) {
     private static final String SYSTEM = "wasi_snapshot_preview1";
 
-    private static final String BUILD =
-            "compile it for WASI preview 1: Go with 'GOOS=wasip1 GOARCH=wasm go build -o node.wasm .', Rust with 'cargo build --release"
+    static final String BUILD_GO = "GOOS=wasip1 GOARCH=wasm go build -o node.wasm .";
+
+    static final String BUILD =
+            "compile it for WASI preview 1: Go with '" + BUILD_GO + "', Rust with 'cargo build --release"
                     + " --target wasm32-wasip1', C with 'clang --target=wasm32-wasi -O2 -o node.wasm node.c'.";
 
     private static final byte[] MAGIC = {0, 'a', 's', 'm'};
@@ -52,8 +54,7 @@ record WasmProgram(CompiledClasses classes) {
         }
         if (!Arrays.equals(MAGIC, Arrays.copyOf(bytes, MAGIC.length))) {
             throw new ProgramException("the program is not WebAssembly: " + file + "; " + BUILD
-                    + " A script needs a first line such as #!/usr/bin/env python3. WebAssembly has no threads: start a program that needs"
-                    + " them from a script with the lines '#!/bin/sh' and 'exec " + file + "'.");
+                    + " A script needs a first line such as #!/usr/bin/env python3.");
         }
         CompiledClasses classes;
         try {

@@ -13,7 +13,7 @@ public final class WasmSystem extends ProgramSystem {
     }
 
     @Override
-    void check(Path program) {
+    void check(Path program, Options options) {
         WasmProgram.of(program);
     }
 
