@@ -6,6 +6,7 @@ import dev.orrery.sim.history.ControlCharacters;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.Model.ArgSpec;
@@ -17,15 +18,30 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Reports an error in the command line in two lines: the error, with a suggestion, and the command for help. */
 final class UsageErrorHandler implements IParameterExceptionHandler {
+    private static final String SERVE =
+            "there is no server for results: each run writes a page, which 'orrery view runs/latest' opens";
+
+    /** The answers to Maelstrom's own commands. */
+    private static final Map<String, String> MAELSTROM = Map.of(
+            "test", "unknown command 'test'; for a line of Maelstrom, write 'orrery maelstrom test' and its options",
+            "serve", SERVE,
+            "maelstrom serve", SERVE);
 
     @Override
     public int handleParseException(ParameterException error, String[] args) {
         CommandSpec command = error.getCommandLine().getCommandSpec();
         PrintWriter err = error.getCommandLine().getErr();
-        Terminal.printFitted("error: " + ControlCharacters.escapeInLines(message(error)), err);
+        String message = MAELSTROM.getOrDefault(firstWords(args), message(error));
+        Terminal.printFitted("error: " + ControlCharacters.escapeInLines(message), err);
         err.println("try: " + command.qualifiedName() + " --help");
         err.flush();
         return command.exitCodeOnInvalidInput();
+    }
+
+    /** Returns the name of the command, with the word that follows {@code maelstrom}. */
+    private static String firstWords(String[] args) {
+        int count = args.length > 1 && args[0].equals("maelstrom") ? 2 : Math.min(1, args.length);
+        return String.join(" ", List.of(args).subList(0, count));
     }
 
     private static String message(ParameterException error) {

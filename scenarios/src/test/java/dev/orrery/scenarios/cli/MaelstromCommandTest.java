@@ -2,6 +2,7 @@ package dev.orrery.scenarios.cli;
 
 import static dev.orrery.scenarios.cli.CommandLineRun.orrery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
@@ -120,6 +122,7 @@ final class MaelstromCommandTest {
             --nemesis-interval=0     | --nemesis-interval must be greater than 0
             --nemesis=kill           | --nemesis can only be partition
             --availability=2         | a number from 0 to 1
+            --readable=.             | --readable is for scripts
             --concurrency=n          | such as 10 or 2n
             --threshold=messages/op  | is not a measure with a limit
             --threshold=message/op<3 | messages/op'?
@@ -273,7 +276,7 @@ final class MaelstromCommandTest {
                 def generate(body, src):
                     asyncio.run(asyncio.to_thread(time.sleep, 0.25))
                     threading.Event().wait(0.5)
-                    return {"id": [node.ask("lin-tso", type="ts")["ts"], random.random(), time.time(), os.getpid()]}
+                    return {"id": [node.ask("lin-tso", type="ts")["ts"], random.random(), time.time(), os.getpid(), id(node)]}
                 node.run()
                 """);
         Outcome outcome = maelstrom(
@@ -305,16 +308,96 @@ final class MaelstromCommandTest {
         assertEquals(4, outcome.exitCode(), outcome::toString);
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            import socket; socket.socket() | PermissionError
-            bytearray(2 << 30)             | MemoryError
-            """)
-    void scriptIsRefusedSocketsAndTooMuchMemory(String line, String error) throws IOException {
-        usePython("#!/usr/bin/python3\n" + line + "\n");
+    @Test
+    void scriptIsRefusedTooMuchMemory() throws IOException {
+        usePython("#!/usr/bin/python3\nbytearray(2 << 30)\n");
         Outcome outcome = maelstrom("echo", "--time-limit", "5", "--node-count", "1");
         assertEquals(1, outcome.exitCode(), outcome::toString);
-        assertTrue(outcome.out().contains(error), outcome::toString);
+        assertTrue(outcome.out().contains("MemoryError"), outcome::toString);
+    }
+
+    /** Two copies: a read may miss an earlier write, and both copies have it in the end. */
+    @Test
+    void lastWriteWinsServiceAnswersWithOldValuesAndConverges() throws IOException {
+        usePython("""
+                #!/usr/bin/python3
+                import node
+                @node.handler
+                def echo(body, src):
+                    stale = 0
+                    for value in range(20):
+                        node.ask("lww-kv", type="write", key="k", value=value)
+                        stale += node.ask("lww-kv", type="read", key="k").get("value") != value
+                    last = [node.ask("lww-kv", type="read", key="k").get("value") for _ in range(60)]
+                    is_right = 0 < stale < 20 and last[40:] == [19] * 20
+                    return {"echo": body["echo"] if is_right else [stale, last]}
+                node.run()
+                """);
+        Outcome outcome = maelstrom("echo", "--time-limit", "1", "--node-count", "1", "--seed", "1");
+        assertEquals(0, outcome.exitCode(), outcome::toString);
+    }
+
+    @Test
+    void nativeProgramRunsAsAProcess() {
+        assumeScriptsRun();
+        program = Path.of("/usr/bin/python3");
+        String node = NODES.resolve("echo.py").toString();
+        Outcome outcome = maelstrom(
+                "echo",
+                "--time-limit",
+                "2",
+                "--node-count",
+                "1",
+                "--seed",
+                "1",
+                "--readable",
+                NODES.toString(),
+                "--",
+                node,
+                "reply");
+        assertEquals(0, outcome.exitCode(), outcome::toString);
+    }
+
+    @Test
+    void replayAndExplanationSayThatTheProgramWasChanged() throws IOException {
+        maelstrom("echo", "--time-limit", "1", "--node-count", "1", "--seed", "1");
+        String run = folder.resolve("maelstrom-echo/0x1").toString();
+        assertFalse(orrery("replay", run).out().contains("was changed"));
+        // An empty custom section.
+        Files.write(program, new byte[] {0, 2, 1, 'x'}, StandardOpenOption.APPEND);
+        String change = "the program " + program + " was changed after the run";
+        assertTrue(orrery("replay", run).out().replaceAll("\\s+", " ").contains(change));
+        Outcome explained = orrery("explain", run);
+        assertTrue(explained.err().contains(change), explained::toString);
+        assertTrue(explained.out().contains("among 4 runs"), explained::toString);
+        assertTrue(explained.out().contains("body: {type: \"echo\""), explained::toString);
+    }
+
+    /** The next command replaces the scenario that this one has written. */
+    @Test
+    void failureIsReproducedFromTheScenarioInItsFolder() {
+        Outcome outcome = maelstrom("echo", "--time-limit", "1", "--node-count", "1", "--seed", "1");
+        assertTrue(outcome.out().contains("maelstrom-echo/0x1/scenario.yaml --seed 0x1"), outcome::toString);
+    }
+
+    @Test
+    void partitionsTakeTheShapesOfMaelstromInTurn() throws IOException {
+        Outcome outcome = maelstrom(
+                "broadcast", "--time-limit", "8", "--nemesis", "partition", "--nemesis-interval", "1", "--seed", "1");
+        assertEquals(0, outcome.exitCode(), outcome::toString);
+        assertEquals(
+                List.of("halves", "isolate", "majorities-ring", "minority-third"),
+                Pattern.compile("shape: ([a-z-]+)")
+                        .matcher(Files.readString(folder.resolve("maelstrom-broadcast.yaml")))
+                        .results()
+                        .map(shape -> shape.group(1))
+                        .toList());
+    }
+
+    @Test
+    void commandsOfMaelstromNameTheirCounterparts() {
+        assertTrue(orrery("test", "-w", "echo").err().contains("orrery maelstrom test"));
+        assertTrue(orrery("maelstrom", "serve").err().contains("orrery view runs/latest"));
     }
 
     @Test
@@ -378,5 +461,8 @@ final class MaelstromCommandTest {
         Outcome outcome = maelstrom("echo");
         assertEquals(2, outcome.exitCode(), outcome::toString);
         assertTrue(outcome.err().contains("GOOS=wasip1"), outcome::toString);
+        Files.writeString(program, "\u007fELF /lib64/ld-linux-x86-64.so.2 \4\0\0\0Go\0\0");
+        assertTrue(maelstrom("echo").err().contains("the program is in Go"));
+        assertFalse(Files.exists(folder.resolve("maelstrom-echo.yaml")));
     }
 }

@@ -26,6 +26,9 @@ public record ScenarioArgument(String word, List<String> options, Subject subjec
     /** The option for another system. */
     public static final String SYSTEM = "--system";
 
+    /** The first line of a file that the next command may replace. */
+    public static final String GENERATED = "# Written by orrery maelstrom, which replaces this file at its next start.";
+
     /** Keeps a copy of the list. */
     public ScenarioArgument {
         options = List.copyOf(options);
@@ -67,11 +70,11 @@ public record ScenarioArgument(String word, List<String> options, Subject subjec
     /**
      * Returns the command that reproduces a run.
      *
-     * @param run the folder of the run, which contains the text if it came from standard input
+     * @param run the folder of the run, which contains the text if it came from standard input or was generated
      * @param more further options of the run
      */
     public Reproduction reproduction(Path run, Seed seed, List<String> more) {
-        if (isStandardInput()) {
+        if (isStandardInput() || subject.text().startsWith(GENERATED)) {
             return new Reproduction(run.resolve(RunFolder.SCENARIO).toString(), seed, more);
         }
         List<String> all = new ArrayList<>(options);

@@ -1,0 +1,332 @@
+package dev.orrery.scenarios.cli.maelstrom;
+
+import dev.orrery.scenarios.cli.output.Suggestions;
+import dev.orrery.scenarios.language.keys.Catalog;
+import dev.orrery.sim.system.Options;
+import dev.orrery.sim.system.SystemProvider;
+import java.io.IOException;
+import java.io.InputStream;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The options that describe a test: Maelstrom's, with its defaults, and the limits of measures. */
+public final class MaelstromOptions {
+    private static final int DEFAULT_SERVERS = 5;
+    private static final int MAX_SERVERS = 1000;
+
+    private static final Pattern THRESHOLD = Pattern.compile("\\s*([^<>\\s]+)\\s*([<>].*)");
+
+    /** The word with which Maelstrom's command line begins. */
+    private static final String TEST = "test";
+
+    /** The distributions of latencies. */
+    enum Latencies {
+        CONSTANT("%sms"),
+        UNIFORM("0ms..%2$sms"),
+        EXPONENTIAL("{distribution: exponential, mean: %sms}");
+
+        private final String form;
+
+        Latencies(String form) {
+            this.form = form;
+        }
+
+        /** Returns the distribution as a scenario has it. */
+        String text(BigDecimal meanMillis) {
+            return String.format(
+                    Locale.ROOT,
+                    form,
+                    meanMillis.toPlainString(),
+                    meanMillis.add(meanMillis).toPlainString());
+        }
+    }
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(
+            paramLabel = "[test] [-- ARGUMENT...]",
+            arity = "0..*",
+            description = "The word 'test' as for Maelstrom, which may be left out, and the arguments of the program.")
+    private List<String> words = List.of();
+
+    @Option(
+            names = {"-w", "--workload"},
+            paramLabel = "NAME",
+            defaultValue = "lin-kv",
+            description =
+                    "One of echo, unique-ids, broadcast, g-set, g-counter, pn-counter, kafka, lin-kv, txn-list-append, txn-rw-register. By default ${DEFAULT-VALUE}.")
+    private String workload = "";
+
+    @Option(names = "--bin", paramLabel = "FILE", required = true, description = "The program that each server runs.")
+    Path program = Path.of("");
+
+    @Option(
+            names = "--node-count",
+            paramLabel = "N",
+            description = "The number of servers, n0 and so on. By default 5, from n1 on.")
+    private @Nullable Integer nodeCount;
+
+    @Option(
+            names = "--nodes",
+            paramLabel = "NAME",
+            split = ",",
+            description = "The names of the servers, unless --node-count is given.")
+    private List<String> nodes = List.of();
+
+    @Option(
+            names = "--time-limit",
+            paramLabel = "SECONDS",
+            defaultValue = "60",
+            description = "The virtual time for which clients send requests. By default ${DEFAULT-VALUE}.")
+    int timeLimit = 60;
+
+    @Option(
+            names = "--rate",
+            paramLabel = "N",
+            defaultValue = "5",
+            description = "The number of requests per second, of all clients. By default ${DEFAULT-VALUE}.")
+    BigDecimal rate = BigDecimal.valueOf(5);
+
+    @Option(
+            names = "--concurrency",
+            paramLabel = "N",
+            defaultValue = "1n",
+            description = "The number of clients; 2n stands for two for each server. By default ${DEFAULT-VALUE}.")
+    private String concurrency = "1n";
+
+    @Option(
+            names = "--latency",
+            paramLabel = "MS",
+            defaultValue = "0",
+            description = "The mean latency of messages in milliseconds. By default ${DEFAULT-VALUE}.")
+    BigDecimal latency = BigDecimal.ZERO;
+
+    @Option(
+            names = "--latency-dist",
+            paramLabel = "NAME",
+            defaultValue = "constant",
+            description =
+                    "The distribution of latencies: constant, uniform or exponential. By default ${DEFAULT-VALUE}.")
+    Latencies latencies = Latencies.CONSTANT;
+
+    @Option(
+            names = "--nemesis",
+            paramLabel = "partition",
+            description = "Cut the network now and then, in another shape each time.")
+    @Nullable
+    String nemesis;
+
+    @Option(
+            names = "--nemesis-interval",
+            paramLabel = "SECONDS",
+            defaultValue = "10",
+            description = "The time between the beginning and the end of a partition. By default ${DEFAULT-VALUE}.")
+    BigDecimal nemesisInterval = BigDecimal.TEN;
+
+    @Option(
+            names = "--topology",
+            paramLabel = "NAME",
+            defaultValue = "grid",
+            description =
+                    "The neighbours that servers are told for broadcast: grid, line, tree, tree2, tree3, tree4 or total. By default"
+                            + " ${DEFAULT-VALUE}.")
+    String topology = "grid";
+
+    @Option(
+            names = "--availability",
+            paramLabel = "SHARE",
+            description = "The share of requests that must succeed: total, or a number such as 0.9.")
+    private @Nullable String availability;
+
+    @Option(
+            names = "--consistency-models",
+            paramLabel = "NAME",
+            defaultValue = "strict-serializable",
+            description = "The isolation level of transactions. By default ${DEFAULT-VALUE}.")
+    String isolation = "strict-serializable";
+
+    @Option(
+            names = "--key-count",
+            paramLabel = "N",
+            defaultValue = "4",
+            description = "The number of keys. By default ${DEFAULT-VALUE}.")
+    int keys = 4;
+
+    @Option(
+            names = "--max-txn-length",
+            paramLabel = "N",
+            defaultValue = "4",
+            description = "The maximum number of steps of a transaction. By default ${DEFAULT-VALUE}.")
+    int maxSteps = 4;
+
+    @Option(
+            names = "--max-writes-per-key",
+            paramLabel = "N",
+            defaultValue = "16",
+            description =
+                    "The number of appends after which txn-list-append turns to a new key. By default ${DEFAULT-VALUE}.")
+    int maxWrites = 16;
+
+    @SuppressWarnings("UnusedVariable") // A line for Maelstrom must work.
+    @Option(
+            names = {"--log-stderr", "--log-net-send", "--log-net-recv"},
+            description =
+                    "Accepted as for Maelstrom: the page of a run always shows all messages and the standard error of the servers.")
+    private boolean[] logs = {};
+
+    @Option(
+            names = "--threshold",
+            paramLabel = "LIMIT",
+            description =
+                    "A limit for a measure, such as 'messages/op < 30' or 'stable-latency.p50 < 400ms'. May be repeated.")
+    private List<String> thresholds = List.of();
+
+    @Option(
+            names = "--readable",
+            paramLabel = "DIR",
+            description =
+                    "A folder or file that a script may read, beside its own folder and installed software. May be repeated.")
+    List<Path> readable = List.of();
+
+    MaelstromWorkload workload() {
+        List<MaelstromWorkload> all = List.of(MaelstromWorkload.values());
+        List<String> known = all.stream().map(MaelstromWorkload::text).toList();
+        if (!known.contains(workload)) {
+            throw wrong(Suggestions.message("unknown workload", workload, known));
+        }
+        return all.get(known.indexOf(workload));
+    }
+
+    /** Refuses values here, since an error in the scenario would point at a line that the user has not written. */
+    void check() {
+        requirePositive("--time-limit", BigDecimal.valueOf(timeLimit));
+        requirePositive("--rate", rate);
+        requirePositive("--nemesis-interval", nemesisInterval);
+        requirePositive("--key-count", BigDecimal.valueOf(keys));
+        requirePositive("--max-txn-length", BigDecimal.valueOf(maxSteps));
+        requirePositive("--max-writes-per-key", BigDecimal.valueOf(maxWrites));
+        if (nodeCount != null && (nodeCount < 1 || nodeCount > MAX_SERVERS)) {
+            throw wrong("--node-count must be from 1 to " + MAX_SERVERS + ", not " + nodeCount);
+        }
+        if (latency.signum() < 0) {
+            throw wrong("--latency must not be negative");
+        }
+        if (nemesis != null && !nemesis.equals("partition")) {
+            throw wrong("--nemesis can only be partition, not " + nemesis
+                    + "; the scenario that this command writes takes any other fault");
+        }
+        if (!readable.isEmpty() && !isScript()) {
+            throw wrong("--readable is for scripts; a program in WebAssembly has only the disk of its node");
+        }
+        for (Path path : readable) {
+            if (Files.notExists(path)) {
+                throw wrong("--readable names " + path + ", which does not exist");
+            }
+        }
+        if (arguments().stream().anyMatch(argument -> argument.isEmpty() || argument.contains(" "))) {
+            throw wrong(
+                    "an argument of the program must not be empty or contain a space; write each as a word of its own");
+        }
+        if (!Files.isRegularFile(program)) {
+            throw wrong("--bin names " + program + ", which "
+                    + (Files.exists(program) ? "is not a file" : "does not exist"));
+        }
+        SystemProvider system =
+                Objects.requireNonNull(Catalog.onClassPath().systems().get(system()));
+        String objection = system.objection(1, Options.of(system.options(), Map.of("program", program.toString())));
+        if (objection != null) {
+            throw wrong(objection);
+        }
+    }
+
+    /** Returns the name of the system that runs the program. */
+    String system() {
+        return isScript() ? "script" : "wasm";
+    }
+
+    private void requirePositive(String option, BigDecimal value) {
+        if (value.signum() <= 0) {
+            throw wrong(option + " must be greater than 0, not " + value.toPlainString());
+        }
+    }
+
+    ParameterException wrong(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+
+    List<String> arguments() {
+        return words.isEmpty() || !words.get(0).equals(TEST) ? words : words.subList(1, words.size());
+    }
+
+    /** Returns the limits of each measure. */
+    Map<String, List<String>> limits() {
+        Map<String, List<String>> limits = new LinkedHashMap<>();
+        if (availability != null) {
+            limits.put("answered", new ArrayList<>(List.of(">= " + percentage(availability))));
+        }
+        for (String threshold : thresholds) {
+            Matcher parts = THRESHOLD.matcher(threshold);
+            if (!parts.matches()) {
+                throw wrong("--threshold '" + threshold
+                        + "' is not a measure with a limit: write it in quotes, such as 'messages/op < 30'");
+            }
+            limits.computeIfAbsent(parts.group(1), first -> new ArrayList<>()).add(parts.group(2));
+        }
+        return limits;
+    }
+
+    private String percentage(String share) {
+        if (!share.matches("total|1(\\.0*)?|0|0?\\.[0-9]+")) {
+            throw wrong("--availability must be total or a number from 0 to 1, not " + share);
+        }
+        return new BigDecimal(share.equals("total") ? "1" : share)
+                        .movePointRight(2)
+                        .toPlainString() + "%";
+    }
+
+    /** Returns whether the program runs as a real process: a script, or a native program for Linux. */
+    public boolean isScript() {
+        try (InputStream in = Files.newInputStream(program)) {
+            String start = new String(in.readNBytes(4), StandardCharsets.US_ASCII);
+            return start.startsWith("#!") || start.equals("\177ELF");
+        } catch (IOException missing) {
+            return false;
+        }
+    }
+
+    List<String> servers() {
+        if (nodeCount != null) {
+            return IntStream.range(0, nodeCount).mapToObj(i -> "n" + i).toList();
+        }
+        return nodes.isEmpty()
+                ? IntStream.rangeClosed(1, DEFAULT_SERVERS)
+                        .mapToObj(i -> "n" + i)
+                        .toList()
+                : nodes.stream().map(MaelstromScenario::quoted).toList();
+    }
+
+    int clients(int servers) {
+        if (!concurrency.matches("[1-9][0-9]{0,4}n?")) {
+            throw wrong("--concurrency must be a number greater than 0, such as 10 or 2n, not " + concurrency);
+        }
+        return Integer.parseInt(concurrency.replace("n", "")) * (concurrency.endsWith("n") ? servers : 1);
+    }
+}

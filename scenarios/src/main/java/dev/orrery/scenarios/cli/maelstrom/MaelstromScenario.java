@@ -1,0 +1,138 @@
+package dev.orrery.scenarios.cli.maelstrom;
+
+import dev.orrery.scenarios.cli.options.ScenarioArgument;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine.ParameterException;
+
+/** The scenario for a command line of Maelstrom. */
+public final class MaelstromScenario {
+    /** The time without faults and load before the last reads. Half as much follows for their answers. */
+    private static final int QUIET_SECONDS = 10;
+
+    private static final int MAX_PARTITIONS = 1000;
+    private static final int SECONDS_OF_AN_HOUR = 3600;
+
+    /** The shapes from which Jepsen's nemesis draws for Maelstrom. */
+    private static final List<String> SHAPES = List.of("halves", "isolate", "majorities-ring", "minority-third");
+
+    /** With fewer servers, each shape cuts off one server or none. */
+    private static final int MIN_SERVERS_OF_ALL_SHAPES = 4;
+
+    private final MaelstromOptions options;
+    private final MaelstromWorkload kind;
+
+    /**
+     * Creates the scenario.
+     *
+     * @throws ParameterException if an option has a wrong value
+     */
+    public MaelstromScenario(MaelstromOptions options) {
+        this.options = options;
+        kind = options.workload();
+        options.check();
+    }
+
+    /** Returns the name, such as {@code maelstrom-echo}. */
+    public String name() {
+        return "maelstrom-" + kind.text();
+    }
+
+    /** Returns whether the challenges judge the workload by its messages and latencies. */
+    public boolean isMeasured() {
+        return kind == MaelstromWorkload.BROADCAST;
+    }
+
+    /** Returns the text of the scenario. */
+    public String text() {
+        List<String> servers = options.servers();
+        List<String> lines = new ArrayList<>(List.of(
+                ScenarioArgument.GENERATED,
+                "name: " + name(),
+                "system:",
+                "  name: " + options.system(),
+                servers.stream()
+                        .map(name -> "{name: " + name + ", zone: servers}")
+                        .collect(Collectors.joining(", ", "  nodes: [", "]")),
+                "  options:",
+                "    program: " + quoted(options.program.toString())));
+        if (!options.arguments().isEmpty()) {
+            lines.add("    arguments: " + quoted(String.join(" ", options.arguments())));
+        }
+        if (!options.readable.isEmpty()) {
+            lines.add("    readable: "
+                    + quoted(options.readable.stream().map(Path::toString).collect(Collectors.joining(":"))));
+        }
+        if (kind == MaelstromWorkload.BROADCAST) {
+            lines.add("    topology: " + quoted(options.topology.equals("tree") ? "tree2" : options.topology));
+        }
+        if (kind == MaelstromWorkload.TXN_LIST_APPEND || kind == MaelstromWorkload.TXN_RW_REGISTER) {
+            lines.add("    isolation: " + quoted(options.isolation));
+        }
+        lines.add("duration: " + (options.timeLimit + (kind.endsWithRead() ? QUIET_SECONDS * 3L / 2 : 0)) + "s");
+        lines.add("network:");
+        lines.add("  latency: " + options.latencies.text(options.latency));
+        lines.add("  distances: [{between: [clients, servers], latency: 0ms}]");
+        lines.add("workload: {" + kind.keys(options.keys, options.maxSteps, options.maxWrites, QUIET_SECONDS)
+                + ", clients: "
+                + options.clients(servers.size()) + ", zone: clients, rate: " + rate() + ", arrival: poisson, timeout: "
+                + (kind == MaelstromWorkload.LIN_KV ? Math.max(1000, 10 * options.latency.longValue()) + "ms" : "5s")
+                + "}");
+        addList(lines, "thresholds:", thresholds());
+        addList(
+                lines,
+                "faults:",
+                options.nemesis == null || servers.size() < 2 ? List.of() : partitions(servers.size()));
+        return String.join("\n", lines) + "\n";
+    }
+
+    private static void addList(List<String> lines, String key, List<String> items) {
+        if (!items.isEmpty()) {
+            lines.add(key);
+            items.forEach(item -> lines.add("  " + item));
+        }
+    }
+
+    private List<String> thresholds() {
+        return options.limits().entrySet().stream()
+                .map(limit -> limit.getKey() + ": "
+                        + limit.getValue().stream()
+                                .map(MaelstromScenario::quoted)
+                                .toList())
+                .toList();
+    }
+
+    /** Returns the partitions: the network is whole and cut in turn. A short run has one in its second half. */
+    private List<String> partitions(int servers) {
+        long end = options.timeLimit * 1000L;
+        long interval = Math.min(options.nemesisInterval.movePointRight(3).longValue(), end / 2);
+        if (interval * 2 * MAX_PARTITIONS < end) {
+            throw options.wrong(
+                    "--nemesis-interval gives more than " + MAX_PARTITIONS + " partitions; choose a longer one");
+        }
+        List<String> shapes = servers < MIN_SERVERS_OF_ALL_SHAPES ? SHAPES.subList(0, 1) : SHAPES;
+        List<String> faults = new ArrayList<>();
+        for (long from = interval; from < end; from += 2 * interval) {
+            faults.add("- {partition: {shape: " + shapes.get(faults.size() % shapes.size()) + "}, at: " + from
+                    + "ms, for: " + Math.min(interval, end - from) + "ms}");
+        }
+        return faults;
+    }
+
+    /** Returns the rate in a unit that makes it a whole number, if one does. */
+    private String rate() {
+        BigDecimal whole = options.rate.stripTrailingZeros();
+        return whole.scale() <= 0
+                ? whole.toPlainString() + "/s"
+                : whole.multiply(BigDecimal.valueOf(SECONDS_OF_AN_HOUR)).setScale(0, RoundingMode.HALF_UP) + "/h";
+    }
+
+    /** Returns a text as a quoted scalar of YAML. */
+    static String quoted(String text) {
+        return "'" + text.replace("'", "''") + "'";
+    }
+}
