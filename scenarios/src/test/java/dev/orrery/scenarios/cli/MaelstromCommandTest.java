@@ -395,6 +395,15 @@ final class MaelstromCommandTest {
     }
 
     @Test
+    void summaryOfASweepDoesNotGrowWithTheLogsOfItsPrograms() throws IOException {
+        usePython("#!/usr/bin/python3\nimport sys, node\nprint('a line of the log', file=sys.stderr)\nnode.run()\n");
+        Outcome outcome =
+                maelstrom("echo", "--time-limit", "1", "--rate", "0.001", "--nodes", "n1", "--seeds", "2", "--json");
+        assertTrue(outcome.out().contains("coverage"), outcome::toString);
+        assertFalse(outcome.out().contains("a line of the log"), outcome::toString);
+    }
+
+    @Test
     void commandsOfMaelstromNameTheirCounterparts() {
         assertTrue(orrery("test", "-w", "echo").err().contains("orrery maelstrom test"));
         assertTrue(orrery("maelstrom", "serve").err().contains("orrery view runs/latest"));

@@ -35,7 +35,10 @@ public final class CoverageLog implements Observer {
 
     @Override
     public void note(NodeId node, String event, String field, long value, long at) {
-        events.add(new Report(node, event, at));
+        // The lines of a program's log are not kinds of events: nearly each differs from all others.
+        if (!event.startsWith("prints \"")) {
+            events.add(new Report(node, event, at));
+        }
     }
 
     /** Adds what is known at the end of the run. */
