@@ -30,12 +30,11 @@
       <artifactId>asm-commons</artifactId>
       <version>${asm.version}</version>
     </dependency>
-    <!-- The tests are trials, as those of users are. -->
+    <!-- No class of this module uses it. It is here so that a test of a program needs only one dependency. -->
     <dependency>
       <groupId>dev.orrery</groupId>
       <artifactId>orrery-junit</artifactId>
       <version>${project.version}</version>
-      <scope>test</scope>
     </dependency>
     <!-- Checks the rules of the architecture. -->
     <dependency>

@@ -68,6 +68,7 @@ public final class Program {
 
     /** Returns a program that runs a main method: a lambda expression that takes only texts and numbers from its surroundings. */
     public static Program server(Main main) {
+        ProgramAgent.load();
         return new Program(main, false, MachineSettings.DEFAULT, Map.of());
     }
 
@@ -99,6 +100,7 @@ public final class Program {
 
     /** Returns clients that call ordinary, blocking code. */
     public static ProgramClients client(ProgramClients.Factory factory) {
+        ProgramAgent.load();
         return new ProgramClients(factory, MachineSettings.DEFAULT);
     }
 

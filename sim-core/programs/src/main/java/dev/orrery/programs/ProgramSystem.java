@@ -49,8 +49,7 @@ public final class ProgramSystem implements SystemProvider {
 
     @Override
     public String description() {
-        return "An ordinary Java program with threads and sockets. It needs JDK 21 or later and the agent"
-                + " orrery-programs.jar.";
+        return "An ordinary Java program with threads and sockets. It needs JDK 21 or later.";
     }
 
     @Override

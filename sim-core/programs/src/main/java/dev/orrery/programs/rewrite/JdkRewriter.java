@@ -51,6 +51,8 @@ final class JdkRewriter implements ClassFileTransformer {
     /** Loads all classes that a rewriting needs. */
     static void warmUp() throws IOException, ClassNotFoundException {
         NativeCalls.find();
+        // A class that is not rewritten passes through all conditions.
+        isRewritten(Void.class.getModule(), "java/lang/Void");
         try (InputStream in = Objects.requireNonNull(Thread.class.getResourceAsStream("Thread.class"))) {
             rewrite("java/lang/Thread", in.readAllBytes());
         }
@@ -64,12 +66,13 @@ final class JdkRewriter implements ClassFileTransformer {
             @Nullable Class<?> redefined,
             ProtectionDomain domain,
             byte[] bytes) {
+        return isRewritten(module, name) ? rewrite(name, bytes) : null;
+    }
+
+    static boolean isRewritten(Module module, String name) {
         return module.isNamed()
-                        && (module.getName().startsWith("java.")
-                                || module.getName().startsWith("jdk."))
-                        && JdkChanges.isRewritten(name)
-                ? rewrite(name, bytes)
-                : null;
+                && (module.getName().startsWith("java.") || module.getName().startsWith("jdk."))
+                && JdkChanges.isRewritten(name);
     }
 
     private static byte[] rewrite(String name, byte[] bytes) {

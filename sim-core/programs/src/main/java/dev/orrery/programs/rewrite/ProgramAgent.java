@@ -16,10 +16,11 @@ import java.util.Set;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The Java agent that prepares a virtual machine for simulated programs: {@code -javaagent:orrery-programs.jar}. It is for tests. A virtual machine
- * in which it runs does nothing else of value, so never add it to one that serves users.
+ * The Java agent that prepares a virtual machine for simulated programs. The first program loads it, unless {@code -javaagent:orrery-programs.jar}
+ * has done so. It is for tests, and changes classes of the JDK, so never add it to a virtual machine that serves users.
  */
 public final class ProgramAgent {
     private static final String HOOK_PACKAGE = "dev/orrery/programs/hook/";
@@ -28,7 +29,16 @@ public final class ProgramAgent {
 
     private static volatile boolean isInstalled;
 
+    /** The reason why the agent could not be loaded; null before the attempt. */
+    private static @Nullable String refusal;
+
     private ProgramAgent() {}
+
+    /** Installs the agent in a virtual machine that runs already. */
+    public static void agentmain(String arguments, Instrumentation instrumentation)
+            throws IOException, UnmodifiableClassException, ReflectiveOperationException {
+        premain(arguments, instrumentation);
+    }
 
     /** Called by the virtual machine before the program's own main method. */
     public static void premain(String arguments, Instrumentation instrumentation)
@@ -74,12 +84,19 @@ public final class ProgramAgent {
         JdkRewriter.warmUp();
         instrumentation.addTransformer(rewriter, true);
         instrumentation.retransformClasses(Arrays.stream(instrumentation.getAllLoadedClasses())
-                .filter(loaded -> loaded.getClassLoader() == null
-                        && !loaded.isArray()
-                        && JdkChanges.isRewritten(loaded.getName().replace('.', '/'))
+                .filter(loaded -> !loaded.isArray()
+                        && JdkRewriter.isRewritten(
+                                loaded.getModule(), loaded.getName().replace('.', '/'))
                         && instrumentation.isModifiableClass(loaded))
                 .toArray(Class<?>[]::new));
         isInstalled = true;
+    }
+
+    /** Loads the agent if it is missing. This takes seconds, so it belongs before a simulation, in which it would look like an endless loop. */
+    public static synchronized void load() {
+        if (!isInstalled && refusal == null && Runtime.version().feature() >= 21) {
+            refusal = AgentLoader.load();
+        }
     }
 
     /** Checks that programs can be simulated here. */
@@ -89,8 +106,8 @@ public final class ProgramAgent {
                     Runtime.version().feature() < 21
                             ? "simulated programs need JDK 21 or later, and this is JDK "
                                     + Runtime.version().feature()
-                            : "simulated programs need the agent: add -javaagent:…/orrery-programs.jar to the options of the"
-                                    + " virtual machine, in Maven to Surefire's argLine");
+                            : "the agent for simulated programs could not be loaded (" + refusal
+                                    + "): add -javaagent:…/orrery-programs.jar to the options of the virtual machine, in Maven to Surefire's argLine");
         }
     }
 
