@@ -106,7 +106,8 @@ record ExactlyOnce(List<String> lists) implements HistoryCheck {
                         NAME, Counted.of(checked, "add") + " had the same effect on " + String.join(", ", lists));
     }
 
-    private static Map<String, Long> count(Operation read) {
+    /** Returns the number of times that each element is in the answer of a read. */
+    static Map<String, Long> count(Operation read) {
         if (!(read.output() instanceof Collection<?> elements)) {
             throw new IllegalArgumentException(OperationText.nameAndClient(read) + " must answer with a list, not with "
                     + OperationText.value(read.output()));

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -212,6 +213,21 @@ public final class Trial {
      */
     public Trial exactlyOnce(String... lists) {
         return workload(ExactlyOnce.workload(List.of(lists)));
+    }
+
+    /**
+     * Lets clients {@code add} distinct numbers until the faults end, and {@code read} each copy repeatedly in the last five seconds, after a minute
+     * without faults and load. All reads must have the same answer. The run lasts 85 s, unless {@link #run(Duration)} gives another length.
+     *
+     * @param copies keys of the reads, such as {@code shop} and {@code search-index}
+     */
+    public Trial quietAndEqual(String... copies) {
+        if (copies.length == 0) {
+            throw new IllegalArgumentException(
+                    "quietAndEqual has no copy to read: name them, such as quietAndEqual(\"n1\", \"n2\")");
+        }
+        workload(QuietAndEqual.workload(Stream.of(copies).distinct().toList())).edit(QuietAndEqual::healed);
+        return scenario.isComplete() ? this : set("duration", "85s");
     }
 
     /** Sets the only operation of the clients. */

@@ -23,7 +23,7 @@ final class TrialScenario {
     private static final String MIX = "{read: 50, write: 50}";
 
     private static final long SECOND = 1_000_000_000;
-    private static final long CONVERGE_WITHIN = 5 * SECOND;
+    static final long CONVERGE_WITHIN = 5 * SECOND;
     private static final long MIN_TIME_AFTER_HEAL = 7 * SECOND;
 
     private final String name;

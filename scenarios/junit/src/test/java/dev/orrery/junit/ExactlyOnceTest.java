@@ -66,14 +66,16 @@ final class ExactlyOnceTest {
         }
     }
 
-    private static FinishedRun run(int copies) {
+    /** Returns the two services with their customers. */
+    static Trial services(int copies) {
         return Trial.of("orders", new Seed(1))
                 .program("shop", (host, all) -> new Shop(host, all.get(1), new ArrayList<>()))
                 .program("payment", (host, all) -> new Payments(copies, new ArrayList<>()))
-                .clients(2, Customer::new)
-                .exactlyOnce("shop", "payment")
-                .withoutFaults()
-                .run(Duration.ofSeconds(8));
+                .clients(2, Customer::new);
+    }
+
+    private static FinishedRun run(int copies) {
+        return services(copies).exactlyOnce("shop", "payment").withoutFaults().run(Duration.ofSeconds(8));
     }
 
     private static void assertFails(int copies, String message) {
