@@ -567,6 +567,10 @@ public final class Facilities {
             System.load("/lib/libexample.so");
             return "loaded";
         });
+        refuse(() -> {
+            System.loadLibrary("example");
+            return "loaded";
+        });
     }
 
     private static void refuse(Callable<?> call) {

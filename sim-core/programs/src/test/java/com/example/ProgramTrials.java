@@ -279,6 +279,8 @@ public final class ProgramTrials {
     @Test
     void callsThatNeedTheRealMachineAreRefusedWithTheLineOfTheProgram() {
         String line = " (line)";
+        String nativeCode =
+                ": native code is not simulated; use a library in Java, or run this part outside of the simulation";
         assertEquals(
                 List.of(
                         "asynchronous channels are not simulated; use a SocketChannel or a Socket" + line,
@@ -286,7 +288,8 @@ public final class ProgramTrials {
                                 + line,
                         "preferences are not simulated; use a file with properties" + line,
                         "Unix sockets are not simulated; use a port of localhost" + line,
-                        "/lib/libexample.so: native code is not simulated"),
+                        "/lib/libexample.so" + nativeCode + line,
+                        "example" + nativeCode + line),
                 run((self, all) -> stay(Facilities::escapes), SEED));
     }
 
@@ -317,6 +320,18 @@ public final class ProgramTrials {
     }
 
     /** Two nodes, their second lives, and a second run. */
+    @Test
+    void programDoesNotSeeThePropertiesThatOtherTestsHaveSet() {
+        System.setProperty("pool.number", "1");
+        try {
+            assertEquals(
+                    List.of("null"),
+                    run((self, all) -> stay(() -> Journal.add("" + System.getProperty("pool.number"))), SEED));
+        } finally {
+            System.clearProperty("pool.number");
+        }
+    }
+
     @Test
     void settingsOfAProcessEndWithIt() {
         Program program = Program.server((self, all) -> {

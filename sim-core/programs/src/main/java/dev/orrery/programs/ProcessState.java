@@ -14,6 +14,7 @@ import java.util.Hashtable;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -28,10 +29,20 @@ final class ProcessState {
 
     private ProcessState() {}
 
-    /** Returns the system properties: those of this virtual machine, but for what depends on the real one. */
-    static Properties properties(@Nullable Object usual, MachineSettings machine) {
+    /** Returns the names of the system properties with which this virtual machine started. */
+    static Set<?> firstProperties() throws ReflectiveOperationException {
+        return ((Map<?, ?>) Objects.requireNonNull(call("jdk/internal/misc/VM.", "getSavedProperties"))).keySet();
+    }
+
+    /**
+     * Returns the system properties: those of this virtual machine, but for what depends on the real one.
+     *
+     * @param inherited names of the properties that a program gets; others were set by tests, and depend on their order
+     */
+    static Properties properties(@Nullable Object usual, Set<?> inherited, MachineSettings machine) {
         Properties properties = new Properties();
         properties.putAll((Properties) Objects.requireNonNull(usual));
+        properties.keySet().retainAll(inherited);
         properties.putAll(Map.ofEntries(
                 Map.entry("java.awt.headless", "true"),
                 Map.entry("java.io.tmpdir", "/tmp"),

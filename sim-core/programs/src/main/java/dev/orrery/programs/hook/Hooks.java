@@ -49,6 +49,10 @@ public final class Hooks {
     /** The machine whose thread runs, by the thread of the simulation: pools erase the thread locals of their own threads. */
     private static final ThreadLocal<Machine> CURRENT = carrierLocal();
 
+    /** The advice for a program that needs native code. */
+    public static final String NATIVE_CODE =
+            "native code is not simulated; use a library in Java, or run this part outside of the simulation";
+
     private static final int ENTROPY_BYTES = 20;
 
     private static final int MTU_BYTES = 1_500;
@@ -596,7 +600,13 @@ public final class Hooks {
     /** Refuses to load a library with native code, as if it were not there. Programs may have another way without it. */
     @SuppressWarnings("DoNotCallSuggester")
     public static void load0(Runtime runtime, Class<?> user, String file) {
-        throw new UnsatisfiedLinkError(file + ": native code is not simulated");
+        throw missingLibrary(file);
+    }
+
+    /** Returns the error for a library with native code, with the line of the program that loads it. */
+    public static UnsatisfiedLinkError missingLibrary(String name) {
+        return new UnsatisfiedLinkError(
+                name + ": " + NATIVE_CODE + (isSimulated() ? CURRENT.get().place() : ""));
     }
 
     /** Replaces a native method of the JDK that describes or measures the virtual machine. */

@@ -57,6 +57,9 @@ public abstract class Machine {
     /** Waits for the end of a thread, for ever if the time is 0. */
     public abstract void join(Thread thread, long millis) throws InterruptedException;
 
+    /** Returns the line of the program that the current thread executes, for the end of a message. */
+    public abstract String place();
+
     /** Returns the state of a thread. */
     public abstract Thread.State state(Thread thread);
 

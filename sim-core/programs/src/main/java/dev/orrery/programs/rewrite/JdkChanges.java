@@ -1,5 +1,6 @@
 package dev.orrery.programs.rewrite;
 
+import dev.orrery.programs.hook.Hooks;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -65,8 +66,6 @@ final class JdkChanges {
             Map.entry("java/lang/management/ManagementFactory", "getPlatformMBeanServer"),
             Map.entry("java/lang/Runtime", "exit halt load0"));
 
-    private static final String NATIVE_CODE =
-            "native code is not simulated; use a library in Java, or run this part outside of the simulation";
     private static final String SOCKETS =
             "this kind of socket is not simulated; use a Socket, a DatagramSocket, or a channel of the default provider";
 
@@ -89,10 +88,10 @@ final class JdkChanges {
             Map.entry("java/rmi/registry/LocateRegistry.createRegistry", REMOTE_CALLS),
             Map.entry("java/rmi/registry/LocateRegistry.getRegistry", REMOTE_CALLS),
             Map.entry("sun/rmi/server/UnicastServerRef.exportObject", REMOTE_CALLS),
-            Map.entry("java/lang/foreign/Linker.nativeLinker", NATIVE_CODE),
-            Map.entry("java/lang/foreign/SymbolLookup.libraryLookup", NATIVE_CODE),
-            Map.entry("sun/security/pkcs11/wrapper/PKCS11.getInstance", NATIVE_CODE),
-            Map.entry("javax/smartcardio/TerminalFactory.getInstance", NATIVE_CODE),
+            Map.entry("java/lang/foreign/Linker.nativeLinker", Hooks.NATIVE_CODE),
+            Map.entry("java/lang/foreign/SymbolLookup.libraryLookup", Hooks.NATIVE_CODE),
+            Map.entry("sun/security/pkcs11/wrapper/PKCS11.getInstance", Hooks.NATIVE_CODE),
+            Map.entry("javax/smartcardio/TerminalFactory.getInstance", Hooks.NATIVE_CODE),
             Map.entry("sun/nio/ch/Net.socket", SOCKETS),
             Map.entry("sun/nio/ch/UnixDomainSockets.socket", SOCKETS),
             Map.entry("sun/nio/ch/sctp/SctpNet.socket", SOCKETS),

@@ -1,5 +1,6 @@
 package dev.orrery.programs.rewrite;
 
+import dev.orrery.programs.hook.Hooks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Serializable;
@@ -93,7 +94,7 @@ public final class ProgramLoader extends ClassLoader {
 
     @Override
     protected @Nullable String findLibrary(String name) {
-        throw new UnsatisfiedLinkError(name + ": native code is not simulated");
+        throw Hooks.missingLibrary(name);
     }
 
     private Rewritten rewrite(String name) throws ClassNotFoundException {
