@@ -18,7 +18,7 @@ import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
 /** ZOOKEEPER-4925: A server that missed writes never gets them from a leader that had missed them, too. */
 // DEPS org.apache.zookeeper:zookeeper:3.9.3
-// SEED 1
+// SEED 0
 // FIXED org.apache.zookeeper:zookeeper:3.9.4
 // DEPS io.dropwizard.metrics:metrics-core:4.1.12.1
 // DEPS org.xerial.snappy:snappy-java:1.1.10.5
@@ -61,13 +61,18 @@ final class ZooKeeper4925 {
         private final ZooKeeper zooKeeper;
 
         Client(List<String> servers) throws IOException {
-            zooKeeper = new ZooKeeper(System.getenv("HOSTNAME").replace('c', 'n') + ":2181", 4_000, event -> {});
+            int number = Integer.parseInt(System.getenv("HOSTNAME").substring(1));
+            zooKeeper = new ZooKeeper(servers.get((number - 1) % servers.size()) + ":2181", 4_000, event -> {});
         }
 
         @Override
         public Object call(String f, Object key, Object value) throws Exception {
-            // A write makes the server catch up before it reads.
-            set("/sync", "");
+            try {
+                // A write makes the server catch up before it reads, even one that is rejected.
+                zooKeeper.create("/sync", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            } catch (KeeperException.NodeExistsException expected) {
+                // Only the first one succeeds.
+            }
             if (f.equals("write")) {
                 set("/" + key, value.toString());
                 return null;
