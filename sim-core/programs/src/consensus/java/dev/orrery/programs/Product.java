@@ -1,5 +1,7 @@
 package dev.orrery.programs;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,16 +24,53 @@ record Product(String name, Path source, List<String> artifacts) {
     private static final Path FOLDER = Path.of("src/products/java");
     private static final Path POMS = Path.of("target/products");
 
+    /**
+     * Options for a process that loads the same classes again for each incarnation: more room for their names and code, and less compilation of code
+     * that ends soon.
+     */
+    private static final List<String> MANY_CLASSES = List.of(
+            "-XX:+UnlockExperimentalVMOptions",
+            "-XX:SymbolTableSize=1048576",
+            "-XX:MetaspaceSize=512m",
+            "-XX:ReservedCodeCacheSize=400m",
+            "-XX:CompileThresholdScaling=4",
+            "-Xmn500m");
+
+    /** The outcome of a seed. */
+    record Run(String seed, long processorMillis, String outcome) {}
+
+    /** Returns the options of a process that starts with the agent, and does not verify the classes of each incarnation again. */
+    static List<String> fast() throws IOException {
+        return options(
+                "-javaagent:" + LaterJdk.agent(), "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
+    }
+
+    /** Returns the options of a process that loads the agent later, verifies the rewritten classes, and has another number of processors. */
+    static List<String> elsewhere() {
+        return options("-XX:ActiveProcessorCount=" + (Runtime.getRuntime().availableProcessors() + 5));
+    }
+
+    private static List<String> options(String... more) {
+        return Stream.concat(MANY_CLASSES.stream(), Stream.of(more)).toList();
+    }
+
+    /** Returns the program of a class, such as {@code products.Kafka}. */
+    static Product named(String name) throws IOException {
+        Path file = FOLDER.resolve(name.replace('.', '/') + ".java");
+        return new Product(
+                name,
+                file,
+                matches(Files.readString(file), "^// DEPS (.+)$")
+                        .map(found -> found.group(1))
+                        .toList());
+    }
+
     /** Returns the programs of a package. */
     static List<Product> in(String folder) throws IOException {
         try (Stream<Path> files = Files.list(FOLDER.resolve(folder))) {
             List<Product> products = new ArrayList<>();
             for (Path file : files.sorted().toList()) {
-                String name = folder + "." + file.getFileName().toString().replace(".java", "");
-                List<String> artifacts = matches(Files.readString(file), "^// DEPS (.+)$")
-                        .map(found -> found.group(1))
-                        .toList();
-                products.add(new Product(name, file, artifacts));
+                products.add(named(folder + "." + file.getFileName().toString().replace(".java", "")));
             }
             return products;
         }
@@ -49,9 +88,9 @@ record Product(String name, Path source, List<String> artifacts) {
                 .group(1);
     }
 
-    /** Returns the first part of the comment at its class, as a link to the source. */
-    String link() throws IOException {
-        return "[" + find("^/\\*\\* (.+?): .+$") + "](../../sim-core/programs/" + source + ")";
+    /** Returns the first part of the comment at its class, as a link to the source from a page with this path to the project's root. */
+    String link(String root) throws IOException {
+        return "[" + find("^/\\*\\* (.+?): .+$") + "](" + root + "sim-core/programs/" + source + ")";
     }
 
     /** Returns the rest of this comment. */
@@ -59,14 +98,14 @@ record Product(String name, Path source, List<String> artifacts) {
         return find("^/\\*\\* .+?: (.+)\\. \\*/$");
     }
 
-    /** Returns this program with another version of an artifact. */
+    /** Returns this program with another version of an artifact, and of the others in its group. */
     Product with(String artifact) {
-        String changed = artifact.substring(0, artifact.lastIndexOf(':') + 1);
+        String[] changed = artifact.split(":", -1);
         return new Product(
                 name,
                 source,
                 artifacts.stream()
-                        .map(each -> each.startsWith(changed) ? artifact : each)
+                        .map(each -> each.startsWith(changed[0] + ":") ? each.replaceFirst("[^:]+$", changed[2]) : each)
                         .toList());
     }
 
@@ -133,6 +172,8 @@ record Product(String name, Path source, List<String> artifacts) {
         LaterJdk.run(
                 List.of(
                         jdk.program("javac"),
+                        "-J-XX:+UseSerialGC",
+                        "-J-XX:TieredStopAtLevel=1",
                         "-nowarn",
                         "-proc:full",
                         "-sourcepath",
@@ -148,14 +189,15 @@ record Product(String name, Path source, List<String> artifacts) {
         return classes + File.pathSeparator + path;
     }
 
-    /** Returns the lines that match a pattern in what runs of this program print. */
-    List<MatchResult> run(LaterJdk jdk, String path, String pattern, String... arguments) throws Exception {
-        List<String> all = new ArrayList<>(List.of(path, name));
-        all.addAll(List.of(arguments));
-        String printed = jdk.simulate(ProductRuns.class, path, /* minutes= */ 12, all.toArray(String[]::new));
-        return Pattern.compile(pattern, Pattern.MULTILINE)
-                .matcher(printed)
-                .results()
+    /** Runs this program with some seeds, one after the other in one process with these options. */
+    List<Run> run(LaterJdk jdk, String path, List<String> options, List<String> seeds) throws Exception {
+        String[] arguments =
+                Stream.concat(Stream.of(path, name), seeds.stream()).toArray(String[]::new);
+        String printed = jdk.run(options, ProductRuns.class, path, /* minutes= */ 12, arguments);
+        List<Run> runs = matches(printed, "^seed (\\d+), (\\d+) ms: (.*)$")
+                .map(line -> new Run(line.group(1), Long.parseLong(line.group(2)), line.group(3)))
                 .toList();
+        assertEquals(seeds, runs.stream().map(Run::seed).toList(), printed);
+        return runs;
     }
 }

@@ -14,6 +14,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -55,10 +56,21 @@ final class ProductRuns {
         run.setAccessible(true);
         Object test = Modifier.isStatic(run.getModifiers()) ? null : create(type);
         for (String seed : List.of(arguments).subList(2, arguments.length)) {
-            results.println("seed " + seed + ": " + outcome(test, run, Trial.of("product", Seed.parse(seed))));
+            long before = processorMillis();
+            String outcome = outcome(test, run, Trial.of("product", Seed.parse(seed)));
+            results.println("seed " + seed + ", " + (processorMillis() - before) + " ms: " + outcome);
         }
         // Nothing that a library has left behind keeps the process.
         Runtime.getRuntime().halt(0);
+    }
+
+    /** Returns the processor time of all threads, including those that compile and that collect garbage. */
+    private static long processorMillis() {
+        return ProcessHandle.current()
+                .info()
+                .totalCpuDuration()
+                .orElse(Duration.ZERO)
+                .toMillis();
     }
 
     private static Object create(Class<?> type) throws ReflectiveOperationException {

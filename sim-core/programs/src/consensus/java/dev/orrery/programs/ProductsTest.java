@@ -2,107 +2,147 @@ package dev.orrery.programs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.orrery.programs.Product.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.regex.MatchResult;
-import java.util.stream.Stream;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
  * Products from Maven Central run in a simulation as they are, under power cuts, partitions, pauses and kills. Each seed has one digest, whether its run is
- * the first of a process or a later one.
+ * the first of a process or a later one, and with any number of processors.
  */
 final class ProductsTest {
     private static final Path PAGE = Path.of("../../scenarios/docs/products.md");
+    private static final Path README = Path.of("../../README.md");
 
-    private static final String LAST = "2";
-    private static final String[] SEEDS = {"0", "1", LAST};
+    private static final List<String> SEEDS = List.of("0", "1", "2");
     private static final String FAILED = "failed: ";
 
+    /** The number of processes that each run all seeds of a product. If it is 1, a second process runs only the second seed. */
+    private static final int REPEATS = Integer.getInteger("orrery.repeats", 1);
+
+    /** The tests that the page about Spring Boot shows, with the beginning of their outcomes. */
+    private static final Map<String, String> SERVICES = new TreeMap<>(Map.of(
+            "shop.ShopTest", "failed: linearizable failed",
+            "orders.OrdersTest", "failed: exactly-once failed",
+            "outbox.OutboxTest", "passed"));
+
+    private final ExecutorService processes = Executors.newFixedThreadPool(2);
+    private final Map<Product, Future<String>> paths = new HashMap<>();
+
+    @AfterEach
+    void endThreads() {
+        processes.shutdownNow();
+    }
+
+    /** Queues all runs at once, so that Maven starts only once and both processors have work until the end. */
     @TestFactory
-    List<DynamicTest> productsRepeatTheirRuns() throws Exception {
+    List<DynamicTest> productsRunAsThePagesSay() throws Exception {
         LaterJdk jdk = LaterJdk.find();
         List<Product> products = Product.in("products");
-        Product.resolve(products);
-        ExecutorService processors = Executors.newFixedThreadPool(2);
+        List<Product> bugs = Product.in("bugs");
+        List<Product> all = new ArrayList<>(products);
+        for (Product bug : bugs) {
+            all.add(bug);
+            all.addAll(mended(bug));
+        }
+        for (String service : SERVICES.keySet()) {
+            all.add(Product.named(service));
+        }
+        Product.resolve(all);
+        all.forEach(each -> paths.put(each, processes.submit(() -> each.compile(jdk))));
+
         List<DynamicTest> tests = new ArrayList<>();
         for (Product product : products) {
-            CompletableFuture<String> path = start(processors, () -> product.compile(jdk));
-            CompletableFuture<Map<String, String>> some =
-                    path.thenCompose(known -> start(processors, () -> run(product, jdk, known, SEEDS)));
-            // The last seed, as the first run of a process.
-            CompletableFuture<Map<String, String>> alone =
-                    path.thenCompose(known -> start(processors, () -> run(product, jdk, known, LAST)));
-            tests.add(DynamicTest.dynamicTest(product.name(), () -> {
-                Map<String, String> first = some.get();
-                assertEquals(first.get(LAST), alone.get().get(LAST));
-                assertEquals(List.of(SEEDS), List.copyOf(first.keySet()));
-                assertEquals(false, first.toString().contains(FAILED), first::toString);
-                requireOnPage("| %s | %s | %s |".formatted(product.link(), product.version(), product.description()));
-            }));
+            tests.add(repeatsItsRuns(product, jdk));
+        }
+        for (Product bug : bugs) {
+            tests.add(isFoundFromASeed(bug, jdk));
+        }
+        for (Map.Entry<String, String> service : SERVICES.entrySet()) {
+            Future<List<Run>> run = start(Product.named(service.getKey()), jdk, Product.fast(), List.of("0"));
+            tests.add(DynamicTest.dynamicTest(service.getKey(), () -> assertOutcome(service.getValue(), run)));
         }
         return tests;
     }
 
-    /** The version with a bug fails with a seed, and the one that mends it, if there is one, passes this seed. */
-    @TestFactory
-    List<DynamicTest> knownBugsAreFoundFromASeed() throws Exception {
-        LaterJdk jdk = LaterJdk.find();
-        Map<Product, List<Product>> bugs = new LinkedHashMap<>();
-        for (Product bug : Product.in("bugs")) {
-            String fixed = bug.find("^// FIXED (.+)$");
-            bugs.put(bug, fixed.equals("none") ? List.of() : List.of(bug.with(fixed)));
+    /** Returns a test that the seeds of a product pass, and have the same digests in each process. Each process begins with another seed. */
+    private DynamicTest repeatsItsRuns(Product product, LaterJdk jdk) throws IOException {
+        List<Future<List<Run>>> started = new ArrayList<>();
+        for (int i = 0; i < Math.max(2, REPEATS); i++) {
+            List<String> seeds = new ArrayList<>(SEEDS);
+            Collections.rotate(seeds, -i);
+            List<String> options = i % 2 == 0 ? Product.fast() : Product.elsewhere();
+            started.add(start(product, jdk, options, i < REPEATS ? seeds : seeds.subList(0, 1)));
         }
-        Product.resolve(
-                Stream.concat(bugs.keySet().stream(), bugs.values().stream().flatMap(List::stream))
-                        .toList());
-        List<DynamicTest> tests = new ArrayList<>();
-        bugs.forEach((bug, mended) -> tests.add(DynamicTest.dynamicTest(bug.name(), () -> {
-            String seed = bug.find("^// SEED (.+)$");
-            assertOutcome(FAILED, bug, jdk, seed);
-            String version = "none";
-            for (Product each : mended) {
-                String outcome = outcome(each, jdk, seed);
-                assertEquals(false, outcome.startsWith(FAILED), outcome);
-                version = each.version();
+        return DynamicTest.dynamicTest(product.name(), () -> {
+            Map<String, String> first = new HashMap<>();
+            for (Future<List<Run>> process : started) {
+                for (Run run : process.get()) {
+                    assertPassed(run);
+                    first.putIfAbsent(run.seed(), run.outcome());
+                    assertEquals(first.get(run.seed()), run.outcome(), product.name() + ", seed " + run.seed());
+                }
             }
-            requireOnPage("| %s | %s | %s | %s | %s |"
-                    .formatted(bug.link(), bug.version(), version, seed, bug.description()));
-        })));
-        return tests;
+            requireOn(
+                    PAGE,
+                    "| %s | %s | %s |".formatted(product.link("../../"), product.version(), product.description()));
+        });
     }
 
-    /** Runs the tests of the services that the page about Spring Boot shows. */
-    @Test
-    void testsOfServicesEndAsThePageSays() throws Exception {
-        LaterJdk jdk = LaterJdk.find();
-        Product shop = Product.in("shop").get(1);
-        Product orders = Product.in("orders").get(1);
-        Product outbox = Product.in("outbox").get(1);
-        Product.resolve(List.of(shop, orders, outbox));
-        assertOutcome("failed: linearizable failed", shop, jdk, "0");
-        assertOutcome("failed: exactly-once failed", orders, jdk, "0");
-        assertOutcome("passed", outbox, jdk, "0");
+    /** Returns a test that the version with a bug fails with a seed, and that the one that mends it, if there is one, passes this seed. */
+    private DynamicTest isFoundFromASeed(Product bug, LaterJdk jdk) throws IOException {
+        String seed = bug.find("^// SEED (.+)$");
+        Future<List<Run>> failing = start(bug, jdk, Product.fast(), List.of(seed));
+        List<Product> mended = mended(bug);
+        List<Future<List<Run>>> passing = new ArrayList<>();
+        for (Product each : mended) {
+            passing.add(start(each, jdk, Product.fast(), List.of(seed)));
+        }
+        return DynamicTest.dynamicTest(bug.name(), () -> {
+            assertOutcome(FAILED, failing);
+            for (Future<List<Run>> each : passing) {
+                assertPassed(each.get().get(0));
+            }
+            String version = mended.isEmpty() ? "none" : mended.get(0).version();
+            requireOn(
+                    README,
+                    "| %s | %s | %s | %s | %s |"
+                            .formatted(bug.link(""), bug.version(), version, seed, bug.description()));
+        });
     }
 
-    private static String outcome(Product product, LaterJdk jdk, String seed) throws Exception {
-        return String.valueOf(run(product, jdk, product.compile(jdk), seed).get(seed));
+    /** Returns the program of a bug with the version that mends it; empty if there is none. */
+    private static List<Product> mended(Product bug) throws IOException {
+        String fixed = bug.find("^// FIXED (.+)$");
+        return fixed.equals("none") ? List.of() : List.of(bug.with(fixed));
     }
 
-    private static void assertOutcome(String beginning, Product product, LaterJdk jdk, String seed) throws Exception {
-        String outcome = outcome(product, jdk, seed);
+    private Future<List<Run>> start(Product product, LaterJdk jdk, List<String> options, List<String> seeds) {
+        Future<String> path = Objects.requireNonNull(paths.get(product));
+        return processes.submit(() -> product.run(jdk, path.get(), options, seeds));
+    }
+
+    private static void assertPassed(Run run) {
+        assertEquals(false, run.outcome().startsWith(FAILED), run::toString);
+    }
+
+    private static void assertOutcome(String beginning, Future<List<Run>> process) throws Exception {
+        String outcome = process.get().get(0).outcome();
         assertEquals(true, outcome.startsWith(beginning), outcome);
     }
 
@@ -117,32 +157,7 @@ final class ProductsTest {
                 Path.of("src/products/java/outbox/Outbox.java"));
     }
 
-    private static void requireOnPage(String row) throws IOException {
-        assertEquals(true, Files.readString(PAGE).contains(row), row);
-    }
-
-    private static Map<String, String> run(Product product, LaterJdk jdk, String path, String... seeds)
-            throws Exception {
-        Map<String, String> outcomes = new TreeMap<>();
-        for (MatchResult line : product.run(jdk, path, "^seed (\\d+): (.*)$", seeds)) {
-            outcomes.put(line.group(1), line.group(2));
-        }
-        return outcomes;
-    }
-
-    private interface Task<T> {
-        T run() throws Exception;
-    }
-
-    private static <T> CompletableFuture<T> start(ExecutorService processors, Task<T> task) {
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    try {
-                        return task.run();
-                    } catch (Exception failed) {
-                        throw new CompletionException(failed);
-                    }
-                },
-                processors);
+    private static void requireOn(Path page, String row) throws IOException {
+        assertEquals(true, Files.readString(page).contains(row), row);
     }
 }

@@ -55,11 +55,14 @@ public record LaterJdk(Path home) {
 
     /** Runs a class with the agent, and returns what it prints as errors. */
     String simulate(Class<?> main, String classes, int minutes, String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of(
-                program("java"),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-javaagent:" + agent(),
+        return run(List.of("-javaagent:" + agent()), main, classes, minutes, arguments);
+    }
+
+    /** Runs a class with these options of the virtual machine, and returns what it prints as errors. */
+    String run(List<String> options, Class<?> main, String classes, int minutes, String... arguments) throws Exception {
+        List<String> command = new ArrayList<>(List.of(program("java"), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        command.addAll(options);
+        command.addAll(List.of(
                 "-cp",
                 System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))
                         + File.pathSeparator
@@ -84,7 +87,7 @@ public record LaterJdk(Path home) {
     }
 
     /** Writes a jar that names the agent, whose classes are on the class path. */
-    private static Path agent() throws IOException {
+    static Path agent() throws IOException {
         Manifest manifest = new Manifest();
         Attributes entries = manifest.getMainAttributes();
         entries.put(Attributes.Name.MANIFEST_VERSION, "1.0");
