@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * to a file. So not even an append that was delayed for long loses its blocks: it is refused, and its client begins again.
  */
 final class Collector {
+    /** The least number of attempts to send a request before it times out. */
+    private static final int ATTEMPTS = 4;
+
     private final Host host;
     private final BlockStore store;
     private final CopyKeeper copies;
@@ -46,7 +49,8 @@ final class Collector {
         this.copies = copies;
         this.options = options;
         this.rules = rules;
-        names = new SessionClient(host, metadataServers, options.deadAfter() / 2, Namespace::isRead);
+        long retryNanos = Math.min(options.deadAfter() / 2, options.grace() / ATTEMPTS);
+        names = new SessionClient(host, metadataServers, retryNanos, Namespace::isRead);
         round = host.timer("collect", this::round);
         freedBlocks = host.metrics().counter("freed-blocks", host.self().name());
     }
@@ -61,8 +65,9 @@ final class Collector {
 
     private void round() {
         store.scrub();
-        left = store.olderThan(options.grace());
-        unused.clear();
+        if (left.isEmpty() && unused.isEmpty()) {
+            left = store.olderThan(options.grace());
+        }
         lookUp();
     }
 
@@ -97,12 +102,16 @@ final class Collector {
     }
 
     private void free(List<BlockId> ids) {
+        unused.clear();
         freedBlocks.add(ids.size());
         copies.freeEverywhere(ids);
         round.set(options.grace());
     }
 
-    /** Asks the metadata servers. Without an answer, this round is over. */
+    /**
+     * Asks the metadata servers. Without an answer, the round resumes later at this request: if it began again, a server with many pages would
+     * rarely finish one on a network that loses messages.
+     */
     private void ask(String f, List<BlockId> ids, Consumer<List<?>> then) {
         names.invoke(new Invocation(f, null, BlockId.toValue(ids)), options.grace(), new Completion() {
             @Override
