@@ -9,10 +9,12 @@ import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Response;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The part of a client that reads: it fetches the blocks of a file. */
@@ -74,37 +76,44 @@ final class BlockReader {
                     fetched(i, block);
                     continue;
                 }
-                List<NodeId> candidates = names.ring().candidates(ids.get(i));
+                BlockRing ring = names.ring();
+                BlockId id = ids.get(i);
                 // Each owner answers its share of the reads.
-                int owners = Math.min(options.copies(), candidates.size());
-                Collections.rotate(candidates.subList(0, owners), host.random().below(owners));
-                fetch(i, candidates, 0);
+                int owners = Math.min(options.copies(), ring.candidates());
+                int turn = host.random().below(owners);
+                IntFunction<NodeId> candidate =
+                        rank -> ring.candidate(id, rank < owners ? Math.floorMod(rank - turn, owners) : rank);
+                fetch(
+                        i,
+                        IntStream.range(0, ring.candidates())
+                                .mapToObj(candidate)
+                                .iterator());
             }
         }
 
-        private void fetch(int i, List<NodeId> candidates, int next) {
+        private void fetch(int i, Iterator<NodeId> candidates) {
             if (isOver) {
                 return;
             }
-            if (next == candidates.size() || host.clock().monotonic() >= operation.deadline()) {
+            if (!candidates.hasNext() || host.clock().monotonic() >= operation.deadline()) {
                 isOver = true;
                 askAgain(ids.get(i));
                 return;
             }
-            host.request(candidates.get(next), new Fetch(ids.get(i)), names.timeout(operation), new Response() {
+            host.request(candidates.next(), new Fetch(ids.get(i)), names.timeout(operation), new Response() {
                 @Override
                 public void answered(Message answer) {
                     Block block = answer instanceof Fetched fetched ? fetched.block() : null;
                     if (block != null && block.isWhole()) {
                         fetched(i, block);
                     } else {
-                        fetch(i, candidates, next + 1);
+                        fetch(i, candidates);
                     }
                 }
 
                 @Override
                 public void failed(Failure failure) {
-                    fetch(i, candidates, next + 1);
+                    fetch(i, candidates);
                 }
             });
         }

@@ -52,17 +52,28 @@ public final class BlockRing {
         return known;
     }
 
-    /** Returns all servers that may have a block, the likeliest first. */
-    List<NodeId> candidates(BlockId id) {
-        List<NodeId> all = first(id, view.members().size());
-        all.addAll(view.leaving());
-        return all;
+    /** Returns the number of servers that may have a block: the members, and those that are leaving. */
+    int candidates() {
+        return view.members().size() + view.leaving().size();
+    }
+
+    /**
+     * Returns one of the servers that may have a block.
+     *
+     * @param rank 0 for the likeliest; less than {@link #candidates}
+     */
+    NodeId candidate(BlockId id, int rank) {
+        int members = view.members().size();
+        if (rank >= members) {
+            return view.leaving().get(rank - members);
+        }
+        return (rank < copies ? owners(id) : first(id, rank + 1)).get(rank);
     }
 
     private List<NodeId> first(BlockId id, int count) {
         List<Member> members =
                 acrossZones ? ring.replicasAcrossZones(id.hash(), count) : ring.replicas(id.hash(), count);
-        List<NodeId> nodes = new ArrayList<>(members.size() + view.leaving().size());
+        List<NodeId> nodes = new ArrayList<>(members.size());
         for (Member member : members) {
             NodeId node = byName.get(member.name());
             if (node != null) {

@@ -119,7 +119,6 @@ final class BlockWriter {
     private final class BlockCopies {
         private final Attempt attempt;
         private final Block block;
-        private final List<NodeId> candidates;
         private int next;
         private int pending;
         private int durable;
@@ -128,25 +127,24 @@ final class BlockWriter {
         BlockCopies(Attempt attempt, Block block) {
             this.attempt = attempt;
             this.block = block;
-            this.candidates = attempt.ring.candidates(block.id());
         }
 
         void store() {
             while (durable + pending < options.copies()
                     && next < attempt.ring.view().members().size()) {
                 pending++;
-                host.request(
-                        candidates.get(next++), new Store(block), names.timeout(attempt.operation), new Response() {
-                            @Override
-                            public void answered(Message answer) {
-                                ended(answer instanceof Stored stored ? stored.outcome() : Outcome.FAILED);
-                            }
+                NodeId server = attempt.ring.candidate(block.id(), next++);
+                host.request(server, new Store(block), names.timeout(attempt.operation), new Response() {
+                    @Override
+                    public void answered(Message answer) {
+                        ended(answer instanceof Stored stored ? stored.outcome() : Outcome.FAILED);
+                    }
 
-                            @Override
-                            public void failed(Failure failure) {
-                                ended(Outcome.FAILED);
-                            }
-                        });
+                    @Override
+                    public void failed(Failure failure) {
+                        ended(Outcome.FAILED);
+                    }
+                });
             }
         }
 

@@ -250,10 +250,9 @@ final class CopyKeeper {
         for (BlockId id : offered) {
             List<NodeId> owners = asked.owners(id);
             int place = owners.indexOf(owner);
-            List<NodeId> candidates = asked.candidates(id);
             int substitute = options.copies() + place;
-            if (place >= 0 && !held.contains(id) && owners.contains(host.self()) && substitute < candidates.size()) {
-                offers.computeIfAbsent(candidates.get(substitute), first -> new ArrayList<>())
+            if (place >= 0 && !held.contains(id) && owners.contains(host.self()) && substitute < asked.candidates()) {
+                offers.computeIfAbsent(asked.candidate(id, substitute), first -> new ArrayList<>())
                         .add(id);
             }
         }

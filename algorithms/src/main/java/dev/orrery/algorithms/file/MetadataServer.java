@@ -105,7 +105,7 @@ public final class MetadataServer implements Process {
     }
 
     private boolean hasLeft(NodeId server) {
-        return !namespace.view().members().contains(server);
+        return !namespace.view().has(server);
     }
 
     @Override

@@ -193,14 +193,14 @@ public final class Namespace implements StateMachine {
     }
 
     private @Nullable Object join(NodeId server) {
-        if (!view.members().contains(server)) {
+        if (!view.has(server)) {
             view = view.with(server);
         }
         return null;
     }
 
     private @Nullable Object leave(NodeId server, boolean isRunning) {
-        boolean isMember = view.members().contains(server);
+        boolean isMember = view.has(server);
         if (isMember ? view.members().size() > leastMembers : view.leaving().contains(server) != isRunning) {
             view = view.without(server, isRunning);
         }

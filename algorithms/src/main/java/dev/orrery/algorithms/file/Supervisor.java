@@ -59,7 +59,7 @@ final class Supervisor implements GroupMember.Service {
         if (heartbeat.epoch() < view.epoch()) {
             host.send(server, new NewView(view));
         }
-        if (!view.members().contains(server) && !view.leaving().contains(server)) {
+        if (!view.has(server) && !view.leaving().contains(server)) {
             propose("join", server);
         }
     }

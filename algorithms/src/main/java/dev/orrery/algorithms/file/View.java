@@ -2,6 +2,7 @@ package dev.orrery.algorithms.file;
 
 import dev.orrery.sim.node.NodeId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -21,7 +22,12 @@ public record View(long epoch, long lastDeparture, List<NodeId> members, List<No
 
     /** Returns the view at the beginning. */
     static View initial(List<NodeId> servers) {
-        return new View(1, 0, servers, List.of());
+        return new View(1, 0, servers.stream().sorted().toList(), List.of());
+    }
+
+    /** Returns whether a server is a member. */
+    public boolean has(NodeId server) {
+        return Collections.binarySearch(members, server) >= 0;
     }
 
     /** Returns the next view, with one more member. */

@@ -7,7 +7,6 @@ import dev.orrery.algorithms.file.FileOptions;
 import dev.orrery.algorithms.file.Namespace;
 import dev.orrery.sim.node.NodeId;
 import java.util.Collection;
-import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -47,7 +46,7 @@ public final class BalancedLoad extends FileInvariant {
     public @Nullable String ended() {
         Namespace names = state().names();
         Map<NodeId, BlockServer> members = state().running();
-        members.keySet().retainAll(names == null ? List.of() : names.view().members());
+        members.keySet().removeIf(server -> names == null || !names.view().has(server));
         long blocks = members.values().stream()
                 .mapToLong(server -> server.store().ids().size())
                 .sum();

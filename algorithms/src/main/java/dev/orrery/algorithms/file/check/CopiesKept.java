@@ -40,7 +40,7 @@ final class CopiesKept implements Invariant {
 
     @Override
     public void booted(NodeId node, Process process) {
-        BlockServer before = state.disks().get(node);
+        BlockServer before = state.disk(node);
         if (before != null && process instanceof BlockServer server) {
             earlier.put(node, before);
             bootedAt.put(node, server.now());
@@ -69,6 +69,7 @@ final class CopiesKept implements Invariant {
             if (names != null && names.uses(id) && !BlockStore.DAMAGED.equals(reason)) {
                 long left = disks.keySet().stream()
                         .filter(other -> !other.equals(node) && hasOrHad(other, id, server))
+                        .limit(server.options().writeQuorum())
                         .count();
                 if (left < server.options().writeQuorum()) {
                     return node + " freed its copy of a block of " + path(id, names) + ", since " + reason + "; " + left
@@ -83,7 +84,7 @@ final class CopiesKept implements Invariant {
 
     /** Returns whether a server has a block, or may have had it when it was asked, and has lost its disk since. */
     private boolean hasOrHad(NodeId node, BlockId id, BlockServer asking) {
-        BlockServer now = state.disks().get(node);
+        BlockServer now = state.disk(node);
         BlockServer before = earlier.get(node);
         long justNow = asking.now() - 2 * asking.options().blockTimeout();
         return (now != null && now.store().contains(id))

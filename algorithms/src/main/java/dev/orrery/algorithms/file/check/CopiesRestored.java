@@ -49,9 +49,12 @@ final class CopiesRestored extends FileInvariant {
     @Override
     @Nullable
     String check(Namespace names, Map<NodeId, BlockServer> disks) {
+        if (!isHealed) {
+            return null;
+        }
         Map<NodeId, BlockServer> running = state().running();
-        running.keySet().retainAll(names.view().members());
-        if (!isHealed || running.isEmpty()) {
+        running.keySet().removeIf(server -> !names.view().has(server));
+        if (running.isEmpty()) {
             return null;
         }
         BlockServer any = running.values().iterator().next();

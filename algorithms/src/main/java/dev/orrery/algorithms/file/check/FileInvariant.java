@@ -13,6 +13,9 @@ abstract class FileInvariant implements Invariant {
     /** The number of files, directories and copies of blocks for which the invariant is checked at each opportunity. */
     private static final int FEW = 1_000;
 
+    /** The same for block servers. */
+    private static final int FEW_SERVERS = 100;
+
     private final FileSystemState state = new FileSystemState();
     private long skipped;
 
@@ -45,11 +48,14 @@ abstract class FileInvariant implements Invariant {
 
     @Override
     public final @Nullable String swept() {
+        if (++skipped * FEW_SERVERS < state.servers()) {
+            return null;
+        }
         Map<NodeId, BlockServer> disks = state.disks();
         long size = disks.values().stream()
                 .mapToLong(server -> server.store().ids().size())
                 .sum();
-        return ++skipped * FEW < size ? null : checkNow(disks);
+        return skipped * FEW < size ? null : checkNow(disks);
     }
 
     private @Nullable String checkNow(Map<NodeId, BlockServer> disks) {

@@ -33,6 +33,9 @@ public final class FileSystemState {
     /** The incarnations before {@link #disks}, the latest first, for explanations. */
     private final Map<NodeId, Deque<BlockServer>> earlier = new TreeMap<>();
 
+    /** The block servers whose latest incarnation is not in {@link #disks} yet. */
+    private final Set<NodeId> starting = new TreeSet<>();
+
     private final Set<NodeId> down = new TreeSet<>();
 
     /** A block of a file, with its first byte there. */
@@ -49,13 +52,20 @@ public final class FileSystemState {
         if (process instanceof MetadataServer server) {
             metadata.put(node, server);
         } else if (process instanceof BlockServer server) {
+            disk(node);
             blocks.put(node, server);
+            starting.add(node);
         }
     }
 
     /** Returns whether servers are in zones, which may differ in size. */
     boolean hasZones() {
         return blocks.values().stream().anyMatch(BlockServer::isInZone);
+    }
+
+    /** Returns the number of block servers. */
+    int servers() {
+        return blocks.size();
     }
 
     /** Records that a server is down. */
@@ -78,19 +88,26 @@ public final class FileSystemState {
 
     /** Returns the processes that know what is on the disk of each block server. */
     public Map<NodeId, BlockServer> disks() {
-        blocks.forEach((node, server) -> {
-            if (server.isRunning()) {
-                BlockServer before = disks.put(node, server);
-                if (before != null && before != server) {
-                    Deque<BlockServer> all = earlier.computeIfAbsent(node, first -> new ArrayDeque<>());
-                    all.addFirst(before);
-                    if (all.size() > MAX_EARLIER) {
-                        all.removeLast();
-                    }
+        List.copyOf(starting).forEach(this::disk);
+        return disks;
+    }
+
+    /** Returns the process that knows what is on the disk of a block server; null if none has read it yet. */
+    @Nullable
+    BlockServer disk(NodeId node) {
+        BlockServer server = starting.contains(node) ? blocks.get(node) : null;
+        if (server != null && server.isRunning()) {
+            starting.remove(node);
+            BlockServer before = disks.put(node, server);
+            if (before != null) {
+                Deque<BlockServer> all = earlier.computeIfAbsent(node, first -> new ArrayDeque<>());
+                all.addFirst(before);
+                if (all.size() > MAX_EARLIER) {
+                    all.removeLast();
                 }
             }
-        });
-        return disks;
+        }
+        return disks.get(node);
     }
 
     /** Returns how servers have lost their copies of a block, in words, such as {@code n4 and n6 freed their copies, since …}. */
@@ -145,7 +162,7 @@ public final class FileSystemState {
     public Map<NodeId, BlockServer> running() {
         Map<NodeId, BlockServer> running = new TreeMap<>(disks());
         running.keySet().removeAll(down);
-        running.values().removeIf(server -> !blocks.containsValue(server));
+        running.keySet().removeAll(starting);
         return running;
     }
 

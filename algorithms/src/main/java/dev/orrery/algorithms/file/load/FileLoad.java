@@ -160,9 +160,7 @@ public final class FileLoad implements Observer {
     }
 
     private static List<NodeId> without(View some, View others) {
-        List<NodeId> rest = new ArrayList<>(some.members());
-        rest.removeAll(others.members());
-        return rest;
+        return some.members().stream().filter(server -> !others.has(server)).toList();
     }
 
     private long copiedBytes() {

@@ -23,6 +23,10 @@ final class ApplicationBenchmarks {
                 events("lock-db", LOCK_DB),
                 events("raft-txn", RAFT_TXN),
                 events("ring-fs", RING_FS),
+                new BenchmarkCase(
+                        "ring-fs of 10000 servers, vs. 1000",
+                        () -> SweepBenchmarks.checked(largeFileSystem(10_000)),
+                        () -> SweepBenchmarks.checked(largeFileSystem(1_000))),
                 run("lock-db, 10 s with faults", LOCK_DB),
                 run("raft-txn, 10 s with faults", RAFT_TXN));
     }
@@ -36,6 +40,16 @@ final class ApplicationBenchmarks {
             workload: {name: %s, clients: 5, rate: 50/s, keys: {count: 16, distribution: zipfian}}
             nemesis: {profile: all, swarm: true, intensity: 40%%}
             """, system, system, SERVERS, workload);
+    }
+
+    /** Returns a file system of many servers, most of which only send heartbeats and compare their copies. */
+    private static String largeFileSystem(int servers) {
+        return String.format(Locale.ROOT, """
+            name: large
+            system: {name: ring-fs, nodes: %d}
+            duration: 2s
+            workload: {name: files, clients: 10, rate: 100/s}
+            """, servers);
     }
 
     private static BenchmarkCase events(String name, String scenario) {
