@@ -38,11 +38,26 @@ final class ProcessBenchmarks {
                         () -> new ProcessWork(ONE_SECOND, 1, "run", "--seed", "1"),
                         () -> new ProcessWork("", 1, "--version")),
                 new BenchmarkCase(
+                        "process: run with 15000 faults, vs. 1500",
+                        FigureUnit.MILLISECONDS,
+                        () -> new ProcessWork(withFaults(15_000), 1, "run", "--seed", "1"),
+                        () -> new ProcessWork(withFaults(1_500), 1, "run", "--seed", "1")),
+                new BenchmarkCase(
                         "process: sweep of 600 seeds, per run",
                         FigureUnit.MILLISECONDS,
                         () -> new ProcessWork(
                                 SweepBenchmarks.SCENARIO, SWEPT_SEEDS, "sweep", "--seeds", String.valueOf(SWEPT_SEEDS)),
                         () -> SweepBenchmarks.runs(SweepBenchmarks.SCENARIO)));
+    }
+
+    /** Returns a scenario with a list of faults, as the plan of a long run has it: one begins every 4 ms. */
+    private static String withFaults(int count) {
+        List<String> kinds = List.of("pause: {}", "delay: {by: 1ms}", "partition: {}");
+        StringBuilder text = new StringBuilder(ONE_SECOND.replace("1s", 4 * count + "ms")).append("faults:\n");
+        for (int i = 0; i < count; i++) {
+            text.append("  - {" + kinds.get(i % kinds.size()) + ", at: " + 4 * i + "ms, for: 2ms}\n");
+        }
+        return text.toString();
     }
 
     /** One process after the other. */

@@ -3,17 +3,18 @@ package dev.orrery.scenarios.language.form;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlReader;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Reads and writes YAML in one line: quotes texts, and parses the defaults of the table of keys. */
 public final class Flow {
     /** Texts that never need quotes: letters, digits, and a few signs without a meaning in YAML. */
-    private static final String PLAIN = "[A-Za-z0-9][A-Za-z0-9 ._/+%-]*";
+    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9][A-Za-z0-9 ._/+%-]*");
 
     private Flow() {}
 
     /** Returns a text as a YAML value, in quotes if it needs them. */
     public static String text(String text) {
-        if (text.matches(PLAIN) && text.equals(text.strip())) {
+        if (PLAIN.matcher(text).matches() && text.equals(text.strip())) {
             return text;
         }
         StringBuilder quoted = new StringBuilder("\"");
@@ -41,8 +42,7 @@ public final class Flow {
      * @throws IllegalArgumentException if the text is not YAML
      */
     public static YamlNode node(String yaml) {
-        boolean plain = yaml.matches(PLAIN);
-        if (plain) {
+        if (PLAIN.matcher(yaml).matches()) {
             return new YamlNode.Scalar(yaml, true, 1, 1, yaml.length());
         }
         return YamlReader.parse(yaml);
@@ -50,12 +50,12 @@ public final class Flow {
 
     /** Reads an example of the table of keys, which must be valid. */
     public static <T> T read(Form<T> form, String yaml) {
-        return read(form, yaml, Scope.ofTable());
+        return read(form, node(yaml), Scope.ofTable());
     }
 
     /** Reads a default or an example of the table of keys, which must be valid. */
-    static <T> T read(Form<T> form, String yaml, Scope scope) {
-        T value = form.read(node(yaml), scope);
+    static <T> T read(Form<T> form, YamlNode yaml, Scope scope) {
+        T value = form.read(yaml, scope);
         if (value == null) {
             throw new IllegalStateException("the table of keys has '" + yaml + "', which is not " + form.expected());
         }

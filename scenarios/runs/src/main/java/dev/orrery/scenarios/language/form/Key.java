@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language.form;
 
+import dev.orrery.scenarios.language.YamlNode;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,9 @@ public final class Key<R, T> {
     private boolean allowsEmpty;
     private int readingOrder;
     private @Nullable String defaultValue;
+    /** The parsed default, from its first use on. It is immutable, so threads may race to set it. */
+    private @Nullable YamlNode defaultNode;
+
     private String defaultDescription = "";
     private List<String> examples = List.of();
     private String exampleSiblings = "";
@@ -138,6 +142,20 @@ public final class Key<R, T> {
     /** Returns the value of a key that is left out, in one line of YAML; null if there is no default. */
     public @Nullable String defaultValue() {
         return defaultValue;
+    }
+
+    /** Returns the value of a key that is left out; null if there is no default. */
+    @Nullable
+    T readDefault(Scope scope) {
+        if (defaultValue == null) {
+            return null;
+        }
+        YamlNode node = defaultNode;
+        if (node == null) {
+            node = Flow.node(defaultValue);
+            defaultNode = node;
+        }
+        return Flow.read(form, node, scope);
     }
 
     /** Returns what happens if the key is left out, in a few words; empty if the default value says it. */

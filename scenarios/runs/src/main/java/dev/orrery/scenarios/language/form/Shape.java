@@ -280,7 +280,6 @@ public final class Shape<R> implements Form<R> {
     }
 
     private <T> boolean read(Key<R, T> key, Values values, Scope scope) {
-        String initial = key.defaultValue();
         T value;
         if (values.isLeftEmpty(key)) {
             return false;
@@ -292,9 +291,10 @@ public final class Shape<R> implements Form<R> {
             if (value == null) {
                 return false;
             }
-        } else if (initial != null) {
-            value = Flow.read(key.form(), initial, scope);
         } else {
+            value = key.readDefault(scope);
+        }
+        if (value == null) {
             if (key.isRequired() && !values.isMeant(key)) {
                 String message = "the key '" + key + "' is missing: expected "
                         + key.form().expected();
@@ -347,12 +347,9 @@ public final class Shape<R> implements Form<R> {
 
     private static <R, T> @Nullable String written(Key<R, T> key, R whole) {
         T value = key.of(whole);
-        if (value == null) {
-            return null;
-        }
-        String initial = key.defaultValue();
-        boolean isInitial = initial != null && value.equals(Flow.read(key.form(), initial, Scope.ofTable()));
-        return isInitial ? null : key.form().write(value);
+        return value == null || value.equals(key.readDefault(Scope.ofTable()))
+                ? null
+                : key.form().write(value);
     }
 
     @Override

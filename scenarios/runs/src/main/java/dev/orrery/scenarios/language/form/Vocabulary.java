@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,15 +15,18 @@ import org.jspecify.annotations.Nullable;
  * @param what a noun for the named thing, such as node
  * @param code the error of an unknown name
  * @param known returns all names; while they are not known, any name is accepted
- * @param allowed the JSON Schema
+ * @param allowed returns the JSON Schema
  */
 public record Vocabulary(
-        String what, ProblemCode code, Function<Scope, Optional<Collection<String>>> known, Map<String, Object> allowed)
+        String what,
+        ProblemCode code,
+        Function<Scope, Optional<Collection<String>>> known,
+        Supplier<Map<String, Object>> allowed)
         implements Form<String> {
 
     /** Creates a vocabulary that depends on other keys, so that a schema can only demand a text. */
     public Vocabulary(String what, ProblemCode code, Function<Scope, Optional<Collection<String>>> known) {
-        this(what, code, known, Definitions.object("type", "string"));
+        this(what, code, known, () -> Definitions.object("type", "string"));
     }
 
     @Override
@@ -56,6 +60,6 @@ public record Vocabulary(
 
     @Override
     public Map<String, Object> schema(Definitions definitions) {
-        return allowed;
+        return allowed.get();
     }
 }

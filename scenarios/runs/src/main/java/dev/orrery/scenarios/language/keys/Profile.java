@@ -34,30 +34,44 @@ public enum Profile {
     static final String ABOUT = "about";
 
     private final String example;
-    private final String text;
+    private final String file;
 
-    @SuppressWarnings("ImmutableEnumChecker") // Only the constructor adds to it.
-    private final Map<String, Mapping> parts = new LinkedHashMap<>();
+    @SuppressWarnings("ImmutableEnumChecker") // It is set once, and never changed.
+    private volatile @Nullable Map<String, Mapping> parsed;
 
     Profile(String file, String example) {
         this.example = example;
-        text = YamlReader.resource(Profile.class, file);
-        for (Entry entry : ((Mapping) YamlReader.parse(text)).entries()) {
-            parts.put(entry.key().text(), (Mapping) entry.value());
+        this.file = file;
+    }
+
+    private String text() {
+        return YamlReader.resource(Profile.class, file);
+    }
+
+    /** Returns the profiles by name. The file is parsed at the first call, since most scenarios take none. */
+    private Map<String, Mapping> parts() {
+        Map<String, Mapping> parts = parsed;
+        if (parts == null) {
+            parts = new LinkedHashMap<>();
+            for (Entry entry : ((Mapping) YamlReader.parse(text())).entries()) {
+                parts.put(entry.key().text(), (Mapping) entry.value());
+            }
+            parsed = parts;
         }
+        return parts;
     }
 
     /** Returns the profile with a name; null if there is none. */
     @Nullable
     Mapping find(String name) {
-        return parts.get(name);
+        return parts().get(name);
     }
 
     /** Returns the names with their descriptions. */
     public Map<String, String> descriptions() {
         Map<String, String> descriptions = new LinkedHashMap<>();
-        parts.forEach(
-                (name, part) -> descriptions.put(name, ((Scalar) Objects.requireNonNull(part.find(ABOUT))).text()));
+        parts().forEach((name, part) ->
+                descriptions.put(name, ((Scalar) Objects.requireNonNull(part.find(ABOUT))).text()));
         return descriptions;
     }
 
@@ -77,6 +91,9 @@ public enum Profile {
 
     /** Returns the names of the profiles that the text of a scenario takes. */
     public static List<String> namedIn(String scenario) {
+        if (!scenario.contains(SystemKeys.LIKE.name()) && !scenario.contains(ScenarioKeys.PROFILE.name())) {
+            return List.of();
+        }
         Mapping root = (Mapping) YamlReader.parse(scenario);
         Stream<@Nullable YamlNode> product = root.find("system") instanceof Mapping system
                 ? Stream.of(system.find(SystemKeys.LIKE.name()))
@@ -92,13 +109,13 @@ public enum Profile {
     /** Returns the product that the text of a scenario names, or a value that is set in it; empty if there is none. */
     public static String product(String scenario, Overrides overrides) {
         String product = namedIn(scenario).stream()
-                .filter(PRODUCT.parts::containsKey)
+                .filter(PRODUCT.parts()::containsKey)
                 .findFirst()
                 .orElse("");
         for (String argument : overrides.arguments()) {
             String value = argument.substring(argument.indexOf('=') + 1);
             if (argument.matches("system(\\.like|\\.name)?=.*")) {
-                product = PRODUCT.parts.keySet().stream()
+                product = PRODUCT.parts().keySet().stream()
                         .filter(value::contains)
                         .findFirst()
                         .orElse("");
@@ -110,13 +127,13 @@ public enum Profile {
     /** Returns a profile as it stands in its file, with the sources of its figures; empty if none has this name. */
     public static Optional<String> explain(String name) {
         return Arrays.stream(values())
-                .filter(kind -> kind.parts.containsKey(name))
+                .filter(kind -> kind.parts().containsKey(name))
                 .findFirst()
                 .map(kind -> kind.section(name));
     }
 
     private String section(String name) {
-        List<String> lines = text.lines().toList();
+        List<String> lines = text().lines().toList();
         int first = lines.indexOf(name + ":");
         int end = first + 1;
         while (end < lines.size() && lines.get(end).startsWith(" ")) {

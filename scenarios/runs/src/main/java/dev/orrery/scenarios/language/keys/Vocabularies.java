@@ -22,21 +22,21 @@ final class Vocabularies {
             "system",
             ProblemCode.UNKNOWN_SYSTEM,
             scope -> Optional.of(Catalog.in(scope).systems().keySet()),
-            described(systems()));
+            () -> described(systems()));
 
     /** Workloads. */
     static final Vocabulary WORKLOAD = new Vocabulary(
             "workload",
             ProblemCode.UNKNOWN_WORKLOAD,
             scope -> Optional.of(Catalog.in(scope).workloads().keySet()),
-            described(workloads()));
+            () -> described(workloads()));
 
     /** Studies on the class path. */
     static final Vocabulary STUDY = new Vocabulary(
             "study",
             ProblemCode.UNKNOWN_STUDY,
             scope -> Optional.of(Catalog.onClassPath().studies().keySet()),
-            described(studies()));
+            () -> described(studies()));
 
     /** Servers. */
     static final Vocabulary SERVER =
@@ -80,12 +80,11 @@ final class Vocabularies {
 
     /** Returns the names of the profiles of a kind. */
     static Vocabulary profile(String what, Profile kind) {
-        Map<String, String> descriptions = kind.descriptions();
         return new Vocabulary(
                 what,
                 ProblemCode.UNKNOWN_PROFILE,
-                scope -> Optional.of(descriptions.keySet()),
-                Choice.oneOf(descriptions));
+                scope -> Optional.of(kind.descriptions().keySet()),
+                () -> Choice.oneOf(kind.descriptions()));
     }
 
     private static Optional<Collection<String>> nodes(Scope scope) {
