@@ -57,7 +57,7 @@ final class Connections {
 
     /** Answers the client of a command that was applied, unless this server leads and does so anyway. */
     void applied(Command command, @Nullable Object response) {
-        NodeId client = pending.remove(command);
+        NodeId client = pending.isEmpty() ? null : pending.remove(command);
         if (client != null) {
             answered.put(client, command.sequenceNum());
             if (!server.isLeader()) {

@@ -4,7 +4,6 @@ import static dev.orrery.algorithms.Assertions.holds;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +76,7 @@ public final class RaftLog implements LogView {
         // All elements up to size are set, so the copy holds no null.
         @SuppressWarnings("NullAway")
         Entry[] copy = Arrays.copyOfRange(entries, from, from + count);
-        return Collections.unmodifiableList(Arrays.asList(copy));
+        return List.of(copy);
     }
 
     /** Adds an entry at the end. */
