@@ -37,4 +37,9 @@ public record FileOptions(
     public long grace() {
         return 2 * WRITE_TIMEOUTS * blockTimeout;
     }
+
+    /** Returns the time in which a server with so many blocks looks for unused ones once: a pause, and a timeout for each page of them. */
+    public long collectingRound(long blocks) {
+        return grace() + blocks / Namespace.PAGE * blockTimeout;
+    }
 }

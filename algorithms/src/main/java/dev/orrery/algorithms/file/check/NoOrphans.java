@@ -2,6 +2,7 @@ package dev.orrery.algorithms.file.check;
 
 import dev.orrery.algorithms.file.BlockId;
 import dev.orrery.algorithms.file.BlockServer;
+import dev.orrery.algorithms.file.FileOptions;
 import dev.orrery.algorithms.file.Namespace;
 import dev.orrery.algorithms.file.check.FileSystemState.FileBlock;
 import dev.orrery.sim.check.Counted;
@@ -25,6 +26,9 @@ final class NoOrphans extends FileInvariant {
 
     /** By server and block without a file: the time from which on it was seen there, by the clock of the server. */
     private final Map<NodeId, Map<BlockId, Long>> orphans = new TreeMap<>();
+
+    /** By server: the highest number of blocks that it had since the heal. */
+    private final Map<NodeId, Long> mostBlocks = new TreeMap<>();
 
     private boolean isHealed;
     private long within;
@@ -52,7 +56,7 @@ final class NoOrphans extends FileInvariant {
         FileSystemState.blocks(names, 1).stream().map(FileBlock::id).forEach(used::add);
         for (Map.Entry<NodeId, BlockServer> each : state().running().entrySet()) {
             BlockServer server = each.getValue();
-            long allowed = Math.max(within, ROUNDS * server.options().grace());
+            long allowed = allowed(each.getKey(), server);
             Map<BlockId, Long> before = orphans.getOrDefault(each.getKey(), Collections.emptyMap());
             Map<BlockId, Long> now = new LinkedHashMap<>();
             for (BlockId id : server.store().ids()) {
@@ -69,6 +73,13 @@ final class NoOrphans extends FileInvariant {
             orphans.put(each.getKey(), now);
         }
         return null;
+    }
+
+    /** Returns the time that a server has to free a block. With thousands of blocks, it needs the rest of one round and the whole next one. */
+    private long allowed(NodeId node, BlockServer server) {
+        long blocks = mostBlocks.merge(node, (long) server.store().ids().size(), Math::max);
+        FileOptions options = server.options();
+        return Math.max(within, Math.max(ROUNDS * options.grace(), 2 * options.collectingRound(blocks)));
     }
 
     @Override
