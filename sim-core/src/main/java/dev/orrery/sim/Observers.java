@@ -20,7 +20,11 @@ final class Observers implements ReportListener {
     }
 
     void add(Observer observer) {
-        observers.add(observer);
+        if (observer instanceof ObserverList list) {
+            list.all().forEach(this::add);
+        } else {
+            observers.add(observer);
+        }
     }
 
     @Override
