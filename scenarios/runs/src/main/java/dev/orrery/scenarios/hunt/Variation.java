@@ -36,6 +36,7 @@ import dev.orrery.sim.workload.Rate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Draws a variation of a scenario: other faults, load and network, and other values of options that the scenario does not set. */
 public final class Variation {
@@ -49,6 +50,9 @@ public final class Variation {
 
     /** The kinds of every second fault, since most bugs need a crash or a partition. */
     private static final List<String> USUAL = List.of("kill", "partition");
+
+    /** The kinds of faults that hit clients. */
+    private static final List<String> OF_CLIENTS = List.of("kill", "stop", "pause", "slow", "partition", "clog");
 
     /** The roles of a server on which the others depend. */
     private static final List<String> LEADERS = List.of("leader", "primary");
@@ -226,16 +230,41 @@ public final class Variation {
         for (int i = 0; i < more; i++) {
             faults.add(fault(random("fault " + i)));
         }
+        RandomStream ofClient = random("fault of a client");
+        if (ofClient.below(3) == 0) {
+            faults.add(faultOfClient(ofClient));
+        }
         return new FaultPlan(faults, nemesis, own.heal());
+    }
+
+    /** Returns a fault that hits one client again and again. */
+    private PlannedFault faultOfClient(RandomStream random) {
+        long period = period(random);
+        long length = logarithmic(random, period / 10, period - 1);
+        String client = "c" + random.between(1, base.workload().load().clients());
+        Fault fault = survivable(random, () -> OF_CLIENTS, length).aimedAt(Target.nodes(client));
+        return planned(fault, repeated(random, period, MAX_TIMES), length);
+    }
+
+    private long period(RandomStream random) {
+        return logarithmic(random, SHORTEST_PERIOD, Math.max(SHORTEST_PERIOD, end / 3));
+    }
+
+    private static Timing repeated(RandomStream random, long period, long times) {
+        return new Timing.Every(new DurationRange(period, 2 * period), random.between(period, 2 * period), times);
+    }
+
+    private static PlannedFault planned(Fault fault, Timing timing, long length) {
+        return new PlannedFault(fault, timing, fault.lasts() ? DurationRange.exactly(length) : null);
     }
 
     /** Returns a fault with the parameters of an example, which happens again and again: after some time, or at an event of the system. */
     private PlannedFault fault(RandomStream random) {
-        long period = logarithmic(random, SHORTEST_PERIOD, Math.max(SHORTEST_PERIOD, end / 3));
+        long period = period(random);
         long length = logarithmic(random, period / 10, period - 1);
         SystemProvider system = base.system().provider();
         boolean atEvent = !system.events().isEmpty() && random.below(4) == 0;
-        Fault drawn = survivable(random, length);
+        Fault drawn = survivable(random, () -> random.below(2) == 0 ? USUAL : FaultKeys.simpleKinds(), length);
         boolean changesMembers = drawn.action() instanceof MembershipFault;
         long times = random.between(1, changesMembers ? MAX_CHANGES : MAX_TIMES);
         Timing timing = atEvent
@@ -245,19 +274,17 @@ public final class Variation {
                         null,
                         new DurationRange(0, period),
                         times))
-                : new Timing.Every(new DurationRange(period, 2 * period), random.between(period, 2 * period), times);
-        Fault fault = drawn.aimedAt(changesMembers ? Target.one() : target(random, atEvent));
-        return new PlannedFault(fault, timing, fault.lasts() ? DurationRange.exactly(length) : null);
+                : repeated(random, period, times);
+        return planned(drawn.aimedAt(changesMembers ? Target.one() : target(random, atEvent)), timing, length);
     }
 
     /**
      * Returns a fault that the system is made for, after which nothing is lost for good: what a system survives beyond that, only its scenario can say. A server that is
      * removed keeps running.
      */
-    private Fault survivable(RandomStream random, long length) {
+    private Fault survivable(RandomStream random, Supplier<List<String>> kinds, long length) {
         while (true) {
-            List<String> names = random.below(2) == 0 ? USUAL : FaultKeys.simpleKinds();
-            String name = random.pick(names);
+            String name = random.pick(kinds.get());
             if (!base.system().provider().tolerates(name)) {
                 continue;
             }
