@@ -631,6 +631,52 @@
       </properties>
     </profile>
 
+    <!--
+      Are the tests sharp enough? PIT changes classes in small ways, and lists the changes that no test notices in target/pit-reports.
+      The commands are in sim-core/README.md for the checks, and in scenarios/docs/sweeps.md for the campaign.
+    -->
+    <profile>
+      <id>mutation</id>
+      <properties>
+        <mutation.of>dev.orrery.sim.check.*</mutation.of>
+        <mutation.by>dev.orrery.sim.check.*</mutation.by>
+        <mutation.perClass>1000</mutation.perClass>
+        <mutation.family>none</mutation.family>
+        <mutation.seeds>20</mutation.seeds>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>${pitest.version}</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>${pitest-junit5-plugin.version}</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <targetClasses>${mutation.of}</targetClasses>
+              <targetTests>${mutation.by}</targetTests>
+              <crossModule>true</crossModule>
+              <failWhenNoMutations>false</failWhenNoMutations>
+              <!-- Planted bugs, and what only describes a run. -->
+              <excludedClasses>*Mutants*</excludedClasses>
+              <excludedMethods>describe,toString</excludedMethods>
+              <features>+CLASSLIMIT(limit[${mutation.perClass}])</features>
+              <!-- Not those of Surefire, which name tags and do without the optimising compiler. -->
+              <parseSurefireConfig>false</parseSurefireConfig>
+              <jvmArgs>-XX:+UseSerialGC,-Xmx2g,-Dmutation.family=${mutation.family},-Dmutation.seeds=${mutation.seeds}</jvmArgs>
+              <outputFormats>HTML,CSV</outputFormats>
+              <timestampedReports>false</timestampedReports>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <!-- How much of each module its own tests run: `mvn -Pcoverage verify` writes target/site/jacoco. -->
     <profile>
       <id>coverage</id>

@@ -24,43 +24,4 @@
       <artifactId>HdrHistogram</artifactId>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <!--
-      Are the tests of the checks as sharp as the checks? This changes them in small ways and lists the changes that no
-      test notices, in target/pit-reports; README.md has the command for one package after the other.
-    -->
-    <profile>
-      <id>mutation</id>
-      <properties>
-        <mutation.of>dev.orrery.sim.check.*</mutation.of>
-        <mutation.by>dev.orrery.sim.check.*</mutation.by>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.pitest</groupId>
-            <artifactId>pitest-maven</artifactId>
-            <version>${pitest.version}</version>
-            <dependencies>
-              <dependency>
-                <groupId>org.pitest</groupId>
-                <artifactId>pitest-junit5-plugin</artifactId>
-                <version>${pitest-junit5-plugin.version}</version>
-              </dependency>
-            </dependencies>
-            <configuration>
-              <targetClasses>
-                <targetClass>${mutation.of}</targetClass>
-              </targetClasses>
-              <targetTests>
-                <targetTest>${mutation.by}</targetTest>
-              </targetTests>
-              <timestampedReports>false</timestampedReports>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>
