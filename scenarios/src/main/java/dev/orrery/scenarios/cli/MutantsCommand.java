@@ -5,7 +5,6 @@ import dev.orrery.algorithms.mutant.Mutants;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.campaign.Campaign;
 import dev.orrery.scenarios.campaign.CampaignResult;
-import dev.orrery.scenarios.campaign.ChosenHoles;
 import dev.orrery.scenarios.campaign.MutantFamily;
 import dev.orrery.scenarios.campaign.MutantsPage;
 import dev.orrery.scenarios.cli.options.OutputOptions;
@@ -246,7 +245,7 @@ final class MutantsCommand implements Callable<Integer> {
         }
         table.add(each, finding, hunted, shrunk, file);
         if (coverage && failure == null) {
-            table.printHoles(each, ChosenHoles.withoutReason(each, finding.holes()));
+            table.printHoles(each, finding.holes());
         }
         if (!finding.complete()) {
             table.printResume("--family " + each + (correct ? " --correct" : " --mutant " + code) + " --after "

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that the holes of a run of Raft are named. */
 final class HolesTest {
+    private static final long DURATION_NANOS = 2_000_000_000L;
     private static final String QUIET = """
             name: quiet
             system: {name: raft-kv, nodes: 3}
@@ -28,6 +29,10 @@ final class HolesTest {
             """;
 
     private static List<Hole> holes(String yaml) throws IOException {
+        return Holes.of(coverage(yaml), DURATION_NANOS);
+    }
+
+    private static Coverage coverage(String yaml) throws IOException {
         ScenarioReader.Reading reading =
                 ScenarioReader.read("test", new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8)));
         assertNotNull(reading.scenario(), () -> yaml + reading.problems());
@@ -37,7 +42,7 @@ final class HolesTest {
         Coverage coverage = new Coverage();
         coverage.addPossible(reading.scenario());
         coverage.add(log);
-        return Holes.of(coverage, reading.scenario().duration());
+        return coverage;
     }
 
     private static Optional<Hole> hole(List<Hole> holes, String what) {
@@ -46,6 +51,18 @@ final class HolesTest {
 
     private static List<String> names(String yaml, String what) throws IOException {
         return hole(holes(yaml), what).map(Hole::names).orElse(List.of());
+    }
+
+    @Test
+    void optionsThatWereNeverChangedTogetherAreNamed() throws IOException {
+        Coverage coverage = coverage(QUIET.replace("nodes: 3", "nodes: 3, options: {reads: read-index, heartbeat: 20ms}"));
+        coverage.add(coverage(QUIET.replace("nodes: 3", "nodes: 3, options: {reads: read-index, snapshot-after: 5}")));
+
+        assertEquals(
+                List.of("heartbeat with snapshot-after"),
+                hole(Holes.of(coverage, DURATION_NANOS), "pairs of options")
+                        .orElseThrow()
+                        .names());
     }
 
     @Test

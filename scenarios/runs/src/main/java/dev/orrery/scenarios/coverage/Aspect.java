@@ -23,7 +23,9 @@ public enum Aspect {
     /** The system, and the workload. */
     SYSTEMS,
     /** An option of the system, and its value. */
-    OPTIONS;
+    OPTIONS,
+    /** A system with an option that differs from its default, such as {@code raft-kv reads}, and each such option of the same run. */
+    PAIRS;
 
     /** Returns the key in documents. */
     String key() {

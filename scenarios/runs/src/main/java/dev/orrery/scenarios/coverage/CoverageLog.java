@@ -66,6 +66,10 @@ public final class CoverageLog implements Observer {
         }
         run.reached().forEach(situation -> add(Aspect.SITUATIONS, situation, ""));
         run.result().system().options().forEach((option, value) -> add(Aspect.OPTIONS, option, value));
+        List<String> changed = run.changedOptions();
+        for (String option : changed) {
+            changed.forEach(other -> add(Aspect.PAIRS, run.result().system().name() + " " + option, other));
+        }
     }
 
     /** Adds the role that each node had when a fault hit it. */

@@ -79,6 +79,7 @@ public final class Holes {
         found.addRoles();
         found.addMoments();
         found.addOptions();
+        found.addPairs();
         return List.copyOf(found.holes);
     }
 
@@ -236,6 +237,21 @@ public final class Holes {
                 .findFirst()
                 .orElse("");
         add("changed options", List.copyOf(constant.keySet()), remedy);
+    }
+
+    /** Adds the pairs of a system's options of which each was changed in some run, but never both in one. */
+    private void addPairs() {
+        Map<String, Map<String, Long>> pairs = coverage.table(Aspect.PAIRS);
+        List<String> missing = new ArrayList<>();
+        pairs.forEach((first, together) -> {
+            String system = first.substring(0, first.indexOf(' ') + 1);
+            pairs.keySet().stream()
+                    .filter(second -> second.startsWith(system) && second.compareTo(first) > 0)
+                    .map(second -> second.substring(system.length()))
+                    .filter(option -> !together.containsKey(option))
+                    .forEach(option -> missing.add(first.substring(system.length()) + " with " + option));
+        });
+        add("pairs of options", missing, "");
     }
 
     private List<String> never(Aspect aspect) {

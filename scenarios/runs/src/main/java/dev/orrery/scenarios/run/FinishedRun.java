@@ -12,10 +12,12 @@ import dev.orrery.sim.fault.FaultInjector;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.network.Delivery;
+import dev.orrery.sim.system.Option;
 import dev.orrery.sim.trace.Trace;
 import dev.orrery.sim.trace.TraceHeader;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A finished run: its result, and the data that is too large for a result. */
@@ -56,6 +58,15 @@ public final class FinishedRun {
      */
     public Scenario executedScenario() {
         return FaultReport.executed(scenario, result.source().seed(), faults.executedPlan());
+    }
+
+    /** Returns the names of the system's options that differ from their defaults. */
+    public List<String> changedOptions() {
+        Map<String, String> texts = result.system().options();
+        return scenario.system().provider().options().stream()
+                .filter(option -> !option.initial().equals(texts.get(option.name())))
+                .map(Option::name)
+                .toList();
     }
 
     /** Returns the executed faults, in the order of their beginning. */

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.scenarios.campaign.CampaignResult;
+import dev.orrery.scenarios.campaign.ChosenHoles;
 import dev.orrery.scenarios.campaign.MutantFamily;
 import dev.orrery.scenarios.coverage.Holes.Hole;
 import dev.orrery.scenarios.document.JsonText;
@@ -106,12 +107,22 @@ public final class MutantsTable {
         }
     }
 
-    /** Prints what no run of a family's campaign has tried. */
-    public void printHoles(MutantFamily family, List<Hole> holes) {
+    /** Prints what no run of a family's campaign has tried. What is left out for a reason is only counted, unless the output is verbose. */
+    public void printHoles(MutantFamily family, List<Hole> all) {
+        List<Hole> holes = output.verbose() ? all : ChosenHoles.withoutReason(family, all);
         rows.get(rows.size() - 1).put("holes", holes.stream().map(Hole::json).toList());
         if (!output.json()) {
             output.print(CoverageSummary.lines("the campaign of " + family, holes));
+            long chosen = names(all) - names(holes);
+            if (chosen > 0) {
+                output.print(
+                        List.of("Left out for a reason: " + Numbers.count(chosen, "case") + ", which --verbose names"));
+            }
         }
+    }
+
+    private static long names(List<Hole> holes) {
+        return holes.stream().mapToLong(hole -> hole.names().size()).sum();
     }
 
     /** Prints the options that resume an interrupted campaign. */
