@@ -13,7 +13,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -31,6 +31,7 @@ public final class ClassArchive {
     private static final List<String> COMMANDS = List.of(
             "--help",
             "run raft-leader-isolated --seed 1 --out runs",
+            "sweep raft-leader-isolated --seeds 2 --out runs",
             "validate raft-leader-isolated",
             "list systems",
             "explain workload.rate",
@@ -109,21 +110,17 @@ public final class ClassArchive {
     }
 
     private static Path create(Path work) throws IOException, InterruptedException {
-        Set<String> classes = new LinkedHashSet<>();
+        List<String> classes = new ArrayList<>();
         for (String command : COMMANDS) {
             ProcessBuilder recording =
                     java(work, "-XX:DumpLoadedClassList=loaded", "-Dorrery.archive=", Start.class.getName());
             recording.command().addAll(List.of(command.split(" ", -1)));
             recording.start().waitFor();
             Path loaded = work.resolve("loaded");
-            for (String line : Files.exists(loaded) ? Files.readAllLines(loaded) : List.<String>of()) {
-                // Without the numbers, which differ between recordings, and without the calls resolved beforehand,
-                // which would
-                // link picocli's classes and so shut them out.
-                if (!line.startsWith("@cp ")) {
-                    classes.add(line.replaceFirst(" id: .*", ""));
-                }
-            }
+            List<String> lines = Files.exists(loaded) ? archivable(Files.readAllLines(loaded)) : List.of();
+            // Not a set: a method reference that occurs twice in a class needs its line twice.
+            Set<String> known = new HashSet<>(classes);
+            lines.stream().filter(line -> !known.contains(line)).forEach(classes::add);
         }
         Files.write(work.resolve("classes"), classes);
         int exitCode = java(work, "-Xshare:dump", "-XX:SharedClassListFile=classes", "-XX:SharedArchiveFile=archive")
@@ -131,6 +128,17 @@ public final class ClassArchive {
                 .waitFor();
         Path created = work.resolve("archive");
         return exitCode == 0 && Files.exists(created) ? created : Files.createFile(work.resolve("none"));
+    }
+
+    /**
+     * Returns the lines of a recording without their numbers, which differ between recordings. Calls that are resolved beforehand, and lambdas
+     * for picocli, are left out: they would link its classes, and so shut them out.
+     */
+    private static List<String> archivable(List<String> lines) {
+        return lines.stream()
+                .filter(line -> !line.startsWith("@cp ") && !(line.startsWith("@") && line.contains("picocli/")))
+                .map(line -> line.replaceFirst(" id: .*", ""))
+                .toList();
     }
 
     /** Removes the archives of earlier jars at the same path, and all that is old. */
