@@ -21,7 +21,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Clones the project by a URL, as new users do, into a folder with a space in its name. The two builds take about a minute, so this test is here, beside
+ * Clones the project by a URL, as new users do, into a folder with a space in its name. The build takes half a minute, so this test is here, beside
  * the others that take long.
  */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launcher under test is the POSIX one")
@@ -29,9 +29,9 @@ final class CloneTest {
     @TempDir
     private Path folder = Path.of("");
 
-    /** The first start of the program builds it. Then the library is installed, and another project tests with it. */
+    /** The first start of the program builds it. */
     @Test
-    void cloneGivesTheProgramAndTheLibrary() throws Exception {
+    void firstStartBuildsTheProgram() throws Exception {
         Path origin = ProjectFiles.copySources(folder.resolve("origin"));
         run(origin, "git", "init", "-q");
         run(origin, "git", "add", "-A");
@@ -42,34 +42,6 @@ final class CloneTest {
         Program.Outcome version = run(clone, "scenarios/orrery", "--version");
         assertTrue(version.err().startsWith("orrery: building the program"), version::toString);
         assertTrue(version.out().matches("orrery \\S+ \\(\\S+\\)\\R"), version::toString);
-        run(clone, "mvn", "-q", "-B", "-ntp", "-Dquick", "-DskipTests", "install");
-        assertPublished(folder.resolve("repository/dev/orrery"));
-        Path example = clone.resolve("scenarios/junit/src/test/example");
-        for (String network : List.of("-ntp", "--offline")) {
-            Program.Outcome test = run(example, "mvn", "-B", network, "test");
-            assertTrue(test.out().contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0"), test::toString);
-        }
-    }
-
-    /** Looks at the installed poms: they need no parent, and bring other projects neither chart libraries nor a logger. */
-    private static void assertPublished(Path artifacts) throws IOException {
-        for (String artifact : List.of("sim-core", "algorithms", "reports", "scenarios", "orrery-junit")) {
-            try (Stream<Path> files = Files.walk(artifacts.resolve(artifact))) {
-                List<Path> installed = files.filter(Files::isRegularFile).toList();
-                assertTrue(installed.stream().anyMatch(file -> file.toString().endsWith("-sources.jar")));
-                Path file = installed.stream()
-                        .filter(each -> each.toString().endsWith(".pom"))
-                        .findFirst()
-                        .orElseThrow();
-                String pom = Files.readString(file);
-                assertFalse(pom.contains("<parent>"), pom);
-                List<String> needed = Arrays.stream(pom.split("<dependency>", -1))
-                        .filter(each -> each.matches("(?s).*<artifactId>(jsvg|microraft|slf4j-nop)<.*"))
-                        .filter(each -> !each.contains("<optional>true</optional>"))
-                        .toList();
-                assertEquals(List.of(), needed);
-            }
-        }
     }
 
     /** Runs a program with the Maven of this build, and with a repository that has links to all that it has fetched. */

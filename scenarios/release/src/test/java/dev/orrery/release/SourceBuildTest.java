@@ -1,6 +1,7 @@
 package dev.orrery.release;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.project.ProjectFiles;
@@ -8,7 +9,9 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import java.util.Map;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
@@ -57,16 +60,39 @@ final class SourceBuildTest {
                 umask 077
                 """ + documented + """
                 mvn -B -ntp -f sources/scenarios/junit/src/test/example test
+                mvn -B -q --offline -f sources/scenarios/junit/src/test/example test
                 cp "repository/dev/orrery/scenarios/$VERSION/scenarios-$VERSION-all.jar" all.jar
                 "$JAVA" -jar all.jar validate raft-steady
                 """);
         assertTrue(out.contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0"), out);
         assertTrue(out.endsWith("raft-steady: valid\n"), out);
+        assertPublished(folder.resolve("repository/dev/orrery"));
         List<String> here = entries(ProjectFiles.jar());
         List<String> there = entries(folder.resolve("all.jar"));
         assertEquals(here.size(), there.size());
         for (int i = 0; i < here.size(); i++) {
             assertEquals(here.get(i), there.get(i), "the same sources give the same entries in the same order");
+        }
+    }
+
+    /** Looks at the installed poms: they need no parent, and bring other projects neither chart libraries nor a logger. */
+    private static void assertPublished(Path artifacts) throws IOException {
+        for (String artifact : List.of("sim-core", "algorithms", "reports", "scenarios", "orrery-junit")) {
+            try (Stream<Path> files = Files.walk(artifacts.resolve(artifact))) {
+                List<Path> installed = files.filter(Files::isRegularFile).toList();
+                assertTrue(installed.stream().anyMatch(file -> file.toString().endsWith("-sources.jar")));
+                Path file = installed.stream()
+                        .filter(each -> each.toString().endsWith(".pom"))
+                        .findFirst()
+                        .orElseThrow();
+                String pom = Files.readString(file);
+                assertFalse(pom.contains("<parent>"), pom);
+                List<String> needed = Arrays.stream(pom.split("<dependency>", -1))
+                        .filter(each -> each.matches("(?s).*<artifactId>(jsvg|microraft|slf4j-nop)<.*"))
+                        .filter(each -> !each.contains("<optional>true</optional>"))
+                        .toList();
+                assertEquals(List.of(), needed);
+            }
         }
     }
 
