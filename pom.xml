@@ -641,8 +641,7 @@
         <mutation.of>dev.orrery.sim.check.*</mutation.of>
         <mutation.by>dev.orrery.sim.check.*</mutation.by>
         <mutation.perClass>1000</mutation.perClass>
-        <mutation.family>none</mutation.family>
-        <mutation.seeds>20</mutation.seeds>
+        <mutation.family>raft</mutation.family>
       </properties>
       <build>
         <plugins>
@@ -662,13 +661,14 @@
               <targetTests>${mutation.by}</targetTests>
               <crossModule>true</crossModule>
               <failWhenNoMutations>false</failWhenNoMutations>
-              <!-- Planted bugs, and what only describes a run. -->
+              <!-- Planted bugs, what only describes a run, and assertions. -->
               <excludedClasses>*Mutants*</excludedClasses>
               <excludedMethods>describe,toString</excludedMethods>
+              <avoidCallsTo>dev.orrery.algorithms.Assertions</avoidCallsTo>
               <features>+CLASSLIMIT(limit[${mutation.perClass}])</features>
               <!-- Not those of Surefire, which name tags and do without the optimising compiler. -->
               <parseSurefireConfig>false</parseSurefireConfig>
-              <jvmArgs>-XX:+UseSerialGC,-Xmx2g,-Dmutation.family=${mutation.family},-Dmutation.seeds=${mutation.seeds}</jvmArgs>
+              <jvmArgs>-XX:+UseSerialGC,-Xmx2g,-Dmutation.family=${mutation.family}</jvmArgs>
               <outputFormats>HTML,CSV</outputFormats>
               <timestampedReports>false</timestampedReports>
             </configuration>

@@ -72,6 +72,7 @@ final class Elections {
     /** Starts an election that the leader requested, without pre-vote (dissertation §3.10). */
     void beginAtOnce() {
         if (mayBegin()) {
+            server.sometimes("a server stands for election because its leader asks it to");
             server.become(new Candidate(server, true));
         }
     }

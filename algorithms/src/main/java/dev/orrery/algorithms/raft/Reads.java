@@ -59,6 +59,7 @@ final class Reads {
         RaftRules rules = server.rules();
         long readIndex = rules.readIndex(server.commitIndex(), firstOfTerm);
         if (holdsLease() && server.lastApplied() >= readIndex) {
+            server.sometimes("a leader answers a read under its lease");
             server.answerUnderLease(client, command);
         } else {
             waiting.add(new Waiting(client, command, readIndex, round + 1));
@@ -111,6 +112,7 @@ final class Reads {
                 && waiting.element().round() <= confirmed
                 && waiting.element().readIndex() <= server.lastApplied()) {
             Waiting next = waiting.remove();
+            server.sometimes("a leader answers a read after a round of heartbeats");
             server.replyFromState(next.client(), next.command());
         }
     }

@@ -1,43 +1,36 @@
 package dev.orrery.scenarios.campaign;
 
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.orrery.algorithms.mutant.Mutants;
-import dev.orrery.scenarios.result.Verdict;
-import dev.orrery.scenarios.run.RunOptions;
-import dev.orrery.scenarios.run.Runs;
-import dev.orrery.scenarios.run.Subject;
-import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.Progress;
 import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import java.util.Locale;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
-/** The first round of one family's campaign, as the only test for the bugs that PIT generates. {@code docs/sweeps.md} has the command. */
-@EnabledIfSystemProperty(named = "mutation.family", matches = "(?!none).+")
+/** The first round of one family's campaign. It is the only test for the bugs that PIT generates; {@code docs/sweeps.md} has the command. */
+@Tag("long")
 final class GeneratedBugsTest {
-    static List<String> scenarios() {
-        return Stream.of(MutantFamily.values())
-                .filter(family -> family.toString().equals(System.getProperty("mutation.family")))
-                .flatMap(family -> family.scenarios().stream())
-                .toList();
-    }
+    private static final int SEEDS_PER_SCENARIO = 20;
 
-    @ParameterizedTest
-    @MethodSource("scenarios")
-    void scenarioPasses(String name) {
-        Subject subject = Campaign.subject(name, Mutants.NONE);
-        boolean passedOnce = false;
-        for (long seed = 0; seed < Long.getLong("mutation.seeds"); seed++) {
-            Verdict verdict = Runs.run(subject, new Seed(seed), RunOptions.LEAN)
-                    .result()
-                    .outcome()
-                    .verdict();
-            assertNotEquals(Verdict.FAIL, verdict, name + " with seed " + seed);
-            passedOnce |= verdict == Verdict.PASS;
-        }
-        assertTrue(passedOnce, "no run of " + name + " had a verdict");
+    /** A bug that turns a feature off breaks no check, but leaves an event or a rare situation untried. */
+    @Test
+    void firstRoundPassesAndReachesEachEventAndSituation() {
+        String name = System.getProperty("mutation.family", "raft");
+        MutantFamily family = MutantFamily.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
+        Campaign.RunRange round = Campaign.RunRange.first(
+                (long) SEEDS_PER_SCENARIO * family.scenarios().size());
+
+        CampaignResult result = Campaign.run(family, Mutants.NONE, round, 1, Progress.NONE);
+
+        assertNull(result.failure());
+        assertEquals(
+                List.of(),
+                ChosenHoles.withoutReason(family, result.holes()).stream()
+                        .filter(hole -> Set.of("code", "events").contains(hole.what()))
+                        .toList());
     }
 }
