@@ -218,17 +218,18 @@ public final class Campaign {
 
     /**
      * The order of the runs: some seeds of the first scenario, as many of the next, and so on; then the following
-     * seeds, with twice as many of each scenario in every further round.
+     * seeds, with more of each scenario in every further round.
      */
     static final class Batches implements Iterator<Batch> {
-        private static final long FIRST_SIZE = 20;
-        private static final long MAX_SIZE = 320;
+        /** The number of seeds of each scenario, by round. Most bugs show in the first seeds of some scenario, so each has its turn early. */
+        private static final List<Long> SIZES = List.of(2L, 6L, 12L, 40L, 80L, 160L, 320L);
 
         private final List<String> scenarios;
         private long remaining;
         private int scenario;
         private long firstSeed;
-        private long size = FIRST_SIZE;
+        private int round;
+        private long size = SIZES.get(0);
 
         /** The number of seeds of the current batch that are already taken. */
         private long taken;
@@ -280,7 +281,8 @@ public final class Campaign {
             if (scenario == scenarios.size()) {
                 scenario = 0;
                 firstSeed += size;
-                size = Math.min(2 * size, MAX_SIZE);
+                round = Math.min(round + 1, SIZES.size() - 1);
+                size = SIZES.get(round);
             }
         }
     }

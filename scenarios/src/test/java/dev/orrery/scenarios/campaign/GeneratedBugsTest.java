@@ -11,14 +11,14 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The first round of one family's campaign. It is the only test for the bugs that PIT generates; {@code docs/sweeps.md} has the command. */
+/** The first rounds of one family's campaign. They are the only test for the bugs that PIT generates; {@code docs/sweeps.md} has the command. */
 @Tag("long")
 final class GeneratedBugsTest {
     private static final int SEEDS_PER_SCENARIO = 20;
 
     /** A bug that turns a feature off breaks no check, but leaves an event or a rare situation untried. */
     @Test
-    void firstRoundPassesAndReachesEachEventAndSituation() {
+    void firstRoundsPassAndReachEachEventAndSituation() {
         String name = System.getProperty("mutation.family", "raft");
         MutantFamily family = MutantFamily.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
         Campaign.RunRange round = Campaign.RunRange.first(
