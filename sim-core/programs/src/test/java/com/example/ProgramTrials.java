@@ -321,14 +321,18 @@ public final class ProgramTrials {
 
     /** Two nodes, their second lives, and a second run. */
     @Test
-    void programDoesNotSeeThePropertiesThatOtherTestsHaveSet() {
-        System.setProperty("pool.number", "1");
+    void programSeesThePropertiesOfItsTestButNotThoseThatLibrariesLeftBehind() {
+        List<String> names = List.of("own.mode", "com.zaxxer.hikari.pool_number");
+        names.forEach(name -> System.setProperty(name, "1"));
         try {
             assertEquals(
-                    List.of("null"),
-                    run((self, all) -> stay(() -> Journal.add("" + System.getProperty("pool.number"))), SEED));
+                    List.of("1", "null"),
+                    run(
+                            (self, all) ->
+                                    stay(() -> names.forEach(name -> Journal.add("" + System.getProperty(name)))),
+                            SEED));
         } finally {
-            System.clearProperty("pool.number");
+            names.forEach(System::clearProperty);
         }
     }
 

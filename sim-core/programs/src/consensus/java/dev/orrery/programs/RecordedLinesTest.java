@@ -40,8 +40,8 @@ final class RecordedLinesTest {
 
     private static String run(LaterJdk jdk, Path classes, String name) throws IOException, InterruptedException {
         int dot = name.indexOf('.');
-        Path folder = Files.createTempDirectory("comparison");
-        Path lines = Files.createTempFile("comparison", ".txt");
+        Path folder = Files.createTempDirectory(classes.getParent(), "folder");
+        Path lines = Files.createTempFile(classes.getParent(), "lines", ".txt");
         Process process = new ProcessBuilder(
                         jdk.program("java"),
                         "-XX:TieredStopAtLevel=1",

@@ -27,22 +27,17 @@ import org.jspecify.annotations.Nullable;
 final class ProcessState {
     private static final int SEED_BYTES = 20;
 
+    /** The properties in which Hikari, Spring Boot and Tomcat keep their state. An earlier test that ran them outside the simulation leaves them behind. */
+    private static final Set<String> LEFT_BEHIND =
+            Set.of("com.zaxxer.hikari.pool_number", "PID", "catalina.base", "catalina.home");
+
     private ProcessState() {}
 
-    /** Returns the names of the system properties with which this virtual machine started. */
-    static Set<?> firstProperties() throws ReflectiveOperationException {
-        return ((Map<?, ?>) Objects.requireNonNull(call("jdk/internal/misc/VM.", "getSavedProperties"))).keySet();
-    }
-
-    /**
-     * Returns the system properties: those of this virtual machine, but for what depends on the real one.
-     *
-     * @param inherited names of the properties that a program gets; others were set by tests, and depend on their order
-     */
-    static Properties properties(@Nullable Object usual, Set<?> inherited, MachineSettings machine) {
+    /** Returns the system properties: those of this virtual machine, but for what depends on the real one. */
+    static Properties properties(@Nullable Object usual, MachineSettings machine) {
         Properties properties = new Properties();
         properties.putAll((Properties) Objects.requireNonNull(usual));
-        properties.keySet().retainAll(inherited);
+        LEFT_BEHIND.forEach(properties::remove);
         properties.putAll(Map.ofEntries(
                 Map.entry("java.awt.headless", "true"),
                 Map.entry("java.io.tmpdir", "/tmp"),

@@ -42,7 +42,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -60,11 +59,9 @@ final class ProgramMachine extends Machine {
     private static final MethodHandle RUN_HOOKS;
     private static final MethodHandle DELETE_FILES;
     private static final MethodHandle NEW_COMMON_POOL;
-    private static final Set<?> FIRST_PROPERTIES;
 
     static {
         try {
-            FIRST_PROPERTIES = ProcessState.firstProperties();
             RUN_HOOKS = hook("java.lang.ApplicationShutdownHooks");
             DELETE_FILES = hook("java.io.DeleteOnExitHook");
             NEW_COMMON_POOL = MethodHandles.privateLookupIn(ForkJoinPool.class, MethodHandles.lookup())
@@ -409,7 +406,7 @@ final class ProgramMachine extends Machine {
         return switch (field) {
             case "java/lang/System.in" -> InputStream.nullInputStream();
             case "java/lang/System.out", "java/lang/System.err" -> console();
-            case "java/lang/System.props" -> ProcessState.properties(usual, FIRST_PROPERTIES, settings);
+            case "java/lang/System.props" -> ProcessState.properties(usual, settings);
             case "java/lang/ProcessEnvironment.theUnmodifiableEnvironment" ->
                 ProcessState.environment(hostName, settings);
             default -> ProcessState.initial(field, usual, this);
