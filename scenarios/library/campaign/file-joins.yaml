@@ -2,7 +2,7 @@
 name: file-joins
 description: >
   Part of the campaign that searches for bugs: a file system with two copies of each block, whose block servers join, so that
-  blocks move, and lose a disk from time to time, one after the other.
+  blocks move. Some disks are slow, and from time to time one is lost.
 system:
   name: ring-fs
   nodes: 6
@@ -23,4 +23,7 @@ faults:
     every: 100ms..300ms
   - kill: {target: {nodes: [n4, n5, n6], mode: one}, restart-after: 1ms..10ms, disk: wipe}
     every: 400ms..700ms
+  - disk-slow: {target: {mode: minority}, factor: 20}
+    every: 200ms..300ms
+    for: 100ms..190ms
 heal: {at: 2s, core: all, converge-within: 1200ms}
