@@ -55,7 +55,8 @@ final class HolesTest {
 
     @Test
     void optionsThatWereNeverChangedTogetherAreNamed() throws IOException {
-        Coverage coverage = coverage(QUIET.replace("nodes: 3", "nodes: 3, options: {reads: read-index, heartbeat: 20ms}"));
+        Coverage coverage =
+                coverage(QUIET.replace("nodes: 3", "nodes: 3, options: {reads: read-index, heartbeat: 20ms}"));
         coverage.add(coverage(QUIET.replace("nodes: 3", "nodes: 3, options: {reads: read-index, snapshot-after: 5}")));
 
         assertEquals(
