@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -33,15 +32,10 @@ public final class ClassArchive {
             "--help",
             "run raft-leader-isolated --seed 1 --out runs",
             "sweep raft-leader-isolated --seeds 2 --out runs",
-            "maelstrom -w echo --bin empty.wasm --time-limit 1 --out runs",
             "validate raft-leader-isolated",
             "list systems",
             "explain workload.rate",
             "schema");
-
-    /** A program in WebAssembly with one page of memory, whose {@code _start} returns at once. */
-    private static final String EMPTY_PROGRAM =
-            "0061736d01000000010401600000030201000503010001071302065f73746172740000066d656d6f727902000a040102000b";
 
     private static final int MAX_AGE_DAYS = 30;
 
@@ -116,7 +110,6 @@ public final class ClassArchive {
     }
 
     private static Path create(Path work) throws IOException, InterruptedException {
-        Files.write(work.resolve("empty.wasm"), HexFormat.of().parseHex(EMPTY_PROGRAM));
         List<String> classes = new ArrayList<>();
         for (String command : COMMANDS) {
             ProcessBuilder recording =
