@@ -23,8 +23,8 @@ final class DiskWatch implements ReplicaStorage.Listener {
             server.restore(snapshot);
         }
         host.note("recovered", "entries", persistent.log().lastIndex());
-        if (server.options().reads().mode() == ReadOptions.ReadMode.LEASE) {
-            // Before the crash, this server may have confirmed a lease that is still in force.
+        if (server.options().reads().mode() == ReadOptions.ReadMode.LEASE
+                && server.rules().assumesLeaseAfterRestart()) {
             server.elections().heardOfLease();
         }
         boolean leads = server.rules().leadsAfterRestart(persistent, server.self());

@@ -327,6 +327,19 @@ public class RaftRules {
         return now < leaseUntil;
     }
 
+    /**
+     * Whether a leader gives up its lease before it asks another server to stand for election (dissertation §6.4.1). Voters do not wait for the
+     * end of a lease in that election.
+     */
+    public boolean givesUpLeaseForTransfer() {
+        return true;
+    }
+
+    /** Whether a restarted server ignores candidates for an election timeout: before its crash, it may have confirmed a lease that still holds. */
+    public boolean assumesLeaseAfterRestart() {
+        return true;
+    }
+
     /** Creates the sessions that apply each command exactly once, even if its client repeats it (dissertation §6.3). */
     public Sessions sessions(StateMachine stateMachine, EffectListener effects) {
         return new Sessions(stateMachine, effects);

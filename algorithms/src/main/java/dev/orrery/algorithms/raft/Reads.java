@@ -77,7 +77,7 @@ final class Reads {
 
     /** Gives up leases, because another server shall take over and may be elected at any time (§3.10). */
     void giveUpLeases() {
-        leasesGivenUp = true;
+        leasesGivenUp = server.rules().givesUpLeaseForTransfer();
     }
 
     /** Starts a round if one is needed and none is in progress. Returns whether it did. */

@@ -55,4 +55,20 @@ final class ClientBugs {
             };
         }
     }
+
+    /** R71: a successor that gets the request late is elected at once, while the old leader answers reads again. */
+    static final class KeepsLeaseInTransfer extends RaftRules {
+        @Override
+        public boolean givesUpLeaseForTransfer() {
+            return false;
+        }
+    }
+
+    /** R72: a server that restarts quickly helps to elect a new leader, while the old one still answers reads. */
+    static final class ForgetsLeaseInRestart extends RaftRules {
+        @Override
+        public boolean assumesLeaseAfterRestart() {
+            return false;
+        }
+    }
 }

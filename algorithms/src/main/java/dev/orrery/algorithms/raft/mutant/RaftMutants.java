@@ -221,7 +221,19 @@ public final class RaftMutants {
                             "a leader keeps the log for a follower, however long that is down",
                             "CockroachDB #27983",
                             "log-bounded",
-                            ReplicationBugs.KeepsLogForAll::new)));
+                            ReplicationBugs.KeepsLogForAll::new),
+                    mutant(
+                            "R71",
+                            "a leader keeps its lease while it hands over",
+                            "dissertation §6.4.1",
+                            "lease-safety",
+                            ClientBugs.KeepsLeaseInTransfer::new),
+                    mutant(
+                            "R72",
+                            "a restarted server votes while a lease that it confirmed still holds",
+                            "a mutation by PIT",
+                            "lease-safety",
+                            ClientBugs.ForgetsLeaseInRestart::new)));
 
     private RaftMutants() {}
 
