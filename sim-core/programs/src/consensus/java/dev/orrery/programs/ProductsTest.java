@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -104,19 +105,26 @@ final class ProductsTest {
         });
     }
 
-    /** Returns a test that the version with a bug fails with a seed, and that the one that mends it, if there is one, passes this seed. */
+    /**
+     * Returns a test that the version with a bug fails with a seed, and that the one that mends it, if there is one, passes this seed. With {@link #REPEATS},
+     * it must also pass the seeds before it.
+     */
     private DynamicTest isFoundFromASeed(Product bug, LaterJdk jdk) throws IOException {
         String seed = bug.find("^// SEED (.+)$");
         Future<List<Run>> failing = start(bug, jdk, Product.fast(), List.of(seed));
+        int last = Integer.parseInt(seed);
+        List<String> seeds = IntStream.rangeClosed(REPEATS > 1 ? 0 : last, last)
+                .mapToObj(Integer::toString)
+                .toList();
         List<Product> mended = mended(bug);
         List<Future<List<Run>>> passing = new ArrayList<>();
         for (Product each : mended) {
-            passing.add(start(each, jdk, Product.fast(), List.of(seed)));
+            passing.add(start(each, jdk, Product.fast(), seeds));
         }
         return DynamicTest.dynamicTest(bug.name(), () -> {
             assertOutcome(FAILED, failing);
             for (Future<List<Run>> each : passing) {
-                assertPassed(each.get().get(0));
+                each.get().forEach(ProductsTest::assertPassed);
             }
             String version = mended.isEmpty() ? "none" : mended.get(0).version();
             requireOn(

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -19,18 +18,26 @@ final class RecordedLinesTest {
 
     @TestFactory
     List<DynamicTest> programsPrintTheirRecordedLinesOnTheJdk() throws Exception {
-        LaterJdk jdk = LaterJdk.find();
+        return runAll(LaterJdk.find());
+    }
+
+    @TestFactory
+    List<DynamicTest> programsPrintTheirRecordedLinesOnJdk21() throws Exception {
+        return runAll(LaterJdk.oldest());
+    }
+
+    private static List<DynamicTest> runAll(LaterJdk jdk) throws Exception {
         Path classes = ComparisonTest.compile(jdk).toAbsolutePath();
-        Map<String, String> recorded = ComparisonTest.read(ComparisonTest.FOLDER.resolve("jdk25.txt"));
         List<DynamicTest> tests = new ArrayList<>();
-        recorded.forEach((name, lines) -> tests.add(DynamicTest.dynamicTest(name, () -> {
-            String printed = "";
-            for (int tries = 0; tries < MAX_TRIES && !printed.equals(lines); tries++) {
-                printed = run(jdk, classes, name);
-            }
-            // Which of two threads prints first is up to the machine.
-            assertEquals(sorted(lines), sorted(printed));
-        })));
+        ComparisonTest.recorded(jdk)
+                .forEach((name, lines) -> tests.add(DynamicTest.dynamicTest(name, () -> {
+                    String printed = "";
+                    for (int tries = 0; tries < MAX_TRIES && !printed.equals(lines); tries++) {
+                        printed = run(jdk, classes, name);
+                    }
+                    // Which of two threads prints first is up to the machine.
+                    assertEquals(sorted(lines), sorted(printed));
+                })));
         return tests;
     }
 
@@ -45,6 +52,8 @@ final class RecordedLinesTest {
         Process process = new ProcessBuilder(
                         jdk.program("java"),
                         "-XX:TieredStopAtLevel=1",
+                        // As on a simulated machine: with fewer processors, JDK 21 does without its common pool.
+                        "-XX:ActiveProcessorCount=4",
                         "-cp",
                         classes.toString(),
                         "comparison." + name.substring(0, dot),

@@ -38,6 +38,16 @@ final class ComparisonTest {
         return programs;
     }
 
+    /** Returns the lines that a JDK prints for each program that it can run. */
+    static Map<String, String> recorded(LaterJdk jdk) throws IOException {
+        Map<String, String> recorded = read(FOLDER.resolve("jdk25.txt"));
+        if (jdk.isOld()) {
+            recorded.keySet().removeIf(name -> name.startsWith("Recent."));
+            recorded.putAll(read(FOLDER.resolve("jdk21.txt")));
+        }
+        return recorded;
+    }
+
     /** Compiles the programs, and returns the folder of their classes. */
     static Path compile(LaterJdk jdk) throws Exception {
         Path classes = Files.createTempDirectory(Path.of("target"), "comparison");
@@ -66,26 +76,29 @@ final class ComparisonTest {
     @TestFactory
     List<DynamicTest> someProgramsPrintInASimulationWhatTheyPrintOnTheJdk() throws Exception {
         List<String> names = List.copyOf(read(FOLDER.resolve("jdk25.txt")).keySet());
-        return compare(IntStream.range(0, names.size())
-                .filter(index -> index % 4 == 0)
-                .mapToObj(names::get)
-                .filter(name -> !name.startsWith("Recent."))
-                .toArray(String[]::new));
+        return compare(
+                LaterJdk.find(),
+                IntStream.range(0, names.size())
+                        .filter(index -> index % 4 == 0)
+                        .mapToObj(names::get)
+                        .filter(name -> !name.startsWith("Recent."))
+                        .toArray(String[]::new));
     }
 
     @TestFactory
     @Tag("long")
     List<DynamicTest> programsPrintInASimulationWhatTheyPrintOnTheJdk() throws Exception {
-        return compare();
+        return compare(LaterJdk.find());
     }
 
-    private static List<DynamicTest> compare(String... names) throws Exception {
-        LaterJdk jdk = LaterJdk.find();
-        Map<String, String> expected = read(FOLDER.resolve("jdk25.txt"));
-        if (jdk.isOld()) {
-            expected.putAll(read(FOLDER.resolve("jdk21.txt")));
-        }
-        return compare(expected, simulate(jdk, compile(jdk), names));
+    @TestFactory
+    @Tag("long")
+    List<DynamicTest> programsPrintInASimulationWhatTheyPrintOnJdk21() throws Exception {
+        return compare(LaterJdk.oldest());
+    }
+
+    private static List<DynamicTest> compare(LaterJdk jdk, String... names) throws Exception {
+        return compare(recorded(jdk), simulate(jdk, compile(jdk), names));
     }
 
     static List<DynamicTest> compare(Map<String, String> expected, Map<String, String> simulated) throws IOException {

@@ -39,7 +39,18 @@ public record LaterJdk(Path home) {
                 }
             }
         }
-        String message = "SKIPPED: simulated programs need JDK 21 or later; set ORRERY_JDK25 to the folder of one.";
+        return skip("SKIPPED: simulated programs need JDK 21 or later; set ORRERY_JDK25 to the folder of one.");
+    }
+
+    /** Returns JDK 21, the oldest that can simulate programs. Without it, the test is skipped. */
+    static LaterJdk oldest() {
+        String chosen = System.getenv("ORRERY_JDK21");
+        return chosen == null
+                ? skip("SKIPPED: set ORRERY_JDK21 to the folder of JDK 21 to compare programs with it.")
+                : new LaterJdk(Path.of(chosen));
+    }
+
+    private static LaterJdk skip(String message) {
         System.err.println(message);
         return Assumptions.abort(message);
     }

@@ -9,6 +9,7 @@ import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.SocketOption;
 import java.nio.channels.AlreadyBoundException;
+import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.IllegalBlockingModeException;
 import java.nio.channels.NotYetBoundException;
@@ -57,6 +58,10 @@ final class SimulatedServerSocketChannel extends ServerSocketChannel implements 
     }
 
     private @Nullable SocketChannel accept(long timeoutNanos) throws IOException {
+        if (!isOpen() && isBlocking() && Runtime.version().feature() == 21) {
+            // That JDK does not tell a channel that was closed earlier from one that is closed during the call.
+            throw new AsynchronousCloseException();
+        }
         requireOpen();
         Network.Listener bound = listener;
         if (bound == null) {
