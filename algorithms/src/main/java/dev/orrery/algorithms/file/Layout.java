@@ -28,10 +28,6 @@ final class Layout {
         }
     }
 
-    long length() {
-        return length;
-    }
-
     /** Returns all extents. */
     List<Extent> extents() {
         return range(0, length);

@@ -72,8 +72,4 @@ final class Frontier {
     int number() {
         return number;
     }
-
-    boolean isEmpty() {
-        return begin == end;
-    }
 }

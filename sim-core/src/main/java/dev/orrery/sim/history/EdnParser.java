@@ -40,10 +40,6 @@ final class EdnParser {
     private int at;
     private int depth;
 
-    EdnParser(HistoryText source) {
-        this(source, 0, source.text().length());
-    }
-
     /** Creates a parser for a part of a text; {@code end} is exclusive. */
     EdnParser(HistoryText source, int start, int end) {
         this.source = source;

@@ -269,8 +269,4 @@ final class TransactionEngine implements ResourceManager {
         Part part = participant.parts().get(transaction);
         return part == null ? Long.MAX_VALUE : host.clock().monotonic() - part.lastNews;
     }
-
-    boolean isRunning() {
-        return running;
-    }
 }

@@ -180,11 +180,6 @@ public record AxisLayout(boolean logarithmic, double low, double high, List<Tick
         return BigDecimal.valueOf(nanos, decimals).stripTrailingZeros().toPlainString();
     }
 
-    /** Returns the same layout with more room at its end, as a fraction of its range. */
-    public AxisLayout withRoom(double fraction) {
-        return new AxisLayout(logarithmic, low, high + fraction * (high - low), ticks);
-    }
-
     /** Returns the position of a number; {@link Double#NaN} if it has none. */
     public double at(double number) {
         return !logarithmic ? number : number > 0 ? StrictMath.log10(number) : Double.NaN;

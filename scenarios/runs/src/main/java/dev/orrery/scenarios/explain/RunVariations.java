@@ -29,10 +29,6 @@ final class RunVariations {
         this.progress = progress;
     }
 
-    Signature wanted() {
-        return wanted;
-    }
-
     Seed seed() {
         return seed;
     }

@@ -16,11 +16,6 @@ public final class Problems {
         this.file = file;
     }
 
-    /** Adds a problem with a node. */
-    public void add(ProblemCode code, YamlNode at, String message) {
-        add(code, at.line(), at.column(), at.length(), message);
-    }
-
     /** Adds a problem with a node, and a suggestion for what was probably meant. */
     public void add(ProblemCode code, YamlNode at, String message, Optional<String> meant) {
         found.add(new Problem(code, file, at.line(), at.column(), at.length(), message, meant.orElse(null)));

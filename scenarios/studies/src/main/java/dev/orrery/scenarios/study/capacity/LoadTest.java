@@ -82,11 +82,6 @@ record LoadTest(Scenario scenario, Seed seed, long limit, int clients, long warm
         return (settled / SECOND + 1) * SECOND;
     }
 
-    /** Returns the same test of a changed cluster, which may need another time to begin. */
-    LoadTest with(Scenario changed) {
-        return of(changed, seed, limit, clients);
-    }
-
     /** Returns the number of clients for a rate: twice as many as wait for an answer if each takes as long as the limit allows. */
     private int clients(long rate) {
         double waiting = (double) rate * limit / SECOND;

@@ -43,11 +43,6 @@ public final class TransactionNodes {
         return transactionOf.length;
     }
 
-    /** Returns the node of a transaction, or {@link #NONE}. */
-    public int node(int transaction) {
-        return nodeOf[transaction];
-    }
-
     /** Returns the node of the transaction that a micro-operation is part of, or {@link #NONE}. */
     public int ofMicro(int micro) {
         return nodeOf[log.transactionOf(micro)];
