@@ -1,5 +1,8 @@
 package dev.orrery.sim;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /**
  * An invariant that threw an exception and was not checked again. It counts as a {@link Violation} too, since it read the states of the
  * nodes: either these are impossible, or the invariant has a bug.
@@ -19,12 +22,19 @@ public record BrokenInvariant(String invariant, Throwable thrown, long at, long 
 
     /** Returns an exception and its origin: the first stack frame that is not in the JDK. */
     public static String describe(Throwable thrown) {
-        for (StackTraceElement place : thrown.getStackTrace()) {
+        for (StackTraceElement place : frames(thrown)) {
             if (!place.getClassName().startsWith("java.")
                     && !place.getClassName().startsWith("jdk.")) {
                 return thrown + ", at " + place;
             }
         }
         return thrown.toString();
+    }
+
+    /** Returns the stack frames of an exception without those of lambdas' classes, which Java shows only in the program's jar. */
+    public static List<StackTraceElement> frames(Throwable thrown) {
+        return Stream.of(thrown.getStackTrace())
+                .filter(frame -> !frame.getClassName().contains("$$Lambda"))
+                .toList();
     }
 }

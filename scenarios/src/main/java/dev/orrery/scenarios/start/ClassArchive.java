@@ -16,6 +16,9 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * The class-data archive of one jar and one Java, which halves the time that a start takes. Its file is named {@code KEY-SIZE.jsa}, by their
  * paths and by the size of the jar, since the jars of all releases have the same date. An empty file says that this Java creates none.
  *
- * <p>It is a static archive: the dynamic kind leaves out picocli, whose class files are of an old format. If the path of the jar has a space
- * in it, JDK 17 takes only its own classes from the archive.
+ * <p>It is a static archive, which can join the classes of several commands. If the path of the jar has a space in it, JDK 17 takes only its own
+ * classes from the archive.
  */
 public final class ClassArchive {
     /** The commands whose classes are archived. */
@@ -36,6 +39,9 @@ public final class ClassArchive {
             "list systems",
             "explain workload.rate",
             "schema");
+
+    /** The packages whose classes are archived, too: those of servers in WebAssembly, whose commands need a program. */
+    private static final Pattern ALSO = Pattern.compile("(dev/orrery|com/dylibso/chicory/(wasm|runtime))/.*\\.class");
 
     private static final int MAX_AGE_DAYS = 30;
 
@@ -122,6 +128,15 @@ public final class ClassArchive {
             Set<String> known = new HashSet<>(classes);
             lines.stream().filter(line -> !known.contains(line)).forEach(classes::add);
         }
+        try (JarFile jar = new JarFile(Start.jar())) {
+            Set<String> known = new HashSet<>(classes);
+            jar.stream()
+                    .map(JarEntry::getName)
+                    .filter(ALSO.asMatchPredicate())
+                    .map(name -> name.replace(".class", ""))
+                    .filter(name -> !known.contains(name))
+                    .forEach(classes::add);
+        }
         Files.write(work.resolve("classes"), classes);
         int exitCode = java(work, "-Xshare:dump", "-XX:SharedClassListFile=classes", "-XX:SharedArchiveFile=archive")
                 .start()
@@ -131,14 +146,10 @@ public final class ClassArchive {
     }
 
     /**
-     * Returns the lines of a recording without their numbers, which differ between recordings. Calls that are resolved beforehand, and lambdas
-     * for picocli, are left out: they would link its classes, and so shut them out.
+     * Returns the lines of a recording without their numbers, which differ between recordings.
      */
     private static List<String> archivable(List<String> lines) {
-        return lines.stream()
-                .filter(line -> !line.startsWith("@cp ") && !(line.startsWith("@") && line.contains("picocli/")))
-                .map(line -> line.replaceFirst(" id: .*", ""))
-                .toList();
+        return lines.stream().map(line -> line.replaceFirst(" id: .*", "")).toList();
     }
 
     /** Removes the archives of earlier jars at the same path, and all that is old. */

@@ -1,7 +1,9 @@
 package dev.orrery.scenarios.result;
 
+import dev.orrery.sim.BrokenInvariant;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -72,10 +74,10 @@ final class MessageShape {
             cause = cause.getCause();
         }
         String type = cause.getClass().getName();
-        StackTraceElement[] stack = cause.getStackTrace();
-        if (cause instanceof VirtualMachineError || stack.length == 0) {
+        List<StackTraceElement> stack = BrokenInvariant.frames(cause);
+        if (cause instanceof VirtualMachineError || stack.isEmpty()) {
             return type;
         }
-        return type + " in " + stack[0].getClassName() + "." + stack[0].getMethodName();
+        return type + " in " + stack.get(0).getClassName() + "." + stack.get(0).getMethodName();
     }
 }

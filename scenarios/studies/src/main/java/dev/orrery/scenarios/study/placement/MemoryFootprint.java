@@ -30,7 +30,7 @@ final class MemoryFootprint {
         if (object == null
                 || object instanceof Members
                 || object instanceof Enum
-                || object.getClass().isHidden()) {
+                || object.getClass().isSynthetic()) {
             return 0;
         }
         if (seen.put(object, true) != null) {
