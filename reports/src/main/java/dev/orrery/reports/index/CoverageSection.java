@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Heat maps of the faults in the runs of a sweep, by the role of their target and by the events meanwhile, and the list of what was never tried. */
 final class CoverageSection {
-    /** The strongest colour, of what happened in each run, in percent. */
+    /** The strength of the colour of a cell that all runs reached, in percent. */
     private static final long STRONGEST = 70;
 
     private final PlainPage page;
@@ -55,7 +55,7 @@ final class CoverageSection {
         page.endTable();
     }
 
-    /** Adds a table with a row for each kind of fault that occurred, and the number of runs with each second name. */
+    /** Adds a table of runs, with a row for each kind of fault that occurred and a column for each role or event. */
     private void addHeatMap(String heading, @Nullable Object table) {
         if (!(table instanceof Map<?, ?> rows)) {
             return;

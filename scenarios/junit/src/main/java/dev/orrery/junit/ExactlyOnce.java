@@ -22,8 +22,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Distinct numbers that clients add, such as those of orders, and the lists of them that the system keeps. In the last read of each list, every number
- * whose {@code add} was answered must be there once, and every other one in all lists once, or in none. Numbers of the last seconds do not count, since
+ * Distinct numbers that clients add, such as those of orders, and the lists of them that the system keeps. An acknowledged number must be in
+ * the last read of each list exactly once. Any other number must be in all lists once, or in none. Numbers of the last seconds do not count,
+ * since
  * the system may still work on them.
  *
  * @param lists keys of the lists

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The runs of all seeds of a passed test in numbers. They show whether the faults could have harmed anything. */
+/** Statistics of all runs of a passed test. They show whether the faults could have harmed anything. */
 final class PassedSeeds {
     private long seeds;
     private long operations;
     private long faults;
     private final Set<String> answersBefore = new HashSet<>();
     private final Set<String> answersAfter = new HashSet<>();
-    /** The situations that the code names with {@link dev.orrery.sim.node.Host#sometimes}, as far as no run has reached them. */
+    /** The situations that the code names with {@link dev.orrery.sim.node.Host#sometimes}, and that no run has reached. */
     private final Set<String> notReached = new TreeSet<>();
 
     private final Set<String> reached = new HashSet<>();

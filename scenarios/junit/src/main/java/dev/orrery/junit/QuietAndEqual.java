@@ -116,7 +116,7 @@ record QuietAndEqual(List<String> copies) implements HistoryCheck {
                 NAME, Counted.of(reads, "read") + " of " + String.join(", ", copies) + " had one answer");
     }
 
-    /** Returns the number of times that each element is in an answer. An answer that is not a list is its own element. */
+    /** Returns the number of times that each element is in an answer. An answer that is not a list counts as one element. */
     private static Map<String, Long> content(Operation read) {
         return read.output() instanceof Collection<?>
                 ? ExactlyOnce.count(read)

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * Runs a test with many seeds on all cores, until one fails. Seeds after a failed one are left out, and those before it are not,
+ * Runs a test with many seeds on all cores, until one fails. Seeds after a failed one are skipped, but those before it still run,
  * so the reported seed is the same on every machine.
  */
 final class SeedSearch {

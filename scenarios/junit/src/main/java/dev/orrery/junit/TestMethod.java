@@ -83,8 +83,8 @@ final class TestMethod {
     }
 
     /**
-     * Calls the method between its methods for each test, as JUnit does: those of outer classes come first and end last; those that end are
-     * called although something has failed; and the first failure is thrown, with later ones as suppressed.
+     * Calls the method between its {@code BeforeEach} and {@code AfterEach} methods, in JUnit's order. The latter also run after a failure. The first
+     * failure is thrown, with later ones suppressed.
      */
     void call(Trial trial) throws Throwable {
         CURRENT.set(trial);

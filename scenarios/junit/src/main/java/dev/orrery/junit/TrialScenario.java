@@ -19,7 +19,7 @@ final class TrialScenario {
     /** Most messages take a few milliseconds, and some much longer, so that messages overtake each other. */
     private static final String NETWORK = "{latency: {distribution: lognormal, median: 2ms, p99: 20ms}}";
 
-    /** Any store can read and write; a compare-and-set is for those that have one. */
+    /** The default mix has only reads and writes, since not every store has a compare-and-set. */
     private static final String MIX = "{read: 50, write: 50}";
 
     private static final long SECOND = 1_000_000_000;

@@ -31,7 +31,7 @@ record TrialWorkload(Function<WorkloadConfig, Workload> factory, List<Check> che
         return List.of();
     }
 
-    /** Returns a mix without a meaning, since the function itself chooses the operations. */
+    /** Returns a placeholder, since the function itself chooses the operations. */
     @Override
     public OperationMix mix() {
         return new OperationMix(Map.of("any", 1L));

@@ -35,11 +35,11 @@ final class Folders {
                 Files.deleteIfExists(file);
             }
         } catch (IOException | UncheckedIOException left) {
-            // Another process deletes it too, or it stays.
+            // Another process may be deleting it; otherwise it is left behind.
         }
     }
 
-    /** Deletes all folders in a parent but some that were changed last, and one with a name. */
+    /** Deletes the folders in a parent, except the most recently changed ones and the named one. */
     static void keepLatest(Path parent, int count, String name) throws IOException {
         List<Path> others;
         try (Stream<Path> all = Files.list(parent)) {

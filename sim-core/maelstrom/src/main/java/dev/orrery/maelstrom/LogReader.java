@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The places in logs up to which a client has read, and its requests about them. */
+/** The offsets of one client in the logs of the workload {@code kafka}, and its requests about these logs. */
 final class LogReader {
     /** By log, the offset of the next message. */
     private final Map<String, Long> next = new TreeMap<>();

@@ -36,7 +36,7 @@ final class MethodSplit implements Opcodes {
     /** The bytes that a jump to another part adds. */
     private static final int EXIT_BYTES = 6;
 
-    /** The number of a target has that of its part in the bits above these. */
+    /** The low bits of a jump target, which number it within its part; the bits above them number the part. */
     private static final int TARGET_BITS = 12;
 
     private static final int RETURNED = -1;

@@ -37,7 +37,7 @@ abstract class ProgramServer implements Process {
 
     private static final Pattern CLIENT = Pattern.compile("c[1-9][0-9]{0,5}");
 
-    /** The number of the latest lines that are told when a program fails. */
+    /** The number of last lines that are shown when a program fails. */
     private static final int LAST_LINES = 12;
 
     private final Host host;
@@ -201,7 +201,7 @@ abstract class ProgramServer implements Process {
         }
     }
 
-    /** Returns a node by its name, or one that does not exist. A server may answer a client from which another server has heard. */
+    /** Returns a node by its name; an unknown name gets an invalid index. A server may answer a client that only another server has heard from. */
     private NodeId node(String name) {
         return peers.stream()
                 .filter(peer -> peer.name().equals(name))

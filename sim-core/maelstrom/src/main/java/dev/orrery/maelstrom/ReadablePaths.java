@@ -107,7 +107,7 @@ final class ReadablePaths {
                         .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
                         .forEach(paths::add);
             } catch (IOException unlisted) {
-                // Then the script cannot find them either.
+                // The script could not list this folder either.
             }
         }
         return paths;

@@ -37,7 +37,7 @@ record Sandbox(List<String> command, List<Path> readable) {
 
     private static @Nullable Boolean limitsFiles;
 
-    /** Returns false if commands run on this machine, but the kernel cannot limit their files. */
+    /** Returns false if the kernel runs commands but cannot limit their files. */
     static synchronized boolean limitsFiles() {
         if (limitsFiles == null) {
             try {
@@ -69,7 +69,7 @@ record Sandbox(List<String> command, List<Path> readable) {
     private static String lines(List<Path> paths, Path last) {
         return Stream.concat(paths.stream(), Stream.of(last))
                 .map(path -> path.toAbsolutePath().toString())
-                // Its parts would be other paths.
+                // A path with a line break would be read as several paths.
                 .filter(path -> !path.contains("\n"))
                 .collect(Collectors.joining("\n"));
     }

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A process of this machine. A library that is loaded before its program tells through one pipe when it waits, and lets it continue when the time
- * comes through another; see {@code src/main/native/clock.c}. Its standard output and its standard error are files, so that it never waits for them.
+ * A process of this machine. A preloaded library reports on one pipe that the program waits, and reads from another pipe when it may continue;
+ * see {@code src/main/native/clock.c}. Its standard output and its standard error are files, so that it never waits for them.
  */
 final class ScriptProcess implements AutoCloseable {
     /** The word of {@link #listen} for a process that has ended. */

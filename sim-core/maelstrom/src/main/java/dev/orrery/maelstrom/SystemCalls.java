@@ -27,7 +27,7 @@ final class SystemCalls {
     /** The wall clock at the beginning of a simulation, in nanoseconds since 1970. */
     private static final long EPOCH = 1_700_000_000_000_000_000L;
 
-    /** The time for which a program seems to compute between two looks at its clock, so that it can wait for a time in a loop. */
+    /** The time for which a program seems to compute between two readings of its clock, so that it can wait for a time in a loop. */
     private static final long LOOK_NANOS = 20;
 
     private static final int SUBSCRIPTION_SIZE = 48;

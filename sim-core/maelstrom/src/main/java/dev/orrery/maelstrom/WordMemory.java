@@ -177,7 +177,7 @@ public final class WordMemory implements Memory {
             System.arraycopy(words, from >>> 3, words, to >>> 3, size >>> 3);
             return;
         }
-        // The ranges may overlap, so the copy begins at the end from which it moves away.
+        // The ranges may overlap, so the direction of the copy depends on their order.
         for (int done = 0; done < size; done += Long.BYTES) {
             int count = Math.min(Long.BYTES, size - done);
             int offset = to < from ? done : size - done - count;

@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * @param user name of the user, {@code root} by default
  * @param hostName name that the machine knows itself by; empty, as by default, for the name of its node
  * @param environment environment variables in addition to {@code HOME}, {@code HOSTNAME}, {@code LANG}, {@code PATH}, {@code PWD} and {@code USER}
- * @param properties system properties in addition to those of the test's process, which no life of a node can change
+ * @param properties system properties in addition to those of the test's process, which a program cannot change
  */
 public record MachineSettings(
         int processors,

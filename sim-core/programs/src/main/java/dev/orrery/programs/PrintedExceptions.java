@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * No program prints an exception with its stack, apart from those that are allowed. It finds mistakes that a server survives, such as a {@code
+ * An invariant that no program prints a stack trace, except for allowed exceptions. It finds mistakes that a server survives, such as a {@code
  * NullPointerException} after which it begins again.
  *
  * <pre>{@code
@@ -20,7 +20,7 @@ public final class PrintedExceptions implements Invariant {
     /**
      * Creates the check for one run.
      *
-     * @param allowed parts of the lines above the stacks that may be printed, such as {@code java.net.ConnectException}
+     * @param allowed parts of the first lines of the allowed stack traces, such as {@code java.net.ConnectException}
      */
     public PrintedExceptions(String... allowed) {
         this.allowed = List.of(allowed);

@@ -22,7 +22,7 @@ final class ProcessCalls {
     private static final int STATUS_OF_SIGNAL = 128;
     private static final long MAX_FILES = 1 << 20;
 
-    /** A state that the virtual machine gives threads which live and wait for something. */
+    /** The virtual machine's code for each state of a living thread. */
     private static final Map<Thread.State, Integer> STATES = Map.of(
             Thread.State.NEW, 0,
             Thread.State.RUNNABLE, 5,
@@ -35,7 +35,7 @@ final class ProcessCalls {
     private final MachineSettings machine;
     private final long pid;
     private final long startMillis;
-    /** The handlers of signals as the JDK numbers them: 0 for what the system does, 1 for none, 2 for one of the program. */
+    /** The handlers of signals as the JDK numbers them: 0 for the default action, 1 to ignore the signal, 2 for the program's handler. */
     private final Map<Integer, Long> handlers = new HashMap<>();
 
     /**
@@ -114,7 +114,7 @@ final class ProcessCalls {
         };
     }
 
-    /** Lists the only process, as a child of the initial one. */
+    /** Lists the program as the only process, a child of process 1. */
     private int processes(long parent, long[] pids) {
         if (parent != 0 && parent != INITIAL_PROCESS) {
             return 0;
@@ -154,7 +154,7 @@ final class ProcessCalls {
         return null;
     }
 
-    /** Describes a thread that lives; returns null for others. */
+    /** Describes a living thread; returns null for others. */
     private @Nullable ThreadInfo info(long id, int maxDepth) {
         Thread found = threads.all().stream()
                 .filter(thread -> threads.id(thread) == id)

@@ -33,7 +33,7 @@ final class ProcessState {
 
     private ProcessState() {}
 
-    /** Returns the system properties: those of this virtual machine, but for what depends on the real one. */
+    /** Returns the system properties: those of this virtual machine, except those that describe the real machine. */
     static Properties properties(@Nullable Object usual, MachineSettings machine) {
         Properties properties = new Properties();
         properties.putAll((Properties) Objects.requireNonNull(usual));
@@ -178,7 +178,7 @@ final class ProcessState {
         return Objects.requireNonNull(usual).getClass();
     }
 
-    /** Creates an object by the only constructor with so many parameters. */
+    /** Creates an object with the only constructor that takes this number of arguments. */
     private static Object create(Class<?> type, Object... arguments) throws ReflectiveOperationException {
         for (Constructor<?> constructor : type.getDeclaredConstructors()) {
             if (constructor.getParameterCount() == arguments.length) {

@@ -38,7 +38,7 @@ public final class Program {
     private static final int MAX_LAST_LINES = 3;
     private static final int MAX_LINE_LENGTH = 300;
 
-    /** The time in which an exception is a mistake in the program or its test: nothing has happened yet that could be its cause. */
+    /** The first part of a run, in nanoseconds, in which an exception counts as a mistake in the program or its test: no fault can have caused it yet. */
     private static final long BEGIN_NANOS = 1_000_000_000;
 
     private final Main main;
@@ -66,7 +66,7 @@ public final class Program {
         void run(String self, List<String> servers) throws Exception;
     }
 
-    /** Returns a program that runs a main method: a lambda expression that takes only texts and numbers from its surroundings. */
+    /** Returns a program that runs a main method: a lambda expression that captures only strings and numbers. */
     public static Program server(Main main) {
         ProgramAgent.load();
         return new Program(main, false, MachineSettings.DEFAULT, Map.of());
@@ -114,7 +114,7 @@ public final class Program {
         return nodes.stream().map(NodeId::name).toList();
     }
 
-    /** One life of the program. */
+    /** One incarnation of the program. */
     final class Running implements Server {
         private final Host host;
         private final List<NodeId> servers;
@@ -122,7 +122,7 @@ public final class Program {
         private final ProgramMachine machine;
         private @Nullable Throwable failure;
         private String lastLine = "";
-        /** The last lines that the program printed, without those of stacks. */
+        /** The last lines that the program printed, without stack frames. */
         private final Deque<String> lastLines = new ArrayDeque<>();
 
         /** The last exception that was printed with its stack; null if there was none. */
@@ -178,7 +178,7 @@ public final class Program {
             }));
         }
 
-        /** Ends the run if the program cannot even begin. Later, its main thread ends as any other does. */
+        /** Ends the run if the main method throws at the start. A later exception only ends the main thread. */
         private void fail(Throwable thrown) {
             if (machine.threads.monotonic() >= BEGIN_NANOS) {
                 machine.hasMainFailed = true;

@@ -51,7 +51,7 @@ import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** The virtual machine of one life of a node. */
+/** The virtual machine of one incarnation of a node. */
 final class ProgramMachine extends Machine {
     /** 1 January 2026, 0:00 UTC, when a simulation begins. */
     private static final long START_NANOS = 1_767_225_600L * 1_000_000_000;
@@ -77,7 +77,7 @@ final class ProgramMachine extends Machine {
                 .findStatic(hooks, "runHooks", MethodType.methodType(void.class));
     }
 
-    /** The parts of the names of generated classes that the real process counts or draws. */
+    /** The numbers and addresses in the names of generated classes, which differ between real processes. */
     private static final Pattern PROCESS_NAMES =
             Pattern.compile("(?<=\\$\\$Lambda)/0x[0-9a-f]+|(?<=\\$Proxy)\\d+|(?<=jdk\\.proxy)\\d+");
 
@@ -124,7 +124,7 @@ final class ProgramMachine extends Machine {
      *
      * @param settings describe the machine
      * @param loader loads the classes of the program
-     * @param uncaught receives what ends a thread
+     * @param uncaught receives the exception that ends a thread
      * @param printed receives each line that the program prints
      * @param end called with the exit status when the program ends: it exits, or only daemons are left; null if it has no end
      */

@@ -111,7 +111,7 @@ public final class ProgramSystem implements SystemProvider {
         return List.of();
     }
 
-    /** Returns none: all that is known of a program is in the histories of its clients. */
+    /** Returns no checks: only the histories of its clients show whether a program is correct. */
     @Override
     public List<Check> checks() {
         return List.of();
@@ -158,7 +158,7 @@ public final class ProgramSystem implements SystemProvider {
         return (ProgramClients.Calls) Objects.requireNonNull(call(() -> constructor.newInstance(servers)));
     }
 
-    /** Calls something by reflection, and throws what it throws. */
+    /** Makes a call by reflection, and rethrows the exception of its target. */
     private static @Nullable Object call(Callable<@Nullable Object> reflective) throws Exception {
         try {
             return reflective.call();

@@ -39,7 +39,7 @@ final class Ledger {
         }
     }
 
-    /** Adds a write that replaces the values its client has read, and an earlier write of the same value, from which no read can tell it. */
+    /** Adds a write that replaces the values its client has read. It also replaces an earlier write of the same value, since reads cannot tell them apart. */
     Entry begun(@Nullable Object value, List<Object> known) {
         Entry entry = new Entry(value);
         List<Object> replaced = new ArrayList<>(known);

@@ -2,7 +2,7 @@ package dev.orrery.scenarios.coverage;
 
 import java.util.Locale;
 
-/** The aspects of a run that are counted. Each has names, and most of them a second one. */
+/** The aspects of a run that are counted. A cell of an aspect has one name or two, such as a fault and a role. */
 public enum Aspect {
     /** A kind of fault, and the role of a node that it hit: {@code client} or {@code server} if it had reported none. */
     FAULTS,

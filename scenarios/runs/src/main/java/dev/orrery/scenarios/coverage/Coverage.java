@@ -13,12 +13,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The number of runs in which each thing happened. What can happen and never did has the number 0. */
+/** The number of runs that reached each cell, such as a fault with the role of its target. A possible cell that no run reached has the number 0. */
 public final class Coverage {
     /** The JSON object: the number of runs by aspect and by the two names. The second one is empty if there is only one. */
     public static final Codec<Coverage> CODEC = map(map(map(NUMBER))).as(Coverage::document, Coverage::of);
 
-    /** The second name of what has only one. */
+    /** The second name of a cell that has only one name. */
     private static final String ALONE = "";
 
     private final Map<Cell, Long> runs = new LinkedHashMap<>();
@@ -35,7 +35,7 @@ public final class Coverage {
         }
     }
 
-    /** Adds what can happen in the runs of a scenario, as not tried so far. */
+    /** Adds the possible cells of a scenario, with no runs. */
     public void addPossible(Scenario scenario) {
         SystemProvider system = scenario.system().provider();
         add(
@@ -65,7 +65,7 @@ public final class Coverage {
         runs.merge(cell, number, Long::sum);
     }
 
-    /** Returns the number of runs in which something with one name happened. */
+    /** Returns the number of runs that reached a cell with only one name. */
     long runs(Aspect aspect, String name) {
         return runs.getOrDefault(new Cell(aspect, name), 0L);
     }

@@ -20,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The things that no run has tried, the most useful first. */
+/** The faults, events and options that no run has tried, the most useful first. */
 public final class Holes {
     private static final Pattern GOALS = Pattern.compile("(?m)^goals: \\[(.*)]");
     private static final String LEADER = "leader";
@@ -35,7 +35,7 @@ public final class Holes {
     private final List<Hole> holes = new ArrayList<>();
 
     /**
-     * Things of one sort that no run has tried.
+     * The cells of one kind that no run has reached.
      *
      * @param what the sort, such as {@code clients never had}
      * @param names their names, such as kinds of faults
@@ -83,7 +83,7 @@ public final class Holes {
         return List.copyOf(found.holes);
     }
 
-    /** Returns a time of one digit in its largest unit, at least 1 ms. */
+    /** Rounds a time to one significant digit, at least 1 ms. */
     private static long rounded(long nanos) {
         long unit = 1_000_000;
         while (nanos >= 10 * unit) {

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 
 /** Finds the calls of {@link dev.orrery.sim.node.Host#sometimes} in the code of a system, whether a run reaches them or not. */
 public final class SituationCalls {
-    /** The number of first parts of a package's name that the classes of one project share, such as {@code com.example.shop}. */
+    /** The number of leading components of a package name that identify a project, such as {@code com.example.shop}. */
     private static final int SHARED = 3;
 
     /** The situations by class, since a campaign begins very many sweeps of one system. */

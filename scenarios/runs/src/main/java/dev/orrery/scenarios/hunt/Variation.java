@@ -48,7 +48,7 @@ public final class Variation {
     /** The number of operations that a higher rate may lead to. Longer runs take so much time that a hunt tries few variations. */
     private static final long MANY_OPERATIONS = 20_000;
 
-    /** The kinds of every second fault, since most bugs need a crash or a partition. */
+    /** The kinds from which half of the faults are drawn, since most bugs need a crash or a partition. */
     private static final List<String> USUAL = List.of("kill", "partition");
 
     /** The kinds of faults that hit clients. */
@@ -279,7 +279,8 @@ public final class Variation {
     }
 
     /**
-     * Returns a fault that the system is made for, after which nothing is lost for good: what a system survives beyond that, only its scenario can say. A server that is
+     * Returns a fault that the system is made for, and that does no permanent damage. Only a scenario can say which damage its system survives. A
+     * server that is
      * removed keeps running.
      */
     private Fault survivable(RandomStream random, Supplier<List<String>> kinds, long length) {

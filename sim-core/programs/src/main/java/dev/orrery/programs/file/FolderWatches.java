@@ -32,7 +32,7 @@ final class FolderWatches {
     private final Threads threads;
     /** The bytes that can be read from each open descriptor, a change or a message at a time. */
     private final Map<Integer, Deque<byte[]>> unread = new HashMap<>();
-    /** The descriptors that receive what is written to others. */
+    /** The other descriptor of each pair of sockets. */
     private final Map<Integer, Integer> peers = new HashMap<>();
 
     private final List<Watch> watches = new ArrayList<>();
@@ -136,7 +136,7 @@ final class FolderWatches {
         watches.removeIf(each -> each.queue == number);
     }
 
-    /** Tells those who watch the folder of a file what has happened to it. */
+    /** Reports the change of a file to the watches of its folder. */
     void changed(int kind, String path) {
         if (watches.isEmpty()) {
             return;

@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of files that a program has mapped into its memory. Nothing tells when it writes there, so that each part is compared with its file:
+ * The parts of files that a program has mapped into its memory. Writes to memory cannot be observed, so each part is compared with its file:
  * each second, when the process ends, and before the file is read or written otherwise. A page that differs is written to the disk, where it is
  * lost in a power cut unless it was forced.
  */
@@ -93,7 +93,7 @@ final class MappedFiles {
     }
 
     /**
-     * Hands out the pages that differ from their files.
+     * Passes on the pages that differ from their files.
      *
      * @param only the file; null for all
      */
@@ -118,7 +118,7 @@ final class MappedFiles {
         return found.isPresent();
     }
 
-    /** Shows what was written to a file to those who have it in memory. */
+    /** Copies bytes that were written to a file into its mappings. */
     void update(Entry entry, long offset, byte[] bytes) {
         for (Mapping each : mappings) {
             long from = Math.max(offset, each.from);

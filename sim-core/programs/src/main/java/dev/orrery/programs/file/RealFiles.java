@@ -9,10 +9,10 @@ import java.util.Set;
 
 /** The files of the real machine that a program can read: those of the JDK and of the class path. It cannot change them. */
 final class RealFiles {
-    /** The beginnings of the paths of real files. */
+    /** The prefixes of the paths of real files. */
     private static final String[] REAL = real();
 
-    /** The methods of {@link File} that say whether they have changed something. */
+    /** The methods of {@link File} that return whether their change succeeded. */
     private static final Set<String> OF_BOOLEAN = Set.of(
             "UnixFileSystem.checkAccess0",
             "UnixFileSystem.createDirectory0",
@@ -63,7 +63,7 @@ final class RealFiles {
         return paths;
     }
 
-    /** Returns whether a path is that of a real file. This must not load classes, since it is asked for their files. */
+    /** Returns whether a path is that of a real file. This must not load classes, since loading a class calls it. */
     static boolean contains(String path) {
         String plain = withoutParents(path);
         for (String each : REAL) {
@@ -97,7 +97,7 @@ final class RealFiles {
         };
     }
 
-    /** Returns whether a method says false when it cannot change a file, and throws nothing. */
+    /** Returns whether a method reports a failed change by returning false, not by an exception. */
     static boolean answersFalse(String name) {
         return OF_BOOLEAN.contains(name);
     }

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * <p>{@linkplain RealFiles The JDK's files and those of the class path} are real ones, which a program can only read.
  */
 public final class SystemCalls {
-    /** The first number of an open file, beyond those of the virtual machine. */
+    /** The first simulated file descriptor, above all real ones. */
     private static final int FIRST_NUMBER = 1 << 20;
 
     private static final int READ_ONLY = 0;
@@ -63,7 +63,7 @@ public final class SystemCalls {
     private static final int UNSUPPORTED_CASE = -6;
     private static final int VECTOR_BYTES = 16;
 
-    /** The methods that take a list of files, whose number is negative here, and an address in the JDK. */
+    /** The methods that take an open directory listing. Its handle is a negative number here, and an address in the JDK. */
     private static final Set<String> OF_LISTINGS = Set.of(
             "UnixNativeDispatcher.readdir0",
             "UnixNativeDispatcher.closedir",
@@ -76,11 +76,11 @@ public final class SystemCalls {
     private static final VarHandle APPENDS;
     private static final VarHandle CHANNEL;
     private static final Constructor<?> UNIX_EXCEPTION;
-    /** The devices of all lives of nodes, by which the JDK keeps their locks of files apart. */
+    /** The counter of device numbers. Each incarnation has its own, since the JDK identifies file locks by device. */
     private static final AtomicLong DEVICES = new AtomicLong();
 
     static {
-        // Loads the class, which is asked for the files of all later ones.
+        // Loads RealFiles now, since loading any later class calls it.
         RealFiles.contains("/");
         try {
             NUMBER = MethodHandles.privateLookupIn(FileDescriptor.class, MethodHandles.lookup())
@@ -103,7 +103,7 @@ public final class SystemCalls {
     private final Map<Long, Deque<String>> listings = new HashMap<>();
     private int lastNumber = FIRST_NUMBER;
 
-    /** Creates the calls of a life, with no open files. */
+    /** Creates the calls of an incarnation, with no open files. */
     public SystemCalls(Volume volume) {
         this.volume = volume;
     }
@@ -695,7 +695,7 @@ public final class SystemCalls {
         return entry == null ? 0L : Math.floorDiv(entry.modifiedNanos, 1_000_000L);
     }
 
-    /** Returns an error, or 0 if the file exists and can be used so. The user is root, who needs permission only to execute. */
+    /** Returns an error, or 0 if the file exists and allows the wanted access. The user is root, who needs permission only to execute. */
     private int access(String path, int wanted) {
         try {
             Entry entry = volume.existing(path);

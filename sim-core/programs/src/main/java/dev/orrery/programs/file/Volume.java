@@ -23,7 +23,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tree of files that a program sees in one life of its node. Reads find what was written before; each change also goes to the disk, and the
+ * The tree of files that a program sees in one incarnation of its node. Reads find what was written before; each change also goes to the disk, and the
  * thread waits for its result, as in a system call. Other threads see a change while it is on its way, so that two of them can append to one file.
  *
  * <p>On the disk, the name of a file is its path, and an empty file with a slash at its end stands for a directory. One with two slashes and a
@@ -38,7 +38,7 @@ public final class Volume {
     private static final int MAX_LINKS = 40;
     private static final String LINK = "//";
 
-    /** The beginning of the names of files that are made only to sync the changes of names before them. */
+    /** The prefix of the names of files that are made only to sync the changes of names before them. */
     private static final String MARK = "/.sync:";
 
     /** The working folder of the virtual machine, which programs see as the root. */
@@ -100,7 +100,7 @@ public final class Volume {
 
         long modifiedNanos;
         int permissions;
-        /** Whether every machine has it, so that no list shows it. */
+        /** Whether it is a system file, which directory listings leave out. */
         boolean isOfMachine;
 
         /** The path to which a symbolic link refers; null for anything else. */
@@ -131,14 +131,14 @@ public final class Volume {
             return read;
         }
 
-        /** Copies the content from a place on, as far as there is some. */
+        /** Copies the content from an offset until the buffer is full or the file ends. */
         void copy(int from, ByteBuffer into) {
             byte[] copied = new byte[Math.max(0, Math.min(into.remaining(), length - from))];
             bytes.read(from, copied, 0, copied.length);
             into.put(copied);
         }
 
-        /** Returns the place of the first byte in a buffer that differs from the content; -1 if there is none. */
+        /** Returns the offset of the first byte in a buffer that differs from the content; -1 if there is none. */
         int mismatch(int from, ByteBuffer other) {
             int count = Math.max(0, Math.min(other.remaining(), length - from));
             return bytes.mismatch(from, other.duplicate().limit(other.position() + count));
@@ -158,7 +158,7 @@ public final class Volume {
         }
     }
 
-    /** Reads what earlier lives have left, and then calls back. */
+    /** Reads the files of earlier incarnations, and then calls back. */
     public void load(Runnable then) {
         load(new ArrayList<>(disk.files()), then);
     }
@@ -235,7 +235,7 @@ public final class Volume {
         return path;
     }
 
-    /** Returns the path to which a symbolic link leads; the same path if it is none. */
+    /** Returns the path to which a symbolic link leads; the same path if it is not a link. */
     private String follow(String path, int links) throws Errno {
         Entry entry = entries.get(path);
         if (entry == null || entry.target == null) {
@@ -313,7 +313,7 @@ public final class Volume {
     }
 
     /**
-     * Writes to files what the program has written to its memory.
+     * Copies the changes in mapped memory to their files.
      *
      * @param only the file that is read or written next; null for all
      */
@@ -509,12 +509,12 @@ public final class Volume {
         }
     }
 
-    /** Makes a change on the disk, and lets the current thread wait for it where it can wait. */
+    /** Makes a change on the disk, and lets the current thread wait for it unless the thread is pinned. */
     private void change(Consumer<Disk.Done> operation) throws IOException {
         try {
             perform(operation);
         } catch (PinnedException pinned) {
-            // The change is on its way, and only its time and its failure are lost to the program.
+            // The change still happens; the program only misses its latency and a possible error.
             pinned.ignore();
         }
     }

@@ -42,11 +42,11 @@ import javax.management.MBeanServer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The methods that rewritten code calls. Most are called only on simulated threads, after {@link #isSimulated}; those that replace a single call
- * look by themselves, and do the usual thing for all other threads.
+ * The methods that rewritten code calls. Most are called only on simulated threads, after {@link #isSimulated}; those that replace a single
+ * call check this themselves, and call the JDK on all other threads.
  */
 public final class Hooks {
-    /** The machine whose thread runs, by the thread of the simulation: pools erase the thread locals of their own threads. */
+    /** The machine of the running thread. It is local to the carrier, since pools erase the thread locals of their own threads. */
     private static final ThreadLocal<Machine> CURRENT = carrierLocal();
 
     /** The advice for a program that needs native code. */
@@ -146,7 +146,7 @@ public final class Hooks {
         return frame.getMethodName().equals("run") && frame.getClassName().equals("dev.orrery.programs.thread.Threads");
     }
 
-    /** Returns the number in the name of the next thread without one. */
+    /** Returns the number for the default name of the next thread. */
     public static int threadNumber() {
         return CURRENT.get().threadNumber++;
     }
@@ -173,7 +173,7 @@ public final class Hooks {
         CURRENT.get().sleep(nanos);
     }
 
-    /** Replaces a method that only JDK 21 and earlier need, as the next two. */
+    /** Replaces {@code Thread.sleep} on JDK 21, as do the next two methods. */
     public static void sleep(long millis) throws InterruptedException {
         sleep(millis, 0);
     }
@@ -187,20 +187,20 @@ public final class Hooks {
         sleepNanos(TimeUnit.NANOSECONDS.convert(duration));
     }
 
-    /** Has the name of the method that it replaces, as all of these. */
+    /** Each hook has the name of the method that it replaces. */
     @SuppressWarnings("NamedLikeContextualKeyword")
     public static void yield() {
         CURRENT.get().pause();
     }
 
-    /** Stands before each access to a field, in programs that ask for it. */
+    /** Called before each access to a field in interleaved programs. */
     public static void mayPause() {
         if (isSimulated()) {
             CURRENT.get().mayPause();
         }
     }
 
-    /** Stands at the end of loops that store nothing. */
+    /** Called at the end of each loop that stores nothing. */
     public static void onLoop() {
         if (isSimulated()) {
             CURRENT.get().loop();
@@ -248,7 +248,7 @@ public final class Hooks {
         parkNanos(blocker, deadlineMillis * 1_000_000 - CURRENT.get().epochNanos());
     }
 
-    /** Replaces {@code Unsafe.park}: the time is one of day in milliseconds, or a number of nanoseconds of which 0 means for ever. */
+    /** Replaces {@code Unsafe.park}: the time is a deadline in milliseconds since 1970, or a duration in nanoseconds, where 0 means no limit. */
     public static void park(boolean isAbsolute, long time) {
         if (isAbsolute) {
             parkUntil(time);
@@ -323,7 +323,7 @@ public final class Hooks {
     }
 
     /**
-     * Waits for a reference, and looks for one from time to time: the virtual machine adds them, and wakes no simulated thread.
+     * Polls a queue for a reference, since the virtual machine does not wake simulated threads when it adds one.
      *
      * @param millis the maximum time; 0 for no limit
      */
@@ -363,13 +363,13 @@ public final class Hooks {
         return CURRENT.get().random();
     }
 
-    /** Keeps the seeds that a thread has had since its start, in place of those that the whole process counts. */
+    /** Does nothing, so that a thread keeps the seed from its start. The JDK would take one from a counter of the whole process. */
     public static void localInit() {}
 
-    /** Leaves out the recorder of the virtual machine, whose first use draws random numbers. */
+    /** Leaves out Flight Recorder, whose first use draws random numbers. */
     public static void registerEvent(Class<?> event) {}
 
-    /** Returns the seed of a generator, in place of one that is counted for the whole process. */
+    /** Returns the seed of a generator, in place of one from a counter of the whole process. */
     public static long nextSeed(AtomicLong counter, long step) {
         return isSimulated() ? CURRENT.get().random() : counter.getAndAdd(step);
     }
@@ -399,7 +399,7 @@ public final class Hooks {
         Collections.shuffle(list, new Random(CURRENT.get().random()));
     }
 
-    /** Fills an array, in place of the operating system. */
+    /** Fills an array with random bytes, in place of the operating system. */
     public static void nextBytes(byte[] bytes) {
         new Random(CURRENT.get().random()).nextBytes(bytes);
     }
@@ -442,7 +442,7 @@ public final class Hooks {
         return position instanceof Long known ? known : file.getFilePointer();
     }
 
-    /** Returns an exception as one that a method need not declare, since the replaced one does. */
+    /** Hides a checked exception from the compiler; the replaced method declares it. */
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     private static <T extends Exception> T unchecked(Exception thrown) throws T {
         throw (T) thrown;
@@ -501,7 +501,7 @@ public final class Hooks {
         return (int) Objects.requireNonNull(getField((Object) usual, field));
     }
 
-    /** Sets such a field, and returns the value that the real one gets. */
+    /** Sets a static field of which each process has its own, and returns the value for the real field. */
     public static @Nullable Object setField(@Nullable Object value, @Nullable Object usual, String field) {
         if (!isSimulated()) {
             return value;
@@ -530,7 +530,7 @@ public final class Hooks {
         setField(err, null, "java/lang/System.err");
     }
 
-    /** Returns none, since a server has no terminal. */
+    /** Returns null, since a server has no terminal. */
     public static @Nullable Console console() {
         return null;
     }
@@ -572,7 +572,7 @@ public final class Hooks {
         return CURRENT.get().startMillis();
     }
 
-    /** Returns the load of the processors, which differs between runs. */
+    /** Replaces the load of the real processors, which differs between runs. */
     public static double load(Object system) {
         return 0;
     }
@@ -640,7 +640,7 @@ public final class Hooks {
         return CURRENT.get().localHost();
     }
 
-    /** Asks for a connection, as the JDK does without the rights to send a ping. A host that refuses it is reachable. */
+    /** Tries to connect, as the JDK does when it may not send a ping. A host that refuses the connection is reachable. */
     public static boolean isReachable(InetAddress address, NetworkInterface from, int hops, int timeoutMillis) {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(address, ECHO_PORT), timeoutMillis);
@@ -694,7 +694,7 @@ public final class Hooks {
         return MTU_BYTES;
     }
 
-    /** Returns an address that no maker of hardware has, with the internet address in it. */
+    /** Returns a locally administered MAC address that contains the IP address. */
     public static byte @Nullable [] getHardwareAddress(NetworkInterface each) {
         if (isLoopback(each)) {
             return null;

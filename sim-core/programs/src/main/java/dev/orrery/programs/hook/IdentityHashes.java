@@ -15,7 +15,7 @@ final class IdentityHashes {
 
     private static final MethodHandle GET;
     private static final MethodHandle REPLACE;
-    /** The place of the hash code in a header; -1 if this virtual machine has none that is known. */
+    /** The bit position of the hash code in a header; -1 if it is not known for this virtual machine. */
     private static final int SHIFT;
 
     static {
@@ -64,7 +64,7 @@ final class IdentityHashes {
         }
     }
 
-    /** Replaces the header of an object, if it is still the expected one. If not, another thread was faster, and the object has its hash code from there. */
+    /** Replaces the header of an object, if it is still the expected one. If not, another thread was faster, and has set the hash code. */
     private static void replace(Object object, long expected, long header) {
         try {
             REPLACE.invokeExact(object, expected, header);

@@ -19,7 +19,7 @@ import java.util.Map;
 import javax.management.MBeanServer;
 import org.jspecify.annotations.Nullable;
 
-/** The virtual machine that a simulated program believes to run in. All methods are called on its own threads. */
+/** The virtual machine as a simulated program sees it. All methods are called on its own threads. */
 public abstract class Machine {
     /** Whether a hash code is being drawn, for which the JDK may itself use hashed collections. */
     boolean isHashing;
@@ -48,13 +48,13 @@ public abstract class Machine {
         return fields.get(name);
     }
 
-    /** Returns the value with which a static field of the JDK begins in a process, from the one that it has outside. */
+    /** Returns the initial value of a static field of the JDK in a new process, given its value in the real one. */
     protected abstract @Nullable Object initial(String field, @Nullable Object usual);
 
     /** Starts a thread. {@code container} is the JDK's group of threads that wants to know of its end; null for none. */
     public abstract void start(Thread thread, @Nullable Object container);
 
-    /** Waits for the end of a thread, for ever if the time is 0. */
+    /** Waits for the end of a thread, without a limit if the time is 0. */
     public abstract void join(Thread thread, long millis) throws InterruptedException;
 
     /** Returns the line of the program that the current thread executes, for the end of a message. */
@@ -72,7 +72,7 @@ public abstract class Machine {
     /** Interrupts a thread. */
     public abstract void interrupt(Thread thread);
 
-    /** Returns the number of a thread, counted from 1 for each life of a node. */
+    /** Returns the number of a thread, counted from 1 for each incarnation of a node. */
     public abstract long id(Thread thread);
 
     /** Lets the current thread sleep. */
@@ -87,10 +87,10 @@ public abstract class Machine {
     /** Lets other threads run now and then, in any loop that stores nothing. */
     public abstract void loop();
 
-    /** Lets other threads run now and then. Called before each access to a field, in programs that ask for it. */
+    /** Lets other threads run now and then. Called before each access to a field, in interleaved programs. */
     public abstract void mayPause();
 
-    /** Parks the current thread, for ever if the time is 0. The lock is what it waits for, as far as it says so. */
+    /** Parks the current thread, without a limit if the time is 0. The lock is the blocker that the caller names, or null. */
     public abstract void park(@Nullable Object lock, long nanos);
 
     /** Lets a parked thread, or the next park of a thread, continue. */
@@ -114,7 +114,7 @@ public abstract class Machine {
     /** Leaves the lock of a key. */
     public abstract void exitKey(Object lock);
 
-    /** Waits for a notification, for ever if the time is 0. */
+    /** Waits for a notification, without a limit if the time is 0. */
     public abstract void await(Object monitor, long millis) throws InterruptedException;
 
     /** Wakes one waiting thread, or all. */
@@ -135,7 +135,7 @@ public abstract class Machine {
     /** Keeps an object from being collected as garbage while the machine runs. */
     public abstract void keep(Object object);
 
-    /** Returns the pool for parallel tasks that name none. */
+    /** Returns this machine's common pool for parallel tasks. */
     public abstract Object commonPool();
 
     /** Performs a native method for files; returns {@link Hooks#USUAL} if it must do its usual work. */

@@ -45,7 +45,7 @@ public final class Memory {
         return new IllegalStateException(thrown);
     }
 
-    /** Returns a text that ends with a zero. */
+    /** Reads a zero-terminated string. */
     public static String text(long address) {
         try {
             int length = 0;

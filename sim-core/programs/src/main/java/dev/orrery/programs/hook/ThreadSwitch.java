@@ -1,8 +1,8 @@
 package dev.orrery.programs.hook;
 
 /**
- * Runs a thread for a while on another one. Its only implementation is generated when the agent starts, because it calls parts of the JDK that
- * no compiler lets us name.
+ * The switch between a carrier thread and the simulated threads that run on it. Its only implementation is generated when the agent starts,
+ * because it calls parts of the JDK that source code cannot name.
  */
 public abstract class ThreadSwitch {
     /** Creates a continuation: code that can be left and entered again. */

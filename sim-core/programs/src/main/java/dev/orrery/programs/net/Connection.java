@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** One end of a connection. Segments are sent again until they are acknowledged, and the connection breaks after some tries in vain. */
+/** One end of a connection. Segments are sent again until they are acknowledged, and the connection breaks after too many failed tries. */
 final class Connection {
     /** The maximum number of bytes that wait for the program to read them, or for the other end to take them. */
     private static final int BUFFER_BYTES = 65_536;
@@ -76,7 +76,7 @@ final class Connection {
         send(Kind.CONNECT, NOTHING);
     }
 
-    /** Waits until the connection is granted; for ever if the time is 0. */
+    /** Waits until the connection is established; without a limit if the time is 0. */
     void finishConnect(long timeoutNanos) throws IOException {
         awaitUntil(() -> isConnected, timeoutNanos, "Connect timed out");
     }
@@ -112,7 +112,7 @@ final class Connection {
         return count;
     }
 
-    /** Returns whether a connection was granted; throws if it was refused. */
+    /** Returns whether the connection is established; throws if it was refused. */
     boolean isConnected() throws IOException {
         if (!isConnected && failure != null) {
             throw network.failure(failure);
@@ -145,7 +145,7 @@ final class Connection {
         wakeAll();
     }
 
-    /** Throws if writes must fail. The first of them learns the reason, as on Linux. */
+    /** Throws if writes must fail. Only the first failure has the reason, as on Linux. */
     private void requireWritable() throws IOException {
         if (isClosed) {
             throw new SocketException("Socket closed");
@@ -171,7 +171,7 @@ final class Connection {
                 awaitUntil(() -> isClosed || failure != null || room() > 0, 0, "");
                 allowed = room();
             } catch (PinnedException pinned) {
-                // Where the thread cannot wait, the buffer is as large as it must be.
+                // A pinned thread cannot wait for room, so the buffer grows.
                 pinned.ignore();
             }
             requireWritable();
@@ -220,7 +220,7 @@ final class Connection {
         }
     }
 
-    /** Closes this end because its process ends. Unlike the JDK, the operating system does not end a stream first whose other direction it resets. */
+    /** Closes this end because its process ends. With unread data, the operating system only resets the connection; the JDK would end the stream first. */
     void leave() {
         if (unread > 0) {
             abort();
@@ -229,7 +229,7 @@ final class Connection {
         }
     }
 
-    /** Goes on after the process has ended; returns false if there is nothing left to do, since it was never granted or is broken. */
+    /** Continues to send after the process has ended; returns false if the connection was never established or is broken. */
     boolean remain() {
         waiting.clear();
         resend = null;

@@ -18,7 +18,7 @@ final class DatagramPort {
     /** As in a socket's buffer, further packets are lost. */
     private static final int MAX_WAITING = 256;
 
-    /** The maximum length of a packet, as the headers leave it. */
+    /** The maximum length of a packet's data. */
     private static final int MAX_BYTES = 65_507;
 
     private final Network network;
@@ -35,13 +35,13 @@ final class DatagramPort {
         this.network = network;
     }
 
-    /** Takes a port; any free one if the number is 0. */
+    /** Binds a port; any free one if the number is 0. */
     int bind(int wanted) throws SocketException {
         number = network.bind(this, wanted);
         return number;
     }
 
-    /** Takes a port, and shows this address for it. */
+    /** Binds a port, and reports the given address as the local one. */
     void bind(int wanted, @Nullable InetAddress shown) throws SocketException {
         address = shown;
         bind(wanted);
@@ -68,7 +68,7 @@ final class DatagramPort {
         groups.remove(group.getHostAddress());
     }
 
-    /** Takes packets of one address only, and sends to no other one; null ends this. */
+    /** Restricts sending and receiving to one address; null disconnects. */
     void connect(@Nullable InetSocketAddress only) throws SocketException {
         if (number < 0) {
             bind(0);
@@ -113,7 +113,7 @@ final class DatagramPort {
         return !received.isEmpty();
     }
 
-    /** Waits for a packet, for ever if the time is 0, and leaves it where it is. */
+    /** Waits for a packet, without a limit if the time is 0, and leaves it in the queue. */
     DatagramPacket await(long timeoutNanos) throws IOException {
         long begin = network.monotonic();
         while (received.isEmpty()) {

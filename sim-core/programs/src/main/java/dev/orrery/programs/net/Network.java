@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The network as one life of a node sees it: its listening sockets, its connections, and the names of all nodes. */
+/** The network as one incarnation of a node sees it: its listening sockets, its connections, and the names of all nodes. */
 public final class Network {
     private static final int FIRST_EPHEMERAL_PORT = 32_768;
     private static final int EPHEMERAL_PORTS = 28_232;
@@ -58,10 +58,10 @@ public final class Network {
         this.host = host;
         this.hostName = hostName;
         this.threads = threads;
-        // A client has a name as well.
+        // Clients are not among the given nodes, but have names too.
         this.nodes =
                 Stream.concat(nodes.stream(), Stream.of(host.self())).distinct().toList();
-        // Another life of this node has used others, whose late segments must not meet new connections.
+        // A random first port, so that late segments of an earlier incarnation do not reach new connections.
         nextPort = threads.random().below(EPHEMERAL_PORTS);
     }
 
@@ -90,7 +90,7 @@ public final class Network {
     }
 
     /**
-     * Goes on after the process has ended and its sockets are closed, as the operating system does: it still sends what the process has written,
+     * Continues after the process has ended and its sockets are closed, as the operating system does: it still sends what the process has written,
      * and refuses new connections.
      */
     public void remain(Host system) {
@@ -160,7 +160,7 @@ public final class Network {
                 SimulatedSocket.networkInterface("lo", 1, shown(host.self())));
     }
 
-    /** Returns the address of a node. All are on this machine, so that what escapes the simulation reaches no other one. */
+    /** Returns the address of a node. All are loopback addresses, so that a packet that escapes the simulation stays on this machine. */
     static InetAddress address(NodeId node) throws UnknownHostException {
         int number = node.index() + 1;
         return InetAddress.getByAddress(node.name(), new byte[] {127, 1, (byte) (number >> 8), (byte) number});
@@ -237,7 +237,7 @@ public final class Network {
         }
     }
 
-    /** Waits until anything has changed; for ever if the time is 0. */
+    /** Waits until anything has changed; without a limit if the time is 0. */
     void awaitChange(long timeoutNanos) {
         SimulatedThread self = threads.current();
         selecting.add(self);
@@ -319,7 +319,7 @@ public final class Network {
             connection.receive(segment);
         } else if (segment.kind() == Kind.CONNECT && listener != null) {
             if (listener.accepted.size() > listener.backlog) {
-                // As on Linux, which lets the other end ask again.
+                // Dropped, as on Linux; the other end tries again.
                 return;
             }
             Connection accepted = new Connection(this, threads, from, segment.toPort(), segment.fromPort());
@@ -334,7 +334,7 @@ public final class Network {
         }
     }
 
-    /** Takes the news that a link refused a message. */
+    /** Handles a message that a link has refused. */
     public void refused(NodeId to, Message message) {
         if (message instanceof Segment segment) {
             Connection connection = connections.get(key(to, segment.fromPort(), segment.toPort()));

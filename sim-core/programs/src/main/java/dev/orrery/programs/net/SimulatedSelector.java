@@ -25,7 +25,7 @@ final class SimulatedSelector extends AbstractSelector {
     private final Network network;
     private final Set<SelectionKey> keys = new LinkedHashSet<>();
     private final Set<SelectionKey> selected = new LinkedHashSet<>();
-    /** The selected keys as programs see them, who can only remove some. */
+    /** The program's view of the selected keys, which allows only removals. */
     private final Set<SelectionKey> selectedByProgram = new AbstractSet<>() {
         @Override
         public Iterator<SelectionKey> iterator() {
@@ -117,7 +117,7 @@ final class SimulatedSelector extends AbstractSelector {
             return ready;
         }
 
-        /** Looks at the channel, and returns whether there is news about it. */
+        /** Updates the ready operations, and returns whether they have changed. */
         boolean update() {
             int now = ((Selectable) channel).readyOperations() & interest;
             if (now == 0) {
@@ -199,7 +199,7 @@ final class SimulatedSelector extends AbstractSelector {
         long begin = network.monotonic();
         removeCancelled();
         int news = update();
-        // A channel that was ready before ends the wait, although it is no news.
+        // A channel that was ready before ends the wait, although its key has not changed.
         while (!isAnyReady && !isWoken && isOpen() && !Thread.currentThread().isInterrupted()) {
             long left = timeoutNanos == 0 ? 0 : timeoutNanos - (network.monotonic() - begin);
             if (timeoutNanos > 0 && left <= 0) {

@@ -59,7 +59,7 @@ final class SimulatedServerSocketChannel extends ServerSocketChannel implements 
 
     private @Nullable SocketChannel accept(long timeoutNanos) throws IOException {
         if (!isOpen() && isBlocking() && Runtime.version().feature() == 21) {
-            // That JDK does not tell a channel that was closed earlier from one that is closed during the call.
+            // JDK 21 reports a channel that was closed earlier as if it were closed during the call.
             throw new AsynchronousCloseException();
         }
         requireOpen();

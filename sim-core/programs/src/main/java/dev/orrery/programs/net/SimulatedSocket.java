@@ -247,7 +247,7 @@ public final class SimulatedSocket extends SocketImpl {
 
     @Override
     protected void sendUrgentData(int data) throws IOException {
-        // It is lost, as in a stream whose reader has not asked for it.
+        // Urgent data is dropped, as for a receiver without SO_OOBINLINE.
         connection();
     }
 

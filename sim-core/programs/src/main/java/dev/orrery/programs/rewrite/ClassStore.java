@@ -60,7 +60,7 @@ final class ClassStore {
         return hash;
     }
 
-    /** Returns the key of a class, which is another one if the class or the rewriting changes. */
+    /** Returns the key of a class, which changes with the class and with the rewriter. */
     long key(byte[] original, boolean isFine) {
         return 31 * hash(original) + version + (isFine ? 1 : 0);
     }

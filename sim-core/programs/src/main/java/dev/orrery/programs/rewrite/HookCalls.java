@@ -121,7 +121,7 @@ class HookCalls extends MethodVisitor {
         }
     }
 
-    /** Returns the call that takes the place of another one, or the same. */
+    /** Returns the replacement of a call, or the call itself. */
     Call replace(Call call) {
         String hook = CALLS.get(call.owner + "." + call.name + call.descriptor);
         return hook == null ? call : call.to(HOOKS, hook, call.owner);

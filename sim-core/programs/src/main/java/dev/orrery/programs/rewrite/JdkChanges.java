@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The classes of the JDK that behave differently on simulated threads, and how. A name that ends with a slash or a part of a word stands for all that begin so. */
+/** The classes of the JDK that behave differently on simulated threads, and how. A name may be a prefix of several classes. */
 final class JdkChanges {
     /** Sets and maps without a fixed order, which depends on a number that each process draws. */
     static final String SALTED = "java/util/ImmutableCollections";
@@ -221,7 +221,7 @@ final class JdkChanges {
                 || name.startsWith("jdk/internal/random/");
     }
 
-    /** Returns the names of the hooks for the methods of a class, by the names of these. */
+    /** Returns the name of the hook for each replaced method of a class. */
     static Map<String, String> hooks(String type) {
         Map<String, String> hooks = new HashMap<>();
         Arrays.stream(REPLACED.getOrDefault(type, "").split(" ", -1))

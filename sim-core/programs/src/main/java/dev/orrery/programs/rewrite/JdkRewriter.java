@@ -28,7 +28,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Gives classes of the JDK another behaviour on simulated threads. A method that blocks, or that depends on the machine, begins with a question:
+ * Gives classes of the JDK another behaviour on simulated threads. A method that blocks, or that depends on the machine, begins with a test:
  * if the thread is simulated, a hook of the same name does the work. Nothing changes for other threads.
  */
 final class JdkRewriter implements ClassFileTransformer {
@@ -51,7 +51,7 @@ final class JdkRewriter implements ClassFileTransformer {
     /** Loads all classes that a rewriting needs. */
     static void warmUp() throws IOException, ClassNotFoundException {
         NativeCalls.find();
-        // A class that is not rewritten passes through all conditions.
+        // A class that is not rewritten evaluates all conditions, which loads their classes.
         isRewritten(Void.class.getModule(), "java/lang/Void");
         try (InputStream in = Objects.requireNonNull(Thread.class.getResourceAsStream("Thread.class"))) {
             rewrite("java/lang/Thread", in.readAllBytes());
@@ -87,7 +87,8 @@ final class JdkRewriter implements ClassFileTransformer {
                             int access, String method, String descriptor, String signature, String[] exceptions) {
                         MethodVisitor plain = super.visitMethod(access, method, descriptor, signature, exceptions);
                         if (method.equals("<clinit>")) {
-                            // It runs once in a process, whichever simulated thread is the first to need the class.
+                            // A static initializer stays as it is: it runs once in the real process, on any simulated
+                            // thread.
                             return plain;
                         }
                         if (hasNative) {
@@ -346,7 +347,7 @@ final class JdkRewriter implements ClassFileTransformer {
         }
     }
 
-    /** Makes virtual threads that are ordinary ones underneath, as the JDK does on machines without continuations. */
+    /** Creates virtual threads on platform threads, as the JDK does on machines without continuations. */
     private static final class VirtualThreads extends Question {
         private static final String BOUND = VIRTUAL_THREADS + "$BoundVirtualThread";
 

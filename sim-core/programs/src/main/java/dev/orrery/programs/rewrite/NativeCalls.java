@@ -45,10 +45,10 @@ final class NativeCalls extends MethodVisitor {
             "sun/management/ThreadImpl",
             "sun/management/VMManagementImpl");
 
-    /** The beginnings of the names of other classes that call these methods. */
+    /** The prefixes of the names of other classes that call these methods. */
     private static final List<String> CALLERS = List.of("sun/management/", "sun/nio/fs/Linux", "sun/nio/fs/Unix");
 
-    /** The hooks for native methods, and the names of these with their class, by the calls that lead to them. */
+    /** For each call of a native method: its hook, and the method's class and name. */
     private static final Map<String, String> NATIVE = new HashMap<>();
 
     /** A local variable that no method of these classes uses. */
@@ -94,7 +94,7 @@ final class NativeCalls extends MethodVisitor {
         }
     }
 
-    /** Returns a writer that finds the types at each branch, since new ones are added. */
+    /** Returns a writer that computes stack map frames, since the rewriting adds branches. */
     static ClassWriter writer(String name) {
         return new ClassWriter(ClassWriter.COMPUTE_FRAMES) {
             @Override

@@ -44,13 +44,13 @@ public final class ProgramAgent {
     public static void premain(String arguments, Instrumentation instrumentation)
             throws IOException, UnmodifiableClassException, ReflectiveOperationException {
         if (Runtime.version().feature() < 21) {
-            // Earlier ones have no continuations.
+            // Earlier JDKs have no continuations.
             System.err.println("orrery: simulated programs need JDK 21 or later; this is "
                     + Runtime.version().feature() + ", where their tests will fail");
             return;
         }
         instrumentation.appendToBootstrapClassLoaderSearch(new JarFile(hooks().toFile()));
-        // Not initialized yet, since that needs what is opened here.
+        // The class is not initialized yet, since it needs the packages that are opened here.
         Module hooks =
                 Class.forName("dev.orrery.programs.hook.Hooks", false, null).getModule();
         Module ours = ProgramAgent.class.getModule();
@@ -69,7 +69,7 @@ public final class ProgramAgent {
             module.getPackages().forEach(name -> opened.put(name, Set.of(ours)));
             instrumentation.redefineModule(module, Set.of(), Map.of(), opened, Set.of(), Map.of());
         }
-        // Their initialization itself uses classes that will call them.
+        // The hooks are initialized first, since this uses classes that will call them.
         Class.forName("dev.orrery.programs.hook.Hooks", true, null);
         Class.forName("dev.orrery.programs.hook.Memory", true, null);
         Class.forName("dev.orrery.programs.hook.IdentityHashes", true, null);
@@ -80,7 +80,7 @@ public final class ProgramAgent {
         enableNativeAccess.setAccessible(true);
         enableNativeAccess.invoke(null);
         JdkRewriter rewriter = new JdkRewriter();
-        // Before it is asked for all classes, so that it never meets its own.
+        // The rewriter must never be asked to rewrite a class that it needs itself.
         JdkRewriter.warmUp();
         instrumentation.addTransformer(rewriter, true);
         instrumentation.retransformClasses(Arrays.stream(instrumentation.getAllLoadedClasses())

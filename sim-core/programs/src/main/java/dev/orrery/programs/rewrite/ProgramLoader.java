@@ -25,18 +25,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads the classes of a program, rewritten, for one life of a node. So each life has static fields of its own, as a process has. Classes of the JDK
+ * Loads the classes of a program, rewritten, for one incarnation of a node. So each incarnation has static fields of its own, as a process
+ * has. Classes of the JDK
  * and of Orrery are shared.
  */
 public final class ProgramLoader extends ClassLoader {
     private static final List<String> SHARED = List.of("java.", "dev.orrery.", "org.junit.", "org.jspecify.");
 
-    /** The beginnings of the names of classes that are the JDK's or those of libraries. */
+    /** The prefixes of packages that contain both classes of the JDK and classes of libraries. */
     private static final List<String> MIXED =
             List.of("com.sun.", "javax.", "jdk.", "org.ietf.", "org.w3c.", "org.xml.", "sun.");
 
     /**
-     * The rewritten classes by the loader of the originals, without and with finer interleavings. To rewrite them takes longer than to load them.
+     * Two caches of rewritten classes by original loader: for plain programs, and for interleaved ones. Rewriting takes longer than loading.
      */
     private static final List<Map<ClassLoader, Map<String, Rewritten>>> REWRITTEN =
             List.of(Collections.synchronizedMap(new WeakHashMap<>()), Collections.synchronizedMap(new WeakHashMap<>()));

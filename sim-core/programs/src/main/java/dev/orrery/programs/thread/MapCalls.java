@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The methods of maps that call a function of the program. {@link ConcurrentHashMap} does so in a monitor of the JDK, where others that change the map
- * would stop the simulation if the function waits, for example for a connection. Here only those wait that change the same key.
+ * would stop the simulation if the function waits, for example for a connection. Here, a thread waits only if it changes the same key.
  */
 // The descriptors are those of Map, without its type parameters.
 @SuppressWarnings({"unchecked", "rawtypes", "ReferenceEquality"})

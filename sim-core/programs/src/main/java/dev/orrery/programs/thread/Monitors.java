@@ -13,7 +13,7 @@ public final class Monitors {
     private final IdentityHashMap<Object, Monitor> monitors = new IdentityHashMap<>();
     private final Map<KeyLock, KeyLock> keys = new LinkedHashMap<>();
 
-    /** Creates the monitors of a life, all of them free. */
+    /** Creates the monitors of an incarnation, all of them free. */
     public Monitors(Threads threads) {
         this.threads = threads;
     }
@@ -34,7 +34,7 @@ public final class Monitors {
 
     /** Enters a monitor, when no other thread is in it. */
     public void enter(Object object) {
-        // Not by a lambda expression: the JDK may use monitors to prepare it.
+        // No lambda expression here: the JDK may use monitors to link it.
         Monitor monitor = monitors.get(object);
         if (monitor == null) {
             monitor = new Monitor();
@@ -79,7 +79,7 @@ public final class Monitors {
             this.key = key;
         }
 
-        // The map is the same only if it is the same object.
+        // Maps are compared by identity.
         @SuppressWarnings("ReferenceEquality")
         @Override
         public boolean equals(Object other) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A thread of a program in one life of a node. */
+/** A thread of a program in one incarnation of a node. */
 public final class SimulatedThread {
     final Thread thread;
     final long id;

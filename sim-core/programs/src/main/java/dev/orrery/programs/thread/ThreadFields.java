@@ -89,7 +89,7 @@ final class ThreadFields {
         return (Thread) OWNER.get(lock);
     }
 
-    /** Lets a debugger see a thread as one that lives, since it ends the virtual machine otherwise. */
+    /** Marks a thread as alive for a debugger, which would otherwise end the virtual machine. */
     static void show(Thread running, Thread carrier) {
         NATIVE_THREAD.setVolatile(running, (long) NATIVE_THREAD.getVolatile(carrier));
     }
@@ -110,12 +110,12 @@ final class ThreadFields {
     /** Sets the state of {@code ThreadLocalRandom}, which otherwise begins with numbers that all threads of the process share. */
     static void setRandomSeed(Thread thread, long seed) {
         RANDOM_SEED.set(thread, seed);
-        // Both must not be 0, which would mean that they are not set.
+        // Neither seed nor probe may be 0, which means unset.
         RANDOM_PROBE.set(thread, (int) (seed >>> 32) | 1);
         RANDOM_SECONDARY_SEED.set(thread, (int) seed | 1);
     }
 
-    /** Lets a carrier have the number by which a thread chooses among queues and counters, since the JDK reads that of the carrier. */
+    /** Copies a thread's probe, by which it picks queues and counters, to its carrier: the JDK reads the carrier's. */
     static void lendProbe(Thread running, Thread carrier) {
         RANDOM_PROBE.set(carrier, (int) RANDOM_PROBE.get(running));
     }

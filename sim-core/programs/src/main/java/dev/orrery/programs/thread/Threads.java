@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads of one life of a node, and who of them runs next. A thread that can run does so after a short random time, so the seed decides how
+ * The threads of one incarnation of a node, and their scheduler. A thread that can run does so after a short random time, so the seed decides how
  * threads interleave.
  *
  * <p>A program runs inside of an event, and time stands still meanwhile. What it does to the simulation, such as sending, is done {@linkplain
@@ -38,7 +38,7 @@ public final class Threads {
     /** The maximum time until a thread that can run does so, in nanoseconds. */
     private static final long MAX_DELAY_NANOS = 20_000;
 
-    /** The number of looks at a clock in one event after which time must pass, since some loops wait for it. */
+    /** The number of clock readings in one event after which time must pass, since some loops wait for it. */
     private static final int MAX_LOOKS = 100;
 
     private static final long LOOK_NANOS = 10_000;
@@ -48,7 +48,7 @@ public final class Threads {
 
     private static final int LOOPS_BETWEEN_PAUSES = 10_000;
 
-    /** The beginnings of the names of classes that are not those of a program. */
+    /** The prefixes of the names of classes that are not those of a program. */
     private static final List<String> PLATFORM = List.of("java.", "jdk.", "sun.", "dev.orrery.");
 
     private static final Comparator<SimulatedThread> BY_ID = Comparator.comparingLong(thread -> thread.id);
@@ -66,7 +66,7 @@ public final class Threads {
     private final Consumer<Throwable> uncaught;
     private final Runnable ended;
     private final IdentityHashMap<Thread, SimulatedThread> threads = new IdentityHashMap<>();
-    /** The numbers of threads, which also those have that never start. */
+    /** The ids of all threads, including those that never start. */
     private final Map<Thread, Long> ids = new WeakHashMap<>();
 
     private final Deque<Runnable> effects = new ArrayDeque<>();
@@ -84,10 +84,10 @@ public final class Threads {
     private int loops;
 
     /**
-     * Creates the threads of a life, at first none.
+     * Creates the threads of an incarnation, at first none.
      *
      * @param machine the machine that these threads see
-     * @param uncaught receives what ends a thread
+     * @param uncaught receives the exception that ends a thread
      * @param ended called when all threads but daemons have ended
      */
     public Threads(Host host, Machine machine, Consumer<Throwable> uncaught, Runnable ended) {
@@ -115,7 +115,7 @@ public final class Threads {
         if (threads.containsKey(thread)) {
             throw new IllegalThreadStateException();
         }
-        // Not when it is first asked for, as by initializers of the JDK, which run once in a process.
+        // Assigned now, not at first use: initializers of the JDK ask for it only in the first run of a process.
         id(thread);
         ThreadFields.setRandomSeed(thread, random.next());
         SimulatedThread started =
@@ -139,7 +139,7 @@ public final class Threads {
         } catch (Throwable thrown) {
             handle(thread, thrown);
         }
-        // The JDK notifies those who wait for the end of a thread in its monitor.
+        // The JDK notifies the monitor of a thread when the thread ends.
         machine.enter(thread);
         machine.signal(thread, /* all= */ true);
         machine.exit(thread);
@@ -299,7 +299,7 @@ public final class Threads {
         try {
             SWITCH.suspend();
         } catch (IllegalStateException pinned) {
-            // It goes on, as a thread does that no scheduler interrupts.
+            // A pinned thread continues, as if the scheduler had not preempted it.
             return;
         }
     }
@@ -427,7 +427,7 @@ public final class Threads {
         }
     }
 
-    /** Interrupts a thread. Those that wait for a monitor or a socket go on waiting. */
+    /** Interrupts a thread. A thread that waits for a monitor or a socket keeps waiting. */
     public void interrupt(Thread thread) {
         ThreadFields.setInterrupted(thread, true);
         SimulatedThread interrupted = threads.get(thread);
@@ -507,7 +507,7 @@ public final class Threads {
         }
     }
 
-    /** Returns the random numbers of this life. */
+    /** Returns the random numbers of this incarnation. */
     public RandomStream random() {
         return random;
     }

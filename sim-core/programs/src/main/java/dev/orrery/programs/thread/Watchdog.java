@@ -45,7 +45,7 @@ final class Watchdog {
         }
     }
 
-    // Seen late by the other thread, which does not matter.
+    // The watching thread may see this late, which does not matter.
     void begin(SimulatedThread next) {
         running = next;
         steps++;

@@ -131,7 +131,7 @@ public final class PlacementTableStudy implements StudyProvider {
         return switch (algorithm) {
             case RING -> Math.hypot(fairDeviation, RingTheory.deviation(members, 100));
             case KETAMA -> Math.hypot(fairDeviation, RingTheory.deviation(members, 160));
-            // Their shares are not random, or there is no published formula.
+            // The shares of these algorithms are not random, or have no published formula.
             case MULTIPROBE, BOUNDED -> Double.NaN;
             default -> fairDeviation;
         };
