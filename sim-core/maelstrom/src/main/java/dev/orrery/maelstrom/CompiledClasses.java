@@ -19,16 +19,15 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
+import java.util.zip.Checksum;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,7 +130,9 @@ final class CompiledClasses extends ClassLoader {
                 ? Path.of(cache)
                 : Path.of(System.getProperty("user.home", ""), ".cache");
         try {
-            MessageDigest hash = MessageDigest.getInstance("SHA-256");
+            // Two checksums of 32 bits tell the programs of one user apart. SHA-256 would take a twentieth of a short
+            // run.
+            List<Checksum> sums = List.of(new CRC32(), new CRC32C());
             for (Class<?> author : List.of(
                     Compiler.class,
                     ByteCodeTuning.class,
@@ -140,14 +141,17 @@ final class CompiledClasses extends ClassLoader {
                     Skeleton.class,
                     CompiledClasses.class)) {
                 try (InputStream in = author.getResourceAsStream(author.getSimpleName() + ".class")) {
-                    hash.update(Objects.requireNonNull(in).readAllBytes());
+                    byte[] code = Objects.requireNonNull(in).readAllBytes();
+                    sums.forEach(sum -> sum.update(code));
                 }
             }
-            String name = HexFormat.of().formatHex(hash.digest(program));
+            sums.forEach(sum -> sum.update(program));
+            String name = program.length + "-" + sums.get(0).getValue() + "-"
+                    + sums.get(1).getValue();
             Path programs = Files.createDirectories(base.resolve("orrery").resolve("wasm"));
             Folders.keepLatest(programs, KEPT_PROGRAMS, name);
             return Files.createDirectories(programs.resolve(name));
-        } catch (IOException | SecurityException | NoSuchAlgorithmException unwritable) {
+        } catch (IOException | SecurityException unwritable) {
             return null;
         }
     }
