@@ -18,6 +18,11 @@ final class Directory {
     private long changes;
     private long lastRemoval;
 
+    /** The latest name that was looked up, with its file; null after a change of names. Most writes go to the same log. */
+    private @Nullable String latestName;
+
+    private @Nullable StoredFile latestFile;
+
     /** A change of names: {@code name} now refers to {@code file}, or to no file, and {@code gone} does not exist any more. */
     record Change(
             String name,
@@ -26,7 +31,11 @@ final class Directory {
 
     @Nullable
     StoredFile file(String name) {
-        return names.get(name);
+        if (!name.equals(latestName)) {
+            latestName = name;
+            latestFile = names.get(name);
+        }
+        return latestFile;
     }
 
     /** Returns the names as reads see them, in order. */
@@ -64,6 +73,7 @@ final class Directory {
     }
 
     private long record(Change change) {
+        latestName = null;
         journal.add(change);
         return ++changes;
     }
@@ -107,6 +117,7 @@ final class Directory {
 
     /** Drops the cache: reads now see the names on the platter. */
     void dropCache() {
+        latestName = null;
         journal.clear();
         names.clear();
         names.putAll(durable);

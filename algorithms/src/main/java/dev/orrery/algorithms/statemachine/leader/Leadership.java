@@ -35,7 +35,10 @@ public final class Leadership implements Observer {
 
     private final List<Progress> progress = new ArrayList<>();
     private final CommitTimes commitTimes = new CommitTimes();
-    private final Map<NodeId, Gap> gaps = new TreeMap<>();
+
+    /** By the index of a server, since each commit of each server changes one. */
+    private final List<Gap> gaps = new ArrayList<>();
+
     private final Map<NodeId, LeaderPeriod> current = new TreeMap<>();
     private final Map<NodeId, Long> terms = new TreeMap<>();
     private final Map<NodeId, Long> roleChanges = new TreeMap<>();
@@ -273,8 +276,15 @@ public final class Leadership implements Observer {
                 commitTimes.committed(value, at);
                 committed(at);
             }
-            gaps.computeIfAbsent(node, first -> new Gap()).is(highestCommit - value, at);
+            gap(node).is(highestCommit - value, at);
         }
+    }
+
+    private Gap gap(NodeId node) {
+        while (gaps.size() <= node.index()) {
+            gaps.add(new Gap());
+        }
+        return gaps.get(node.index());
     }
 
     private void committed(long at) {
@@ -323,10 +333,8 @@ public final class Leadership implements Observer {
         compared.forEach((node, replica) -> {
             long applied = replica.lastApplied();
             if (!isDown(node) && replica.isRunning() && applied < highestCommit) {
-                Gap gap = gaps.get(node);
-                long since = gap != null && isCatchingUp(gap, applied)
-                        ? gap.changedAt
-                        : commitTimes.committedBy(applied + 1);
+                Gap gap = gap(node);
+                long since = isCatchingUp(gap, applied) ? gap.changedAt : commitTimes.committedBy(applied + 1);
                 if (isIdle || commitTimes.committedBy(highestCommit) - since > MAX_LAG_NANOS) {
                     laggards.add(new Disagreement(
                             null,

@@ -23,21 +23,25 @@ public final class Library {
 
     private Library() {}
 
+    /** The names of the index, which is read at their first use. */
+    private static final class Index {
+        static final List<String> ALL =
+                topics().stream().flatMap(topic -> topic.names().stream()).toList();
+        static final List<String> NAMES =
+                ALL.stream().filter(name -> !name.startsWith(STUDIES)).toList();
+    }
+
     /** Returns the names of all scenarios, in a good order for reading them. */
     public static List<String> names() {
-        return index().stream().filter(name -> !name.startsWith(STUDIES)).toList();
+        return Index.NAMES;
     }
 
     /** Returns the names of all studies, in a good order for reading them. */
     public static List<String> studies() {
-        return index().stream()
+        return Index.ALL.stream()
                 .filter(name -> name.startsWith(STUDIES))
                 .map(name -> name.substring(STUDIES.length()))
                 .toList();
-    }
-
-    private static List<String> index() {
-        return topics().stream().flatMap(topic -> topic.names().stream()).toList();
     }
 
     /**
@@ -84,7 +88,11 @@ public final class Library {
 
     /** Returns whether a bundled scenario or study has this name. */
     public static boolean has(String name) {
-        return names().contains(name) || studies().contains(name);
+        return names().contains(name) || isStudy(name);
+    }
+
+    private static boolean isStudy(String name) {
+        return Index.ALL.contains(STUDIES + name);
     }
 
     /**
@@ -96,7 +104,7 @@ public final class Library {
         if (!has(name)) {
             throw new IllegalArgumentException("no bundled scenario or study has the name '" + name + "'");
         }
-        return resource((studies().contains(name) ? STUDIES : "") + name + ENDING);
+        return resource((isStudy(name) ? STUDIES : "") + name + ENDING);
     }
 
     private static InputStream resource(String name) {
