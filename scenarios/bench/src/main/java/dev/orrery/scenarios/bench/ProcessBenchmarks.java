@@ -41,11 +41,6 @@ final class ProcessBenchmarks {
                         () -> new ProcessWork(launcher(), "", 1, "--version"),
                         new Goal("value", 500)),
                 new BenchmarkCase(
-                        "process: the same with java -jar",
-                        FigureUnit.MILLISECONDS,
-                        () -> new ProcessWork(plainJava(), ONE_SECOND, 1, "run", "--seed", "1"),
-                        () -> new ProcessWork(launcher(), ONE_SECOND, 1, "run", "--seed", "1")),
-                new BenchmarkCase(
                         "process: run with 15000 faults, vs. 1500",
                         FigureUnit.MILLISECONDS,
                         () -> new ProcessWork(launcher(), withFaults(15_000), 1, "run", "--seed", "1"),
