@@ -78,7 +78,7 @@ final class LauncherTest {
             assertEquals(options, passed, command);
             kinds.add(options);
         }
-        assertEquals(3, kinds.size(), "short, long and parallel commands");
+        assertEquals(4, kinds.size(), "short, long, parallel and WebAssembly commands");
     }
 
     @Test
