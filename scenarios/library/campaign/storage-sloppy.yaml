@@ -14,6 +14,7 @@ system:
     client-retry: 80ms
     client-rest: 1ms
     handoff-every: 50ms
+    anti-entropy-every: 100ms
 duration: 3s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 15ms}, loss: 2%, duplicate: 2%}
 disk: {sync: 200us..3ms}

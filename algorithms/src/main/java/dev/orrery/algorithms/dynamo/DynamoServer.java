@@ -75,7 +75,7 @@ public final class DynamoServer implements Process {
             @Override
             public void ready(boolean empty) {
                 if (empty) {
-                    int disk = administrator.install(replica.self());
+                    int disk = administrator.nextDisk(replica.self());
                     replica.journal.add(new Disk(disk));
                     if (disk > 1) {
                         replica.host.note("disk-lost");
@@ -105,6 +105,7 @@ public final class DynamoServer implements Process {
 
     private void run() {
         running = true;
+        administrator.installed(replica.self(), replica.storage.disk());
         if (replica.ownership().epoch() == 0) {
             membership.adopt(administrator.views());
         } else {

@@ -74,6 +74,32 @@ final class FindingsTest {
                 """);
     }
 
+    @Test
+    void serversThatCrashDuringTheirFirstBootHaveNotLostTheirDisks() {
+        assertPasses("0x3FF", """
+                system: {name: dynamo-kv, nodes: 3}
+                duration: 1s
+                workload: {name: mv-register, clients: 1, rate: 20/s}
+                faults: [{kill: {target: {nodes: [n1, n3]}}, at: 1ms}]
+                heal: {at: 100ms, core: all, converge-within: 800ms}
+                """);
+    }
+
+    @Test
+    void requestThatArrivesAfterItsReleaseDoesNotBlockTheLock() {
+        assertPasses("0x1", """
+                system: {name: central-lock, nodes: 2, options: {lease: 10s}}
+                duration: 2s
+                network:
+                  latency: 1ms
+                  deliveries:
+                    - {from: c1, to: n1, kind: AcquireLock, number: 1, after: 1ms, again: 100ms}
+                    - {from: n1, to: c1, kind: LockGranted, number: 2, lost: true}
+                workload: {name: critical-section, clients: 1, think: 200ms, timeout: 20s, options: {length: 10ms}}
+                heal: {at: 500ms, core: all, converge-within: 1s}
+                """);
+    }
+
     private static void assertPasses(String seed, String keys) {
         String text = "name: finding\n" + keys;
         Scenario scenario =

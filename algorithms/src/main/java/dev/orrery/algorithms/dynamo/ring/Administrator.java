@@ -37,19 +37,22 @@ public final class Administrator {
         return latest().stream().map(Member::node).toList();
     }
 
-    /**
-     * Installs a server with an empty disk. If it was installed before, it has lost its data, and its new disk becomes a member in a new view.
-     *
-     * @return the number of its disk, from 1
-     */
-    public int install(NodeId server) {
-        int disk = disks.merge(server, 1, Integer::sum);
+    /** Returns the number for the empty disk of a server, from 1. A server that crashes before it is {@link #installed} gets the same one again. */
+    public int nextDisk(NodeId server) {
+        return disks.getOrDefault(server, 0) + 1;
+    }
+
+    /** Registers a disk whose number is durable. If the server had another one, it has lost its data, and the new one is a member in a new view. */
+    public void installed(NodeId server, int disk) {
+        if (disk != nextDisk(server)) {
+            return;
+        }
+        disks.put(server, disk);
         if (disk > 1 && members().contains(server)) {
             List<Member> next = others(server);
             next.add(new Member(server, disk));
             change(next);
         }
-        return disk;
     }
 
     /** Adds an installed server; does nothing if it is a member. */

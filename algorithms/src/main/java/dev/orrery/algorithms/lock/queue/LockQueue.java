@@ -28,6 +28,10 @@ public final class LockQueue {
     private final Lock lock;
     private final Timer expiry;
     private final Map<Long, Ticket> tickets = new LinkedHashMap<>();
+
+    /** By released request, the time until which its late copies are ignored. Each could block the lock for a whole lease. */
+    private final Map<Long, Long> released = new LinkedHashMap<>();
+
     private boolean open;
     /** Whether the lock is being acquired or held. */
     private boolean busy;
@@ -93,13 +97,26 @@ public final class LockQueue {
             keepAlive(from, alive);
         } else if (message instanceof ReleaseLock release) {
             host.send(from, new LockReleased(release.request()));
-            drop(tickets.get(release.request()));
+            release(release.request());
         }
+    }
+
+    private void release(long request) {
+        long now = host.clock().monotonic();
+        Iterator<Long> oldest = released.values().iterator();
+        while (oldest.hasNext() && oldest.next() <= now) {
+            oldest.remove();
+        }
+        released.putIfAbsent(request, now + lease.nanos());
+        drop(tickets.get(request));
     }
 
     private void acquire(NodeId from, AcquireLock acquire) {
         Ticket ticket = tickets.get(acquire.request());
         if (ticket == null) {
+            if (released.containsKey(acquire.request())) {
+                return;
+            }
             if (!acquire.waits() && busy) {
                 host.send(from, new LockBusy(acquire.request()));
                 return;
