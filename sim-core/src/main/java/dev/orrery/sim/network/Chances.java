@@ -78,9 +78,9 @@ final class Chances {
         }
 
         void add(Chance chance) {
-            Probability before = ends.isEmpty() ? Probability.NEVER : ends.get(ends.size() - 1);
+            Probability own = chance.condition.chance();
             chances.add(chance);
-            ends.add(before.or(chance.condition.chance()));
+            ends.add(ends.isEmpty() ? own : ends.get(ends.size() - 1).or(own));
         }
 
         @Nullable

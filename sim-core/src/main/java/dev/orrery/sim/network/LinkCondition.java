@@ -193,9 +193,11 @@ public sealed interface LinkCondition {
     }
 
     private static void checkCorrelation(Probability correlation) {
-        check(
-                correlation.compareTo(Probability.percent(99)) <= 0,
-                "correlation must be at most 99%, not " + correlation);
+        if (!correlation.isNever()) {
+            check(
+                    correlation.compareTo(Probability.percent(99)) <= 0,
+                    "correlation must be at most 99%, not " + correlation);
+        }
     }
 
     private static void check(boolean holds, String message) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The conditions of one link, combined. */
 final class LinkState {
-    private final List<Imposed> imposed;
+    final List<Imposed> imposed;
     private final List<Delay> delays = new ArrayList<>();
     private final @Nullable Imposed cut;
     private final @Nullable Imposed narrow;

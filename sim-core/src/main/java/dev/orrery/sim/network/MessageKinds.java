@@ -15,11 +15,21 @@ final class MessageKinds {
     Kind of(Message message) {
         Class<?> type = message.getClass();
         for (Kind kind : kinds) {
-            if (kind.type == type && (!kind.chosen || kind.name.equals(SelfDescribingMessage.kindOf(message)))) {
+            if (kind.type == type) {
+                return kind.chosen ? named(message) : kind;
+            }
+        }
+        return named(message);
+    }
+
+    private Kind named(Message message) {
+        Class<?> type = message.getClass();
+        String name = SelfDescribingMessage.kindOf(message);
+        for (Kind kind : kinds) {
+            if (kind.type == type && kind.name.equals(name)) {
                 return kind;
             }
         }
-        String name = SelfDescribingMessage.kindOf(message);
         Kind kind = new Kind(type, message instanceof SelfDescribingMessage, name, kinds.length, Mix.hash(name));
         kinds = Arrays.copyOf(kinds, kinds.length + 1);
         kinds[kind.number] = kind;

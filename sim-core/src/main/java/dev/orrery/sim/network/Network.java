@@ -4,6 +4,7 @@ import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Distribution;
 import dev.orrery.sim.random.Mix;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * uses it after a change. While there are no conditions at all, this costs nothing.
  */
 public final class Network {
+    private static final int SHARED_STATES = 8;
+
     private final NetworkConfig config;
     private final long key;
     private final NetworkListener listener;
@@ -39,6 +42,10 @@ public final class Network {
     private final LinkState usual;
 
     private final List<Imposed> conditions = new ArrayList<>();
+
+    /** The latest combinations of conditions. Most links have the same ones. */
+    private final ArrayDeque<LinkState> states = new ArrayDeque<>();
+
     private final List<Link> bottlenecks = new ArrayList<>();
 
     /** Number of changes of {@link #conditions}; a link's state from an earlier epoch is out of date. */
@@ -301,10 +308,26 @@ public final class Network {
         if (link.from.equals(link.to)) {
             return null;
         }
-        List<Imposed> here = conditions.stream()
-                .filter(imposed -> imposed.links.contains(link.from, link.to))
-                .toList();
-        return here.isEmpty() ? null : new LinkState(config, here);
+        List<Imposed> here = new ArrayList<>();
+        for (Imposed imposed : conditions) {
+            if (imposed.links.contains(link.from, link.to)) {
+                here.add(imposed);
+            }
+        }
+        return here.isEmpty() ? null : stateOf(here);
+    }
+
+    private LinkState stateOf(List<Imposed> here) {
+        for (LinkState state : states) {
+            if (state.imposed.equals(here)) {
+                return state;
+            }
+        }
+        states.addFirst(new LinkState(config, here));
+        if (states.size() > SHARED_STATES) {
+            states.removeLast();
+        }
+        return states.getFirst();
     }
 
     private Link link(NodeId from, NodeId to) {

@@ -5,6 +5,7 @@ import dev.orrery.sim.time.Durations;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -13,6 +14,8 @@ import java.util.stream.Stream;
  * @param <T> the type of its values
  */
 public final class Option<T> {
+    private static final Pattern WHOLE_NUMBER = Pattern.compile("-?[0-9]{1,18}");
+
     private final String name;
     private final Form form;
     private final String initial;
@@ -117,7 +120,7 @@ public final class Option<T> {
      */
     public static Option<Long> count(String name, long initial, long min, long max, String description) {
         return new Option<>(name, new Form.Count(min, max), Long.toString(initial), description, text -> {
-            if (!text.matches("-?[0-9]{1,18}")) {
+            if (!WHOLE_NUMBER.matcher(text).matches()) {
                 throw new IllegalArgumentException("'" + text + "' is not a whole number");
             }
             long number = Long.parseLong(text);

@@ -430,7 +430,7 @@ public enum ProblemCode {
     ProblemCode(int number, String title, String explanation, boolean warning) {
         this.number = number;
         this.title = title;
-        this.explanation = explanation.replaceAll("(?<!\n)\n(?!\n)", " ");
+        this.explanation = explanation;
         this.warning = warning;
     }
 
@@ -451,7 +451,7 @@ public enum ProblemCode {
 
     /** Returns an explanation of the problem, its reason and its cure, in several paragraphs of one line each. */
     public String explanation() {
-        return explanation;
+        return explanation.replaceAll("(?<!\n)\n(?!\n)", " ");
     }
 
     /** Returns the code with that id, in upper or lower case; empty if there is none. */

@@ -150,7 +150,12 @@ public final class FaultKeys {
 
     /** Returns the kinds that happen themselves, and are not only a series of others as a rolling restart is. */
     public static List<String> simpleKinds() {
-        return KINDS.stream()
+        return SimpleKinds.NAMES;
+    }
+
+    /** A holder, so that the examples are read once, and only by commands that need them. */
+    private static final class SimpleKinds {
+        static final List<String> NAMES = KINDS.stream()
                 .filter(kind ->
                         !Flow.read(kind.form(), kind.examples().get(0)).action().isComposite())
                 .<String>map(Key::name)
