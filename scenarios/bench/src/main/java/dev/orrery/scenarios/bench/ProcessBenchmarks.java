@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.bench;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -35,20 +37,50 @@ final class ProcessBenchmarks {
                 new BenchmarkCase(
                         "process: run of one second",
                         FigureUnit.MILLISECONDS,
-                        () -> new ProcessWork(ONE_SECOND, 1, "run", "--seed", "1"),
-                        () -> new ProcessWork("", 1, "--version"),
+                        () -> new ProcessWork(launcher(), ONE_SECOND, 1, "run", "--seed", "1"),
+                        () -> new ProcessWork(launcher(), "", 1, "--version"),
                         new Goal("value", 500)),
+                new BenchmarkCase(
+                        "process: the same with java -jar",
+                        FigureUnit.MILLISECONDS,
+                        () -> new ProcessWork(plainJava(), ONE_SECOND, 1, "run", "--seed", "1"),
+                        () -> new ProcessWork(launcher(), ONE_SECOND, 1, "run", "--seed", "1")),
                 new BenchmarkCase(
                         "process: run with 15000 faults, vs. 1500",
                         FigureUnit.MILLISECONDS,
-                        () -> new ProcessWork(withFaults(15_000), 1, "run", "--seed", "1"),
-                        () -> new ProcessWork(withFaults(1_500), 1, "run", "--seed", "1")),
+                        () -> new ProcessWork(launcher(), withFaults(15_000), 1, "run", "--seed", "1"),
+                        () -> new ProcessWork(launcher(), withFaults(1_500), 1, "run", "--seed", "1")),
                 new BenchmarkCase(
                         "process: sweep of 600 seeds, per run",
                         FigureUnit.MILLISECONDS,
                         () -> new ProcessWork(
-                                SweepBenchmarks.SCENARIO, SWEPT_SEEDS, "sweep", "--seeds", String.valueOf(SWEPT_SEEDS)),
+                                launcher(),
+                                SweepBenchmarks.SCENARIO,
+                                SWEPT_SEEDS,
+                                "sweep",
+                                "--seeds",
+                                String.valueOf(SWEPT_SEEDS)),
                         () -> SweepBenchmarks.runs(SweepBenchmarks.SCENARIO)));
+    }
+
+    /** Returns the words that start the program with the launcher, if this process was started with it. */
+    private static List<String> launcher() {
+        Path launcher = Path.of(System.getProperty("orrery.command", "")).toAbsolutePath();
+        return Files.isRegularFile(launcher) && Files.isExecutable(launcher)
+                ? List.of(launcher.toString())
+                : plainJava();
+    }
+
+    /** Returns the words that start the jar's main class without options, which is what {@code java -jar} does. */
+    private static List<String> plainJava() {
+        String path = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .map(entry -> Path.of(entry).toAbsolutePath().toString())
+                .collect(Collectors.joining(File.pathSeparator));
+        return List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                path,
+                "dev.orrery.scenarios.start.Start");
     }
 
     /** Returns a scenario with a list of faults, as the plan of a long run has it: one begins every 4 ms. */
@@ -63,6 +95,7 @@ final class ProcessBenchmarks {
 
     /** One process after the other. */
     private static final class ProcessWork implements Work {
+        private final List<String> program;
         private final String scenario;
         private final long size;
         private final List<String> words;
@@ -71,13 +104,24 @@ final class ProcessBenchmarks {
         /**
          * Creates the work.
          *
+         * @param program the words that start the program
          * @param scenario the text of the scenario that the program reads; empty if it reads none
          * @param size the number of events that one process counts for
          */
-        ProcessWork(String scenario, long size, String... words) {
+        ProcessWork(List<String> program, String scenario, long size, String... words) {
+            this.program = program;
             this.scenario = scenario;
             this.size = size;
             this.words = List.of(words);
+            runOne();
+            awaitArchive();
+        }
+
+        /** Waits for the archive of classes, which the first start of a program creates in the background. */
+        private static void awaitArchive() {
+            ProcessHandle.allProcesses()
+                    .filter(process -> process.info().commandLine().orElse("").contains("start.ClassArchive"))
+                    .forEach(process -> process.onExit().join());
         }
 
         @Override
@@ -111,7 +155,7 @@ final class ProcessBenchmarks {
         private void start(Path folder) throws IOException {
             List<String> command = new ArrayList<>(
                     List.of("sh", "-c", "\"$@\" >/dev/null 2>errors; code=$?; times; exit $code", "sh"));
-            command.addAll(program());
+            command.addAll(program);
             command.addAll(words);
             if (!scenario.isEmpty()) {
                 Files.writeString(folder.resolve("scenario.yaml"), scenario);
@@ -143,19 +187,6 @@ final class ProcessBenchmarks {
 
         private static long nanos(String minutes, String seconds) {
             return (long) ((60 * Long.parseLong(minutes) + Double.parseDouble(seconds)) * 1e9);
-        }
-
-        /** Returns the words that start the program in the way in which it was started itself. */
-        private static List<String> program() {
-            Path launcher = Path.of(System.getProperty("orrery.command", "")).toAbsolutePath();
-            if (Files.isRegularFile(launcher) && Files.isExecutable(launcher)) {
-                return List.of(launcher.toString());
-            }
-            return List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-cp",
-                    System.getProperty("java.class.path"),
-                    "dev.orrery.scenarios.cli.Orrery");
         }
 
         private static void delete(Path folder) throws IOException {
