@@ -100,10 +100,10 @@ public final class Campaign {
         return scenarios;
     }
 
-    /** Returns scenarios that draw a variation for each seed. */
+    /** Returns scenarios that draw a variation for each seed, except those for which {@link ChosenHoles} has a reason. */
     public static Map<String, Scenario> varied(Map<String, Scenario> scenarios) {
         Map<String, Scenario> varied = new LinkedHashMap<>(scenarios);
-        varied.replaceAll((name, scenario) -> scenario.withHunt(true));
+        varied.replaceAll((name, scenario) -> scenario.withHunt(!ChosenHoles.isNeverVaried(name)));
         return varied;
     }
 

@@ -48,6 +48,13 @@ public final class ChosenHoles {
         return left;
     }
 
+    /** Returns whether the system of a scenario keeps its promises only under that scenario's own faults. */
+    static boolean isNeverVaried(String scenario) {
+        return LINES.stream()
+                .anyMatch(
+                        line -> line.what().equals("variations") && line.names().contains(scenario));
+    }
+
     static boolean isChosen(MutantFamily family, String what, String name) {
         return LINES.stream().anyMatch(line -> line.covers(family, what, name));
     }

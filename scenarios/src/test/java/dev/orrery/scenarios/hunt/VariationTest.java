@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.hunt;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,10 +12,12 @@ import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.random.Seed;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -79,8 +82,12 @@ final class VariationTest {
     }
 
     private static List<Scenario> variations(String system, String rest) {
+        return variations(system, rest, 30);
+    }
+
+    private static List<Scenario> variations(String system, String rest, int seeds) {
         Scenario base = read("name: base\nsystem: {name: " + system + "}\nduration: 3s\nhunt: true\n" + rest);
-        return LongStream.range(0, 30)
+        return LongStream.range(0, seeds)
                 .mapToObj(seed -> Variation.of(base, new Seed(seed)))
                 .toList();
     }
@@ -113,6 +120,48 @@ final class VariationTest {
         assertTrue(kinds(variations).contains("loss"));
         assertTrue(variations.stream()
                 .allMatch(variation -> variation.network().loss().isNever()));
+    }
+
+    @Test
+    void healReachesAllServers() {
+        assertTrue(
+                variations(
+                                "raft-kv",
+                                "workload: {name: register}\nheal: {at: 1s, core: [n1, n2, n3], converge-within: 1s}")
+                        .stream()
+                        .allMatch(variation -> Objects.requireNonNull(
+                                        variation.faults().heal())
+                                .core()
+                                .equals(Heal.ALL)));
+    }
+
+    @Test
+    void leasesMeetNoDriftOfClocks() {
+        assertFalse(kinds(variations("central-lock, nodes: 2", "workload: {name: critical-section}", 300))
+                .contains("clock-drift"));
+        assertTrue(kinds(variations("multi-paxos-kv", "workload: {name: register}", 300))
+                .contains("clock-drift"));
+    }
+
+    @Test
+    void onlySystemsWhoseMembersMayChangeHaveFewerServers() {
+        assertEquals(Set.of(1, 2, 3), sizes("raft-kv, nodes: 3"));
+        assertEquals(Set.of(3), sizes("multi-paxos-kv, nodes: 3"));
+    }
+
+    private static Set<Integer> sizes(String system) {
+        return variations(system, "workload: {name: register}", 60).stream()
+                .map(variation -> variation.system().nodes().size())
+                .collect(Collectors.toSet());
+    }
+
+    @Test
+    void someVariationsHaveFewerClients() {
+        assertEquals(
+                Set.of(1, 2, 3),
+                variations("raft-kv", "workload: {name: register, clients: 3}").stream()
+                        .map(variation -> variation.workload().load().clients())
+                        .collect(Collectors.toSet()));
     }
 
     @Test

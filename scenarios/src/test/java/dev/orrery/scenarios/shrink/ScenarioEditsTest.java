@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import dev.orrery.scenarios.ClientZones;
+import dev.orrery.scenarios.NodeRemoval;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
@@ -27,7 +28,7 @@ final class ScenarioEditsTest {
 
     @Test
     void scenarioStaysValidWithoutTheServersOfAZone() {
-        Scenario smaller = ScenarioEdits.withoutNodes(
+        Scenario smaller = NodeRemoval.withoutNodes(
                 ZONES.withSystem(ZONES.system().withNodes(ZONES.system().nodes().subList(1, 3))), List.of("n1"));
         assertEquals(smaller, read(ScenarioWriter.write(smaller)));
         assertEquals(ZONES.faults(), smaller.faults());
@@ -35,7 +36,7 @@ final class ScenarioEditsTest {
 
     @Test
     void scenarioStaysValidWithoutTheClientsOfAZone() {
-        Scenario smaller = FewerClients.with(ZONES, 2);
+        Scenario smaller = NodeRemoval.withClients(ZONES, 2);
         assertEquals(
                 new ClientZones(List.of("a"), List.of(2)), smaller.workload().zones());
         assertEquals(smaller, read(ScenarioWriter.write(smaller)));
@@ -44,7 +45,7 @@ final class ScenarioEditsTest {
     @Test
     void faultOfAZoneWithoutNodesIsRemoved() {
         Scenario none = ZONES.withWorkload(ZONES.workload().withZones(ClientZones.NONE));
-        Scenario smaller = ScenarioEdits.withoutNodes(
+        Scenario smaller = NodeRemoval.withoutNodes(
                 none.withSystem(none.system().withNodes(none.system().nodes().subList(1, 3))), List.of("n1"));
         assertEquals(List.of(), smaller.faults().faults());
         assertEquals(List.of(), smaller.network().distances());

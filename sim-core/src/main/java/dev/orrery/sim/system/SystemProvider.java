@@ -95,8 +95,9 @@ public interface SystemProvider {
      * Returns whether the system is made for a kind of fault, so that a hunt may draw it. By default these are all but changes of its members.
      *
      * @param fault the kind as a scenario names it, such as {@code kill} or {@code add-node}
+     * @param options values for {@link #options}
      */
-    default boolean tolerates(String fault) {
+    default boolean tolerates(String fault, Options options) {
         return !fault.endsWith("-node");
     }
 

@@ -192,7 +192,7 @@ public final class DynamoKv implements SystemProvider {
     }
 
     @Override
-    public boolean tolerates(String fault) {
+    public boolean tolerates(String fault, Options options) {
         return true;
     }
 

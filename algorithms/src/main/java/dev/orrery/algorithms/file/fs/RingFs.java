@@ -40,7 +40,7 @@ public final class RingFs implements SystemProvider {
                     + " survives the loss of fewer disks at once.");
     private static final Option<Long> BLOCK_SIZE = Option.count(
                     "block-size", 65_536, 1, 1L << 40, "The maximum size of a block in bytes.")
-            .varied("4096");
+            .varied("16384", "1048576");
     private static final Option<Long> VNODES = Option.count(
                     "vnodes", 64, 1, 10_000, "The number of points of each block server on the ring.")
             .varied("8");
@@ -176,7 +176,7 @@ public final class RingFs implements SystemProvider {
     }
 
     @Override
-    public boolean tolerates(String fault) {
+    public boolean tolerates(String fault, Options options) {
         return true;
     }
 

@@ -69,8 +69,8 @@ public abstract class PeerLock extends LockProvider {
     }
 
     @Override
-    public final boolean tolerates(String fault) {
-        return super.tolerates(fault) && (recovers() || !(fault.equals("kill") || fault.equals("stop")));
+    public final boolean tolerates(String fault, Options options) {
+        return super.tolerates(fault, options) && (recovers() || !(fault.equals("kill") || fault.equals("stop")));
     }
 
     @Override

@@ -71,6 +71,12 @@ public abstract class LockProvider implements SystemProvider {
         return null;
     }
 
+    /** Leases are safe only within a small drift of the clocks. */
+    @Override
+    public boolean tolerates(String fault, Options options) {
+        return SystemProvider.super.tolerates(fault, options) && !fault.equals("clock-drift");
+    }
+
     @Override
     public final @Nullable String objection(int servers, Options options) {
         if (servers < 2) {

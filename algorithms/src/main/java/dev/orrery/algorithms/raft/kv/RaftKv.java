@@ -94,8 +94,8 @@ public final class RaftKv implements SystemProvider {
     }
 
     @Override
-    public boolean tolerates(String fault) {
-        return true;
+    public boolean tolerates(String fault, Options options) {
+        return !(fault.equals("clock-drift") && options.get(RaftKvOptions.READS).equals("lease"));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.hunt;
 
+import dev.orrery.scenarios.NodeRemoval;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.WorkloadSpec;
@@ -37,8 +38,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** Draws a variation of a scenario: other faults, load and network, and other values of options that the scenario does not set. */
+/** Draws a variation of a scenario: other faults, size, load and network, and other values of options that the scenario does not set. */
 public final class Variation {
     /** The number of variations to draw until one is valid. */
     private static final int TRIES = 20;
@@ -71,9 +73,9 @@ public final class Variation {
     /** The time at which the faults end, in virtual nanoseconds. */
     private final long end;
 
-    private Variation(Scenario base, long key) {
-        this.base = base;
+    private Variation(Scenario written, long key) {
         this.key = key;
+        base = withFewerClients(withFewerServers(written.withSystem(withOptions(written.system()))));
         Heal heal = base.faults().heal();
         end = heal == null ? base.duration() : heal.at();
     }
@@ -86,9 +88,9 @@ public final class Variation {
         Scenario base =
                 scenario.withHunt(false).withCriteria(withoutDeadlines(scenario.checks()), scenario.goals(), List.of());
         for (int attempt = 0; attempt < TRIES; attempt++) {
-            Optional<Scenario> drawn = new Variation(base, Mix.combine(seed.key("hunt"), attempt)).draw();
-            if (drawn.isPresent()) {
-                return drawn.get();
+            Scenario drawn = draw(base, Mix.combine(seed.key("hunt"), attempt));
+            if (drawn != null) {
+                return drawn;
             }
         }
         return base;
@@ -107,19 +109,35 @@ public final class Variation {
         return new RandomStream(Mix.combine(key, Mix.hash(choice)));
     }
 
-    /** Returns the variation; empty if the scenario language or the system refuses it. */
-    private Optional<Scenario> draw() {
+    /** Returns a scenario that may have fewer servers, if the members of its system may change. */
+    private Scenario withFewerServers(Scenario written) {
+        List<SystemSpec.Node> servers = written.system().nodes();
+        RandomStream random = random("servers");
+        return tolerates(written, "remove-node") && random.below(3) == 0
+                ? NodeRemoval.withServers(written, servers.subList(0, (int) random.between(1, servers.size())))
+                : written;
+    }
+
+    /** Returns a scenario that may have fewer clients. Their requests repair much in passing, so a quiet system shows other bugs. */
+    private Scenario withFewerClients(Scenario written) {
+        RandomStream random = random("clients");
+        int clients = written.workload().load().clients();
+        return random.below(2) == 0 ? NodeRemoval.withClients(written, (int) logarithmic(random, 1, clients)) : written;
+    }
+
+    /** Returns a variation; null if the scenario language or the system refuses it. */
+    private static @Nullable Scenario draw(Scenario written, long key) {
         try {
-            Scenario drawn = withNetwork(
-                    base.withSystem(system()).withWorkload(workload()).withFaults(faults()));
-            ScenarioReader.Reading reading = read(drawn);
+            ScenarioReader.Reading reading = read(new Variation(written, key).scenario());
             // A system that relies on clocks may fail if they are worse than it assumes.
-            return exceedsClockBound(reading) && !exceedsClockBound(read(base))
-                    ? Optional.empty()
-                    : Optional.ofNullable(reading.scenario());
+            return exceedsClockBound(reading) && !exceedsClockBound(read(written)) ? null : reading.scenario();
         } catch (IllegalArgumentException refused) {
-            return Optional.empty();
+            return null;
         }
+    }
+
+    private Scenario scenario() {
+        return withNetwork(base.withWorkload(workload()).withFaults(faults()));
     }
 
     private static ScenarioReader.Reading read(Scenario scenario) {
@@ -130,8 +148,8 @@ public final class Variation {
         return reading.warnings().stream().anyMatch(warning -> warning.code() == ProblemCode.CLOCKS_EXCEED_BOUND);
     }
 
-    private SystemSpec system() {
-        SystemSpec system = base.system();
+    private SystemSpec withOptions(SystemSpec written) {
+        SystemSpec system = written;
         for (Option<?> option : system.provider().options()) {
             RandomStream random = random("option " + option.name());
             if (!option.variations().isEmpty() && !system.options().isChosen(option) && random.below(2) == 0) {
@@ -141,7 +159,7 @@ public final class Variation {
         return system;
     }
 
-    /** Returns the workload with fewer keys, so that clients compete more, and with a higher or lower rate. */
+    /** Returns the workload with fewer keys, so that clients compete more, and with a higher rate. */
     private WorkloadSpec workload() {
         WorkloadSpec workload = base.workload();
         WorkloadSpec.Keys keys = workload.keys();
@@ -234,7 +252,10 @@ public final class Variation {
         if (ofClient.below(3) == 0) {
             faults.add(faultOfClient(ofClient));
         }
-        return new FaultPlan(faults, nemesis, own.heal());
+        // Outside the core of a heal, the drawn faults would stay for ever.
+        Heal heal = own.heal();
+        return new FaultPlan(
+                faults, nemesis, heal == null ? null : new Heal(heal.at(), Heal.ALL, heal.convergeWithin()));
     }
 
     /** Returns a fault that hits one client again and again. */
@@ -280,13 +301,12 @@ public final class Variation {
 
     /**
      * Returns a fault that the system is made for, and that does no permanent damage. Only a scenario can say which damage its system survives. A
-     * server that is
-     * removed keeps running.
+     * server that is removed keeps running.
      */
     private Fault survivable(RandomStream random, Supplier<List<String>> kinds, long length) {
         while (true) {
             String name = random.pick(kinds.get());
-            if (!base.system().provider().tolerates(name)) {
+            if (!tolerates(base, name)) {
                 continue;
             }
             Key<PlannedFault, Fault> kind = kind(name);
@@ -302,6 +322,10 @@ public final class Variation {
                 return fault;
             }
         }
+    }
+
+    private static boolean tolerates(Scenario scenario, String fault) {
+        return scenario.system().provider().tolerates(fault, scenario.system().options());
     }
 
     private Target target(RandomStream random, boolean atEvent) {

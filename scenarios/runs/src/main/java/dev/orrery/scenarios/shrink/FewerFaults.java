@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.shrink;
 
+import dev.orrery.scenarios.NodeRemoval;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.sim.fault.MembershipFault.AddNode;
 import dev.orrery.sim.fault.PlannedFault;
@@ -27,6 +28,6 @@ final class FewerFaults implements Reduction {
                 .map(planned -> planned.fault().action() instanceof AddNode newcomer ? newcomer.name() : null)
                 .filter(Objects::nonNull)
                 .toList();
-        return ScenarioEdits.withoutNodes(ScenarioEdits.withFaults(scenario, faults), removedNewcomers);
+        return NodeRemoval.withoutNodes(ScenarioEdits.withFaults(scenario, faults), removedNewcomers);
     }
 }

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.shrink;
 
 import dev.orrery.scenarios.ClientZones;
+import dev.orrery.scenarios.NodeRemoval;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.WorkloadSpec;
 import dev.orrery.sim.driver.DriverConfig;
@@ -49,7 +50,7 @@ final class FewerOptions implements Reduction {
         for (UnaryOperator<WorkloadSpec> reset : List.<UnaryOperator<WorkloadSpec>>of(
                 workload -> workload.withDriver(DriverConfig.DEFAULT),
                 workload -> workload.withZones(ClientZones.NONE))) {
-            Scenario candidate = ScenarioEdits.withoutEmptyZones(least.withWorkload(reset.apply(least.workload())));
+            Scenario candidate = NodeRemoval.withoutEmptyZones(least.withWorkload(reset.apply(least.workload())));
             least = !candidate.equals(least) && oracle.fails(candidate) ? candidate : least;
         }
         return least;

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.shrink;
 
+import dev.orrery.scenarios.NodeRemoval;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.SystemSpec.Node;
 import java.util.List;
@@ -17,18 +18,8 @@ final class FewerServers implements Reduction {
     @Override
     public Scenario reduce(Scenario scenario, Oracle oracle) {
         List<Node> least = DeltaDebugging.least(
-                scenario.system().nodes(), nodes -> !nodes.isEmpty() && oracle.fails(with(scenario, nodes)));
-        return with(scenario, least);
-    }
-
-    private static Scenario with(Scenario scenario, List<Node> nodes) {
-        List<String> removed = scenario.system().nodes().stream()
-                .filter(node -> !nodes.contains(node))
-                .map(Node::name)
-                .toList();
-        return removed.isEmpty()
-                ? scenario
-                : ScenarioEdits.withoutNodes(
-                        scenario.withSystem(scenario.system().withNodes(nodes)), removed);
+                scenario.system().nodes(),
+                nodes -> !nodes.isEmpty() && oracle.fails(NodeRemoval.withServers(scenario, nodes)));
+        return NodeRemoval.withServers(scenario, least);
     }
 }

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.shrink;
 
+import dev.orrery.scenarios.NodeRemoval;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.FinishedRun;
@@ -178,7 +179,7 @@ final class OtherSeeds {
 
         private static Scenario withFewClients(Scenario scenario) {
             return scenario.workload().load().clients() > FEW_CLIENTS
-                    ? FewerClients.with(scenario, FEW_CLIENTS)
+                    ? NodeRemoval.withClients(scenario, FEW_CLIENTS)
                     : scenario;
         }
 

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.shrink;
 
+import dev.orrery.scenarios.NodeRemoval;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.sim.disk.CrashPolicy;
 import dev.orrery.sim.fault.FaultAction;
@@ -85,9 +86,7 @@ final class SimplerFaults implements Reduction {
             DeltaDebugging.least(
                     nodes,
                     left -> !left.isEmpty()
-                            && ScenarioEdits.among(planned, left)
-                                    .filter(accepts)
-                                    .isPresent());
+                            && NodeRemoval.among(planned, left).filter(accepts).isPresent());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.shrink;
 
+import dev.orrery.scenarios.NodeRemoval;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.sim.network.NetworkConfig;
 import dev.orrery.sim.network.NetworkConfig.Distance;
@@ -28,7 +29,7 @@ final class SimplerNetwork implements Reduction {
         Scenario least = scenario;
         for (int change = 0; change < changes(least.network()).size(); change++) {
             NetworkConfig simpler = changes(least.network()).get(change);
-            Scenario candidate = ScenarioEdits.withoutEmptyZones(least.withNetwork(simpler));
+            Scenario candidate = NodeRemoval.withoutEmptyZones(least.withNetwork(simpler));
             if (!simpler.equals(least.network()) && oracle.fails(candidate)) {
                 least = candidate;
             }
