@@ -95,6 +95,23 @@ final class ShrinkerTest {
                 () -> shrunk.after().toString());
     }
 
+    @Test
+    void serversThatTheSystemNeedsRemain() {
+        Subject subject = Brittle.read("""
+                name: needs-servers
+                system: {name: ring-fs, nodes: 6}
+                duration: 300ms
+                workload: {name: files, clients: 1}
+                heal: {at: 1ms, core: all, converge-within: 10ms}
+                checks: [availability]
+                """);
+        assertTrue(Shrinker.shrink(subject, SEED, 60, Shrinker.Listener.NONE)
+                        .orElseThrow()
+                        .after()
+                        .servers()
+                > 3);
+    }
+
     private static Subject slowToRecover(String wiped) {
         return Brittle.read("""
                 name: slow-to-recover
