@@ -29,6 +29,9 @@ final class CopiesLast implements Invariant {
 
     private final Map<NodeId, Long> epochs = new TreeMap<>();
     private final Map<NodeId, Long> lastCounted = new TreeMap<>();
+
+    /** By client, the number of its latest operation. */
+    private final Map<NodeId, Long> latest = new TreeMap<>();
     /** By key: the writes that were acknowledged under the current view and may not have been replaced. */
     private final Map<String, List<Dot>> acknowledged = new TreeMap<>();
 
@@ -49,6 +52,7 @@ final class CopiesLast implements Invariant {
     @Override
     public void booted(NodeId node, Process process) {
         lastCounted.remove(node);
+        latest.remove(node);
     }
 
     @Override
@@ -68,6 +72,8 @@ final class CopiesLast implements Invariant {
         if (before == null || before != epoch) {
             // Copies now move to other servers, and former owners drop theirs.
             acknowledged.clear();
+            // An open write may count on a disk that is lost.
+            lastCounted.putAll(latest);
         }
         DynamoServer earlier = servers.put(node, server);
         return earlier == null || earlier == server ? null : checkRestarted(node, earlier);
@@ -76,7 +82,9 @@ final class CopiesLast implements Invariant {
     private @Nullable String checkRestarted(NodeId node, DynamoServer earlier) {
         for (Map.Entry<String, List<Dot>> each : acknowledged.entrySet()) {
             for (Dot dot : each.getValue()) {
-                if (holds(earlier, each.getKey(), dot)) {
+                // The others may have dropped the tombstone of a deletion whose client did not live to see the answer.
+                if (holds(earlier, each.getKey(), dot)
+                        && !known(earlier, each.getKey()).versions().isEmpty()) {
                     recounts++;
                     String message = count(each.getKey(), dot);
                     if (message != null) {
@@ -89,6 +97,7 @@ final class CopiesLast implements Invariant {
     }
 
     private @Nullable String touched(NodeId client, ClientOperation request) {
+        latest.put(client, request.number());
         if (request.outcome() == Outcome.OPEN || request.number() <= lastCounted.getOrDefault(client, 0L)) {
             return null;
         }

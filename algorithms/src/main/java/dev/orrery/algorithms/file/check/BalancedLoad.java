@@ -72,7 +72,9 @@ public final class BalancedLoad extends FileInvariant {
                 bytes.getMax() / MEGABYTE,
                 balance.low(LIKELY) / MEGABYTE,
                 balance.high(LIKELY) / MEGABYTE);
-        return bytes.getMax() > balance.high(CHANCE) || bytes.getMin() < balance.low(CHANCE) ? evidence : null;
+        // Copies even out the load on most rings, but not where the points of a server lie next to each other.
+        Balance possible = expected(members.values(), 1);
+        return bytes.getMax() > possible.high(CHANCE) || bytes.getMin() < possible.low(CHANCE) ? evidence : null;
     }
 
     /** Returns whether more blocks than those that clients are writing lack copies, or are on servers that do not own them any more. */
@@ -96,6 +98,10 @@ public final class BalancedLoad extends FileInvariant {
      * the coefficient of variation c, CV² = (N - 1) / (NV + 1) / R + (1 + c²) / b.
      */
     public static Balance expected(Collection<BlockServer> servers) {
+        return expected(servers, servers.iterator().next().options().copies());
+    }
+
+    private static Balance expected(Collection<BlockServer> servers, int copies) {
         FileOptions options = servers.iterator().next().options();
         double n = servers.size();
         double blocks = 0;
@@ -106,7 +112,7 @@ public final class BalancedLoad extends FileInvariant {
             bytes += server.store().bytes();
             squares += server.store().squaredBytes();
         }
-        double onRing = (n - 1) / (n * options.vnodes() + 1) / options.copies();
+        double onRing = (n - 1) / (n * options.vnodes() + 1) / copies;
         // The mean of the squared sizes is 1 + c² times the square of their mean.
         double byBlocks = bytes == 0 ? 0 : squares * n / (bytes * bytes);
         return Balance.of(blocks == 0 ? 0 : bytes / n, onRing + byBlocks, servers.size());

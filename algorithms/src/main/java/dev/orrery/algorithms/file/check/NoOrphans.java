@@ -7,6 +7,7 @@ import dev.orrery.algorithms.file.Namespace;
 import dev.orrery.algorithms.file.check.FileSystemState.FileBlock;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.Process;
 import dev.orrery.sim.time.Durations;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -30,6 +31,10 @@ final class NoOrphans extends FileInvariant {
     /** By server: the highest number of blocks that it had since the heal. */
     private final Map<NodeId, Long> mostBlocks = new TreeMap<>();
 
+    /** The server by whose clock the blocks are looked at, and the next time for that in nanoseconds. */
+    private @Nullable NodeId timekeeper;
+
+    private long nextLook = Long.MIN_VALUE;
     private boolean isHealed;
     private long within;
     private long checked;
@@ -44,6 +49,20 @@ final class NoOrphans extends FileInvariant {
         isHealed = true;
         within = withinNanos;
         orphans.clear();
+    }
+
+    /** Looks once in each grace period. Between rarer looks, a block may have been added to a file and removed again. */
+    @Override
+    public @Nullable String touched(NodeId node, Process process) {
+        if (!isHealed || !(process instanceof BlockServer server)) {
+            return null;
+        }
+        timekeeper = timekeeper == null ? node : timekeeper;
+        if (!node.equals(timekeeper) || server.now() < nextLook) {
+            return null;
+        }
+        nextLook = server.now() + server.options().grace();
+        return ended();
     }
 
     @Override

@@ -334,7 +334,8 @@ public final class Leadership implements Observer {
             long applied = replica.lastApplied();
             if (!isDown(node) && replica.isRunning() && applied < highestCommit) {
                 Gap gap = gap(node);
-                long since = isCatchingUp(gap, applied) ? gap.changedAt : commitTimes.committedBy(applied + 1);
+                long lacking = commitTimes.committedBy(applied + 1);
+                long since = isCatchingUp(gap, applied) ? Math.max(gap.changedAt, lacking) : lacking;
                 if (isIdle || commitTimes.committedBy(highestCommit) - since > MAX_LAG_NANOS) {
                     laggards.add(new Disagreement(
                             null,
