@@ -61,7 +61,7 @@ public final class DynamoServer implements Process {
             Administrator administrator) {
         this.replica = new Replica(host, options, rules, tables);
         this.administrator = administrator;
-        this.membership = new Membership(replica, this::viewChanged);
+        this.membership = new Membership(replica, this::viewChanged, this::isComplete);
         this.coordinator = new Coordinator(replica, membership);
         this.transfer = new KeyTransfer(replica, membership, this::hasAllKeys);
         this.handoff = new HintedHandoff(replica);
@@ -130,6 +130,10 @@ public final class DynamoServer implements Process {
         replica.host.role(!member ? "outsider" : replica.options.bootstrap() ? "joining" : "member");
         transfer.begin();
         coordinator.viewChanged();
+    }
+
+    private boolean isComplete() {
+        return transfer.isComplete();
     }
 
     private void hasAllKeys() {

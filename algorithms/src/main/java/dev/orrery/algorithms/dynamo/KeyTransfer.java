@@ -2,8 +2,10 @@ package dev.orrery.algorithms.dynamo;
 
 import dev.orrery.algorithms.dynamo.ReplicaMessage.Batch;
 import dev.orrery.algorithms.dynamo.ReplicaMessage.Fetch;
+import dev.orrery.algorithms.dynamo.ReplicaMessage.NeverServed;
 import dev.orrery.algorithms.dynamo.ReplicaMessage.OtherView;
 import dev.orrery.algorithms.dynamo.ReplicaMessage.StillFetching;
+import dev.orrery.algorithms.dynamo.ring.PartitionOwnership;
 import dev.orrery.algorithms.dynamo.store.JournalRecord.Fetched;
 import dev.orrery.algorithms.dynamo.store.KeyedObject;
 import dev.orrery.algorithms.dynamo.version.Siblings;
@@ -16,14 +18,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 
 /**
  * The transfer of keys to a new owner of a partition, before it answers for them (DeCandia et al., §4.9).
  *
  * <p>It requests the keys from the former owners, and is done when N - min(R, W) + 1 of them have sent all. So at least one of them has
  * each acknowledged write. Each adopts the new view before it answers, so the remaining ones are too few for a quorum under the old view.
+ *
+ * <p>A former owner may have lost the partition before it had the keys. It has acknowledged no write then, and the owners before it stand in for it.
  */
 final class KeyTransfer {
     private static final long RETRY_NANOS = 10_000_000;
@@ -31,10 +35,16 @@ final class KeyTransfer {
     private final Replica replica;
     private final Membership membership;
     private final Runnable complete;
-    /** By partition, the former owners that have sent all keys. */
-    private final Map<Integer, Set<NodeId>> finished = new TreeMap<>();
+
+    /** The partitions whose keys are missing under the view of {@link #epoch}. */
+    private final Set<Integer> missing = new TreeSet<>();
 
     private long epoch;
+
+    /** The number of partitions that this incarnation has fetched, and the number of them that are durable. */
+    private long fetched;
+
+    private long durable;
 
     /**
      * Creates the transfer for one server.
@@ -53,50 +63,58 @@ final class KeyTransfer {
             return;
         }
         epoch = replica.ownership().epoch();
-        finished.clear();
-        for (int partition : replica.ownership().missing()) {
-            finished.put(partition, new TreeSet<>());
-            for (NodeId source : replica.ownership().sources(partition)) {
-                new Source(source, partition).send();
-            }
-            finishIfComplete(partition);
+        long begunIn = epoch;
+        missing.clear();
+        missing.addAll(replica.ownership().missing());
+        if (missing.isEmpty()) {
+            completeWhenDurable();
         }
-        if (finished.isEmpty()) {
+        for (int partition : List.copyOf(missing)) {
+            long since = replica.ownership().since(partition);
+            new Quorum(partition, since, () -> begunIn == epoch, () -> finish(partition, since)).begin();
+        }
+    }
+
+    /** Whether this server has all its keys, even after a crash, so that their former owners may drop them. */
+    boolean isComplete() {
+        return durable == fetched && replica.ownership().missing().isEmpty();
+    }
+
+    private void finish(int partition, long since) {
+        missing.remove(partition);
+        fetched++;
+        replica.journal.add(new Fetched(partition, since));
+        if (missing.isEmpty()) {
+            completeWhenDurable();
+        }
+    }
+
+    private void completeWhenDurable() {
+        long covered = fetched;
+        if (durable == covered) {
             complete.run();
+        } else {
+            replica.journal.whenDurable(() -> {
+                durable = covered;
+                complete.run();
+            });
         }
-    }
-
-    private void finishIfComplete(int partition) {
-        Set<NodeId> senders = finished.get(partition);
-        if (senders == null || senders.size() < needed(partition)) {
-            return;
-        }
-        finished.remove(partition);
-        replica.journal.add(new Fetched(partition, replica.ownership().since(partition)));
-        if (finished.isEmpty()) {
-            replica.journal.whenDurable(complete);
-        }
-    }
-
-    /** Returns the number of former owners needed, one fewer if this server was one of them with a disk that is lost. */
-    private int needed(int partition) {
-        int others = replica.ownership().sources(partition).size();
-        int lost = replica.ownership().hadAnotherDisk(partition) ? 1 : 0;
-        int owners = others + lost;
-        int toOverlapWithWrites = owners - replica.options.writeQuorum() + 1;
-        int toPreventOldReads = owners - lost - replica.options.readQuorum() + 1;
-        int needed = replica.options.quorumsOverlap() ? Math.max(toOverlapWithWrites, toPreventOldReads) : 1;
-        return Math.min(others, Math.max(1, needed));
     }
 
     /** Sends the keys of a partition to its new owner. */
     void receive(Fetch fetch, Reply reply) {
         SortedMap<String, Siblings> all = replica.storage.writtenBefore(fetch.since(), fetch.partition());
-        if (all == null) {
+        if (all == null && !replica.ownership().hasGivenUp(fetch.partition(), fetch.since() - 1)) {
             reply.with(new StillFetching());
             return;
         }
-        SortedMap<String, Siblings> rest = fetch.after().isEmpty() ? all : all.tailMap(fetch.after() + '\0');
+        Message answer = all == null ? new NeverServed() : batch(all, fetch.after());
+        // The adopted view must be durable before the answer is sent.
+        replica.journal.whenDurable(() -> reply.with(answer));
+    }
+
+    private Batch batch(SortedMap<String, Siblings> all, String after) {
+        SortedMap<String, Siblings> rest = after.isEmpty() ? all : all.tailMap(after + '\0');
         List<KeyedObject> objects = new ArrayList<>();
         for (Map.Entry<String, Siblings> object : rest.entrySet()) {
             if (objects.size() == replica.options.batch()) {
@@ -104,39 +122,83 @@ final class KeyTransfer {
             }
             objects.add(new KeyedObject(object.getKey(), object.getValue()));
         }
-        Batch batch = new Batch(objects, objects.size() < rest.size());
-        // The adopted view must be durable before the answer is sent.
-        replica.journal.whenDurable(() -> reply.with(batch));
+        return new Batch(objects, objects.size() < rest.size());
+    }
+
+    /** The transfer of a partition from enough of the servers that owned it just before an epoch. */
+    private final class Quorum {
+        private final int partition;
+        private final long since;
+        private final BooleanSupplier isWanted;
+        private final Runnable done;
+        private final List<NodeId> sources;
+
+        /** The number of sources that still have to send all keys. */
+        private int needed;
+
+        Quorum(int partition, long since, BooleanSupplier isWanted, Runnable done) {
+            this.partition = partition;
+            this.since = since;
+            this.isWanted = isWanted;
+            this.done = done;
+            PartitionOwnership ownership = replica.ownership();
+            sources = ownership.sources(partition, since - 1);
+            needed = needed(ownership.table(since - 1).owners(partition).size());
+        }
+
+        /** Returns the number of sources needed. This server is none of them if it was an owner with a disk that is lost. */
+        private int needed(int owners) {
+            int toOverlapWithWrites = owners - replica.options.writeQuorum() + 1;
+            int toPreventOldReads = sources.size() - replica.options.readQuorum() + 1;
+            int enough = replica.options.quorumsOverlap() ? Math.max(toOverlapWithWrites, toPreventOldReads) : 1;
+            return Math.min(sources.size(), Math.max(1, enough));
+        }
+
+        void begin() {
+            sources.forEach(source -> new Source(source, this).send());
+            if (needed == 0) {
+                done.run();
+            }
+        }
+
+        boolean isOpen() {
+            return needed > 0 && isWanted.getAsBoolean();
+        }
+
+        void sourceHasSentAll() {
+            if (--needed == 0) {
+                done.run();
+            }
+        }
     }
 
     /** The transfer from one former owner. */
     private final class Source implements Response {
         private final NodeId node;
-        private final int partition;
-        private final long startedIn = epoch;
-        private final long since;
+        private final Quorum quorum;
         private String after = "";
 
-        Source(NodeId node, int partition) {
+        Source(NodeId node, Quorum quorum) {
             this.node = node;
-            this.partition = partition;
-            this.since = replica.ownership().since(partition);
+            this.quorum = quorum;
         }
 
         void send() {
-            if (startedIn == epoch && finished.containsKey(partition)) {
-                replica.host.request(
-                        node, new Fetch(epoch, partition, since, after), replica.options.replicaTimeout(), this);
+            if (quorum.isOpen()) {
+                Fetch fetch = new Fetch(epoch, quorum.partition, quorum.since, after);
+                replica.host.request(node, fetch, replica.options.replicaTimeout(), this);
             }
         }
 
         @Override
         public void answered(Message answer) {
-            if (startedIn != epoch || !finished.containsKey(partition)) {
+            if (!quorum.isOpen()) {
                 return;
             }
             if (answer instanceof Batch batch) {
                 take(batch);
+            } else if (answer instanceof NeverServed) {
+                askEarlierOwners();
             } else {
                 if (answer instanceof OtherView other) {
                     membership.compare(node, other.epoch());
@@ -151,8 +213,15 @@ final class KeyTransfer {
                 after = batch.objects().get(batch.objects().size() - 1).key();
                 send();
             } else {
-                finished.getOrDefault(partition, new TreeSet<>()).add(node);
-                finishIfComplete(partition);
+                quorum.sourceHasSentAll();
+            }
+        }
+
+        private void askEarlierOwners() {
+            long since = replica.ownership().ownerSince(node, quorum.partition, quorum.since - 1);
+            // The owners of the first view have served from the beginning.
+            if (since > 1) {
+                new Quorum(quorum.partition, since, quorum::isOpen, quorum::sourceHasSentAll).begin();
             }
         }
 

@@ -11,11 +11,13 @@ import dev.orrery.sim.node.Timer;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /** A server's view of the membership, which it gossips to a random other server at intervals (DeCandia et al., §4.8.1). */
 final class Membership {
     private final Replica replica;
     private final Runnable changed;
+    private final BooleanSupplier hasAllKeys;
     private final Timer timer;
     private long staleRequests;
     /** By member, the epoch of the last view under which it has reported to have all its keys. */
@@ -25,10 +27,12 @@ final class Membership {
      * Creates the view of one server.
      *
      * @param changed called when a view was adopted
+     * @param hasAllKeys whether this server's keys are complete and durable
      */
-    Membership(Replica replica, Runnable changed) {
+    Membership(Replica replica, Runnable changed, BooleanSupplier hasAllKeys) {
         this.replica = replica;
         this.changed = changed;
+        this.hasAllKeys = hasAllKeys;
         this.timer = replica.host.timer("gossip", this::gossip);
     }
 
@@ -51,7 +55,7 @@ final class Membership {
     }
 
     private Gossip heard() {
-        return new Gossip(epoch(), replica.ownership().missing().isEmpty() ? epoch() : 0);
+        return new Gossip(epoch(), hasAllKeys.getAsBoolean() ? epoch() : 0);
     }
 
     private List<NodeId> others() {
@@ -110,6 +114,7 @@ final class Membership {
     /** Drops the keys that this server no longer owns, once all members have theirs. */
     private void dropFormerKeys() {
         if (replica.storage.hasFormer()
+                && hasAllKeys.getAsBoolean()
                 && others().stream().allMatch(member -> settled.getOrDefault(member, 0L) == epoch())) {
             replica.storage.forgetFormer();
         }

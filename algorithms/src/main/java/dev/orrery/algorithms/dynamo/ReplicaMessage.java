@@ -55,6 +55,9 @@ sealed interface ReplicaMessage extends Message {
     /** Refuses a message because the owner has not received all keys yet. */
     record StillFetching() implements ReplicaMessage {}
 
+    /** Answers a {@link Fetch}: the server lost the partition before it had received all keys. */
+    record NeverServed() implements ReplicaMessage {}
+
     /** The epochs of the sender's view, and of the last view under which it has all its keys (§4.8.1). */
     record Gossip(long epoch, long settled) implements ReplicaMessage {}
 
@@ -72,7 +75,7 @@ sealed interface ReplicaMessage extends Message {
     /**
      * Requests the keys of a partition; answered with {@link Batch}es.
      *
-     * @param since the epoch in which the sender became an owner of it
+     * @param since the epoch in which the sender, or a former owner that never served, became an owner of it
      * @param after the last key received; empty at first
      */
     record Fetch(long epoch, int partition, long since, String after) implements UnderView {}

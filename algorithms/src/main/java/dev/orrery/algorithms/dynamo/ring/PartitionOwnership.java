@@ -115,20 +115,34 @@ public final class PartitionOwnership {
                 .toList();
     }
 
-    /** Returns the other servers that owned a partition in the epoch before this server did. */
-    public List<NodeId> sources(int partition) {
-        List<NodeId> sources = new ArrayList<>(ownersAt(since[partition] - 1, partition));
-        sources.remove(self);
+    /** Returns the owners of a partition in an epoch, without this server if it had another disk then. */
+    public List<NodeId> sources(int partition, long epoch) {
+        List<NodeId> sources = new ArrayList<>(table(epoch).owners(partition));
+        if (table(epoch).view().diskOf(self) != disk) {
+            sources.remove(self);
+        }
         return sources;
     }
 
-    /** Whether this server owned a partition before, with a disk that is lost. */
-    public boolean hadAnotherDisk(int partition) {
-        return ownersAt(since[partition] - 1, partition).contains(self);
+    /** Whether this server owned a partition in an epoch with its present disk, and has not owned it all the time since. */
+    public boolean hasGivenUp(int partition, long epoch) {
+        return exists(partition)
+                && epoch >= 1
+                && epoch <= epoch()
+                && sources(partition, epoch).contains(self)
+                && !(owns(partition) && since[partition] <= epoch);
     }
 
-    private List<NodeId> ownersAt(long epoch, int partition) {
-        return table(epoch).owners(partition);
+    /** Returns the first epoch from which an owner of a partition in some epoch had owned it, with the same disk. */
+    public long ownerSince(NodeId owner, int partition, long epoch) {
+        int itsDisk = table(epoch).view().diskOf(owner);
+        long first = epoch;
+        while (first > 1
+                && table(first - 1).view().diskOf(owner) == itsDisk
+                && table(first - 1).owners(partition).contains(owner)) {
+            first--;
+        }
+        return first;
     }
 
     @Override
