@@ -27,6 +27,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -375,10 +376,12 @@ final class GroupLeader implements GroupMember.Service {
         Map<TransactionId, Integer> deciders = new LinkedHashMap<>();
         store.intents().forEach(intent -> deciders.put(intent.transaction(), intent.decider()));
         since.keySet().retainAll(deciders.keySet());
+        // A question looks for the leader until the next one is due.
+        BooleanSupplier isWanted = () -> !isOver && host.clock().monotonic() - now < options.resendNanos();
         deciders.forEach((transaction, decider) -> {
             long known = since.computeIfAbsent(transaction, first -> now);
             if (now - known >= options.resendNanos()) {
-                calls.call(new AskOutcome(decider, transaction), () -> false, answer -> {
+                calls.call(new AskOutcome(decider, transaction), isWanted, answer -> {
                     if (!isOver && answer instanceof GroupAnswer.Ended ended) {
                         proposals.end(transaction, ended.timestamp(), outcome -> wake());
                     }
