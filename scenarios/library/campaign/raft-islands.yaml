@@ -7,7 +7,7 @@ system:
   name: raft-kv
   nodes: 5
   options: {election-timeout: 30ms..60ms, heartbeat: 10ms, max-entries: 1, client-retry: 60ms}
-duration: 4s
+duration: 5s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 15ms}, loss: 1%, duplicate: 1%}
 disk: {sync: 500us..3ms}
 workload: {name: register, clients: 4, think: {distribution: exponential, mean: 15ms}, keys: {count: 2}, timeout: 300ms}
@@ -21,4 +21,5 @@ faults:
     for: 30ms..200ms
   - kill: {target: {mode: one}, restart-after: 10ms..200ms}
     every: 200ms..700ms
-heal: {at: 2500ms, core: [n1, n2, n3, n4, n5], converge-within: 1200ms}
+# A server that was cut off all the time gets the whole log, one entry after the other: 360 entries, 6 ms each.
+heal: {at: 2500ms, core: [n1, n2, n3, n4, n5], converge-within: 2400ms}

@@ -9,5 +9,8 @@ duration: 3s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 15ms}, loss: 1%, duplicate: 1%}
 disk: {sync: 200us..3ms}
 workload: {name: mv-register, clients: 6, think: {distribution: exponential, mean: 5ms}, keys: {count: 4}, timeout: 300ms}
+faults:
+  - kill: {target: {nodes: [n6]}, restart-after: 20ms, disk: wipe}
+    at: 1s
 nemesis: {profile: all, swarm: true, intensity: 50%, budget: {damaged: 0}}
 heal: {at: 2s, core: all, converge-within: 900ms}

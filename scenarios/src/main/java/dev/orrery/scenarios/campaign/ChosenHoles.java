@@ -20,14 +20,14 @@ public final class ChosenHoles {
     /**
      * A reason not to try something.
      *
-     * @param family the name of a family, or {@code *}
+     * @param families the names of families, or {@code *}
      * @param what the sort of the hole, such as {@code disk}
      * @param names the names, or {@code *}
      * @param reason the reason, as a sentence
      */
-    record Line(String family, String what, List<String> names, String reason) {
+    record Line(List<String> families, String what, List<String> names, String reason) {
         boolean covers(MutantFamily of, String sort, String name) {
-            return (family.equals(ALL) || family.equals(of.toString()))
+            return (families.contains(ALL) || families.contains(of.toString()))
                     && what.equals(sort)
                     && (names.contains(ALL) || names.contains(name));
         }
@@ -59,13 +59,17 @@ public final class ChosenHoles {
         return LINES.stream().anyMatch(line -> line.covers(family, what, name));
     }
 
+    private static List<String> listed(String cell) {
+        return List.of(cell.split(", *", -1));
+    }
+
     private static List<Line> read() {
         try (InputStream file = Objects.requireNonNull(ChosenHoles.class.getResourceAsStream("chosen-holes.txt"))) {
             return new String(file.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))
                     .map(line -> line.split(" *\\| *", -1))
-                    .map(cells -> new Line(cells[0], cells[1], List.of(cells[2].split(", *", -1)), cells[3]))
+                    .map(cells -> new Line(listed(cells[0]), cells[1], listed(cells[2]), cells[3]))
                     .toList();
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);

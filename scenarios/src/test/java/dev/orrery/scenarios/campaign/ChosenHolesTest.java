@@ -8,6 +8,7 @@ import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.FaultKeys;
 import dev.orrery.scenarios.result.FaultFamily;
 import dev.orrery.sim.fault.Nemesis;
+import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import java.util.List;
 import java.util.Map;
@@ -56,17 +57,21 @@ final class ChosenHolesTest {
         assertEquals(Set.of(), unused, "no scenario of a campaign uses them");
     }
 
-    @Test
-    void eachOptionIsChangedInACampaign() {
+    @ParameterizedTest
+    @EnumSource(MutantFamily.class)
+    void eachOptionIsChangedInACampaign(MutantFamily family) {
         Map<String, Set<String>> constant = new TreeMap<>();
-        all().forEach(scenario -> {
+        scenarios(family).forEach(scenario -> {
             SystemProvider system = scenario.system().provider();
             system.options()
-                    .forEach(option -> constant.computeIfAbsent(option.name(), name -> new TreeSet<>())
+                    .forEach(option -> constant.computeIfAbsent(
+                                    option.name(),
+                                    name -> new TreeSet<>(Set.of(String.valueOf(
+                                            Options.initial(List.of(option)).get(option)))))
                             .add(String.valueOf(scenario.system().options().get(option))));
         });
         constant.values().removeIf(values -> values.size() > 1);
-        constant.keySet().removeIf(name -> ChosenHoles.isChosen(MutantFamily.RAFT, "changed options", name));
+        constant.keySet().removeIf(name -> ChosenHoles.isChosen(family, "changed options", name));
         assertEquals(Set.of(), constant.keySet(), "no scenario of a campaign changes them");
     }
 

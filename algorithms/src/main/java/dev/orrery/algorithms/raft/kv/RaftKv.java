@@ -93,9 +93,11 @@ public final class RaftKv implements SystemProvider {
         return true;
     }
 
+    /** Leases rely on clocks that drift little, and on timers that never fire early. */
     @Override
     public boolean tolerates(String fault, Options options) {
-        return !(fault.equals("clock-drift") && options.get(RaftKvOptions.READS).equals("lease"));
+        return !(options.get(RaftKvOptions.READS).equals("lease")
+                && List.of("clock-drift", "timeout").contains(fault));
     }
 
     @Override

@@ -217,7 +217,6 @@ final class Coordinator {
             return;
         }
         if (transaction.epochs.getOrDefault(from, message.epoch()) != message.epoch()) {
-            host.sometimes("a server restarts during a transaction");
             abort(transaction, AbortReason.restarted(from));
             return;
         }

@@ -149,6 +149,7 @@ final class Participant implements LockTable.Listener {
                 return;
             }
             if (message.batch() > 0 && rules.refusesForgotten()) {
+                host.sometimes("a server restarts during a transaction");
                 refuse(id, AbortReason.restarted(host.self()));
                 return;
             }

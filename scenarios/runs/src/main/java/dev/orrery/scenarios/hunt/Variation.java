@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Draws a variation of a scenario: other faults, size, load and network, and other values of options that the scenario does not set. */
@@ -125,15 +126,26 @@ public final class Variation {
         return random.below(2) == 0 ? NodeRemoval.withClients(written, (int) logarithmic(random, 1, clients)) : written;
     }
 
-    /** Returns a variation; null if the scenario language or the system refuses it. */
+    /** Returns a variation; null if the scenario language refuses it, or if its options are not made for its faults. */
     private static @Nullable Scenario draw(Scenario written, long key) {
         try {
-            ScenarioReader.Reading reading = read(new Variation(written, key).scenario());
+            Scenario drawn = new Variation(written, key).scenario();
+            if (kinds(drawn.faults()).anyMatch(kind -> tolerates(written, kind) && !tolerates(drawn, kind))) {
+                return null;
+            }
+            ScenarioReader.Reading reading = read(drawn);
             // A system that relies on clocks may fail if they are worse than it assumes.
             return exceedsClockBound(reading) && !exceedsClockBound(read(written)) ? null : reading.scenario();
         } catch (IllegalArgumentException refused) {
             return null;
         }
+    }
+
+    private static Stream<String> kinds(FaultPlan plan) {
+        Nemesis nemesis = plan.nemesis();
+        return Stream.concat(
+                plan.faults().stream().map(planned -> planned.fault().kind()),
+                nemesis == null ? Stream.empty() : Nemesis.kinds(nemesis.profile()).stream());
     }
 
     private Scenario scenario() {
