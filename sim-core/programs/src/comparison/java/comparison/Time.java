@@ -156,11 +156,13 @@ public final class Time {
             }
         }
         DelayQueue<Due> q = new DelayQueue<>();
-        long now = System.nanoTime();
-        q.add(new Due(now + 200_000_000, "late"));
-        q.add(new Due(now + 100_000_000, "early"));
-        print(q.poll() + " " + q.size());
-        print(duration(() -> print(q.take().name)));
+        print(duration(() -> {
+            long now = System.nanoTime();
+            q.add(new Due(now + 200_000_000, "late"));
+            q.add(new Due(now + 100_000_000, "early"));
+            print(q.poll() + " " + q.size());
+            print(q.take().name);
+        }));
         print(duration(() -> print(q.take().name)));
     }
 
