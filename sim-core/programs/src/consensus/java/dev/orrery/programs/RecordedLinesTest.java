@@ -52,6 +52,8 @@ final class RecordedLinesTest {
         Process process = new ProcessBuilder(
                         jdk.program("java"),
                         "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-XX:-UsePerfData",
                         // As on a simulated machine: with fewer processors, JDK 21 does without its common pool.
                         "-XX:ActiveProcessorCount=4",
                         "-cp",

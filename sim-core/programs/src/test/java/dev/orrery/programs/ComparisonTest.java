@@ -51,8 +51,14 @@ final class ComparisonTest {
     /** Compiles the programs, and returns the folder of their classes. */
     static Path compile(LaterJdk jdk) throws Exception {
         Path classes = Files.createTempDirectory(Path.of("target"), "comparison");
-        List<String> command =
-                new ArrayList<>(List.of(jdk.program("javac"), "-nowarn", "-Xlint:none", "-d", classes.toString()));
+        List<String> command = new ArrayList<>(List.of(
+                jdk.program("javac"),
+                "-J-XX:+UseSerialGC",
+                "-J-XX:TieredStopAtLevel=1",
+                "-nowarn",
+                "-Xlint:none",
+                "-d",
+                classes.toString()));
         boolean isOld = jdk.isOld();
         try (Stream<Path> files = Files.walk(FOLDER)) {
             files.map(Path::toString)

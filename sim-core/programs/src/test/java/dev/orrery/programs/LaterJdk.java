@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Assumptions;
  * @param home the folder of the JDK
  */
 public record LaterJdk(Path home) {
+    private static final Path NICE = Path.of("/usr/bin/nice");
+
     /** Returns the JDK of this process, or another one if this is too old. Without any, the test is skipped. */
     public static LaterJdk find() throws IOException {
         if (Runtime.version().feature() >= 21) {
@@ -72,6 +74,11 @@ public record LaterJdk(Path home) {
     /** Runs a class with these options of the virtual machine, and returns what it prints as errors. */
     String run(List<String> options, Class<?> main, String classes, int minutes, String... arguments) throws Exception {
         List<String> command = new ArrayList<>(List.of(program("java"), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        // Other modules build in one chain of steps. If these processes yield to it, it is not left with one core at
+        // the end.
+        if (Files.isExecutable(NICE)) {
+            command.addAll(0, List.of(NICE.toString(), "-n", "4"));
+        }
         command.addAll(options);
         command.addAll(List.of(
                 "-cp",
