@@ -326,8 +326,11 @@ final class Participant implements LockTable.Listener {
             } else {
                 ended.putIfAbsent(id, End.ABORTED);
             }
-        } else if (!decision.isCommit()) {
+        } else if (!decision.isCommit() && part.phase == Phase.ACTIVE) {
             abort(part);
+        } else if (!decision.isCommit()) {
+            // The next leader may have committed it. Once that is confirmed, the coordinator presumes an abort.
+            log.confirm(() -> abort(part));
         } else if (part.phase == Phase.PREPARED
                 || part.phase == Phase.PREPARING
                 || (part.phase == Phase.ACTIVE && !options.votes())) {
@@ -355,7 +358,7 @@ final class Participant implements LockTable.Listener {
     }
 
     private void abort(Part part) {
-        if (part.phase == Phase.COMMITTING) {
+        if (part.phase == Phase.COMMITTING || part.phase == Phase.OVER) {
             return;
         }
         if (part.phase != Phase.ACTIVE) {
