@@ -30,8 +30,22 @@ public final class FileTree {
     /** A file or a directory. */
     sealed interface Node permits TreeFile, Directory {}
 
-    /** A directory. */
-    record Directory(SortedMap<String, Node> entries) implements Node {}
+    /** A directory, with the hash code of its entries: a search compares many trees that share most directories. */
+    record Directory(int hash, SortedMap<String, Node> entries) implements Node {
+        Directory(SortedMap<String, Node> entries) {
+            this(entries.hashCode(), entries);
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Directory that && hash == that.hash && entries.equals(that.entries);
+        }
+
+        @Override
+        public int hashCode() {
+            return hash;
+        }
+    }
 
     /**
      * The result of an operation.
@@ -215,7 +229,7 @@ public final class FileTree {
     /** Returns a file, given by its path or an open descriptor; a {@link FileError} if there is none. */
     Object find(@Nullable Object target) {
         if (!(target instanceof String path)) {
-            List<String> names = namesOf(target, root, List.of());
+            List<String> names = namesOf(target, root);
             return names != null
                     ? Objects.requireNonNull(node(names))
                     : nameless.stream()
@@ -237,7 +251,7 @@ public final class FileTree {
         if (place != null && place.error != null) {
             return refused(place.error);
         }
-        List<String> names = place == null ? namesOf(target, root, List.of()) : place.names;
+        List<String> names = place == null ? namesOf(target, root) : place.names;
         if (names != null) {
             return node(names) instanceof TreeFile file ? put(names, change.apply(file)) : refused(FileError.EISDIR);
         }
@@ -254,18 +268,14 @@ public final class FileTree {
     }
 
     /** Returns the path of the file with an open descriptor; null if no file with a name has it. */
-    private static @Nullable List<String> namesOf(
-            @Nullable Object descriptor, Directory directory, List<String> above) {
+    private static @Nullable List<String> namesOf(@Nullable Object descriptor, Node node) {
+        if (!(node instanceof Directory directory)) {
+            return ((TreeFile) node).descriptors().contains(descriptor) ? new ArrayList<>() : null;
+        }
         for (Map.Entry<String, Node> entry : directory.entries.entrySet()) {
-            List<String> names = new ArrayList<>(above);
-            names.add(entry.getKey());
-            if (entry.getValue() instanceof Directory below) {
-                List<String> found = namesOf(descriptor, below, names);
-                if (found != null) {
-                    return found;
-                }
-            } else if (entry.getValue() instanceof TreeFile file
-                    && file.descriptors().contains(descriptor)) {
+            List<String> names = namesOf(descriptor, entry.getValue());
+            if (names != null) {
+                names.add(0, entry.getKey());
                 return names;
             }
         }

@@ -17,7 +17,7 @@ import java.util.Optional;
  * object that becomes too hard is left to the check at the end of the run.
  */
 final class OnlineCheck implements HistoryWatch {
-    private static final int MAX_RETAINED = 64;
+    static final int MAX_RETAINED = 64;
 
     /** The key of a history with only one object. */
     private static final Object ONLY_OBJECT = Optional.empty();

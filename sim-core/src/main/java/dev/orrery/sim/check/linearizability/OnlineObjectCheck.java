@@ -21,6 +21,9 @@ final class OnlineObjectCheck<S> {
 
     private static final long BYTES = 16L << 20;
 
+    /** The budget for dropping an operation, in steps. Each change of unknown outcome can double the number of possible ends. */
+    private static final long STEPS_TO_DROP = 300;
+
     /** A retained operation with the positions of its events, and its place in the current order. */
     private static final class Retained<S> {
         final int invoked;
@@ -299,7 +302,7 @@ final class OnlineObjectCheck<S> {
 
     private @Nullable List<Checkpoint<S>> allEnds() {
         InternedModel<S> internedModel = new InternedModel<>(model);
-        return new Search<>(new Timeline(intervals(), internedModel), internedModel, beginnings(), true).ends(STEPS);
+        return new Search<>(new Timeline(intervals(), internedModel), internedModel, beginnings(), true).ends(STEPS_TO_DROP * Math.max(retained.size(), OnlineCheck.MAX_RETAINED));
     }
 
     /**
