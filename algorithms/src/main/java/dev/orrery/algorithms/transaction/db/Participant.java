@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -385,8 +386,14 @@ final class Participant implements LockTable.Listener {
     /** Called at intervals: ends long waits, and asks for the outcome of transactions in doubt. */
     void tick() {
         long now = host.clock().monotonic();
+        Set<TransactionId> awaited = new TreeSet<>();
+        locks.waitsFor().values().forEach(awaited::addAll);
         for (Part part : List.copyOf(parts.values())) {
             boolean isActive = part.phase == Phase.ACTIVE;
+            // An abort is not repeated. If it was lost, those that wait must not time out before this server asks.
+            long patience = awaited.contains(part.id)
+                    ? Math.min(options.resendNanos(), options.lockTimeoutNanos() / 4)
+                    : options.resendNanos();
             if (part.isWaiting() && now - part.waitingSince > options.lockTimeoutNanos()) {
                 if (!rules.abortsAfterLockTimeout() && parts.get(part.id) == part) {
                     part.results.add(store.execute(part, part.nextStep(), parts.values()));
@@ -401,7 +408,7 @@ final class Participant implements LockTable.Listener {
                     && now - part.lastNews >= options.lockTimeoutNanos()) {
                 abort(part);
             } else if ((isActive || part.phase == Phase.PREPARED)
-                    && now - Math.max(part.lastNews, part.askedAt) > options.resendNanos()) {
+                    && now - Math.max(part.lastNews, part.askedAt) > patience) {
                 // The coordinator may have forgotten it in a crash, or the decision was lost, while others wait for its
                 // locks.
                 part.askedAt = now;
