@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Connections {
     private final RaftServer server;
-    /** By client, the number of the latest command that this server has answered. The next one has another number if the client was elsewhere meanwhile. */
+    /** By client, the number of the latest command that this server has answered. The next one has another number if the client has asked another server meanwhile. */
     private final Map<NodeId, Long> answered = new TreeMap<>();
 
     /** By command that is not applied, the client that waits for it. */

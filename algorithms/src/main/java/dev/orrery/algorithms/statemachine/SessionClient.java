@@ -44,6 +44,7 @@ public final class SessionClient implements Client {
     private final Timer deadline;
 
     private long sequenceNum;
+    private boolean skipsNumberAfterRetry;
     private @Nullable ClientRequest request;
     private @Nullable Completion completion;
     /** Whether the target of the search has not answered the latest attempt. */
@@ -95,8 +96,19 @@ public final class SessionClient implements Client {
         this.deadline = host.timer("client-deadline", () -> giveUp(TIMED_OUT));
     }
 
+    /**
+     * Lets this client leave out a number after a command that it has sent more than once. Several servers may have answered that command, and a
+     * server that answers reads by itself must not take the next one for a sign that the client has seen no newer state elsewhere.
+     */
+    public void skipNumberAfterRetry() {
+        skipsNumberAfterRetry = true;
+    }
+
     @Override
     public void invoke(Invocation invocation, long timeoutNanos, Completion toComplete) {
+        if (skipsNumberAfterRetry && sent > 1) {
+            sequenceNum++;
+        }
         Command command = new Command(clientId, ++sequenceNum, invocation.f(), invocation.key(), invocation.value());
         request = new ClientRequest(command);
         completion = toComplete;

@@ -2,6 +2,7 @@ package dev.orrery.algorithms.raft.kv;
 
 import dev.orrery.algorithms.raft.Configuration;
 import dev.orrery.algorithms.raft.RaftOptions;
+import dev.orrery.algorithms.raft.RaftOptions.ReadOptions.ReadMode;
 import dev.orrery.algorithms.raft.RaftRules;
 import dev.orrery.algorithms.raft.RaftServer;
 import dev.orrery.algorithms.statemachine.AgreedOrder;
@@ -60,8 +61,11 @@ final class RaftKvCluster implements Cluster {
 
     @Override
     public Client client(Host host, Driver driver) {
-        return new OptimisticClient(
-                host, new SessionClient(host, driver, this::allServers, clientRetry, KeyValueStore::isRead));
+        SessionClient session = new SessionClient(host, driver, this::allServers, clientRetry, KeyValueStore::isRead);
+        if (options.reads().mode() == ReadMode.LOCAL) {
+            session.skipNumberAfterRetry();
+        }
+        return new OptimisticClient(host, session);
     }
 
     /** Returns the initial servers and those that have joined. */
