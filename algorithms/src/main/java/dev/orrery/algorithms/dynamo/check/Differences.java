@@ -66,10 +66,9 @@ public final class Differences {
                     .distinct()
                     .filter(servers::containsKey)
                     .toList();
-            for (NodeId other : owners) {
-                if (keyspace(other).root(partition) != keyspace(owners.get(0)).root(partition)) {
-                    compare(partition, owners.get(0), other);
-                }
+            // Not by their Merkle trees: a wrong one would hide a difference from the repair and from this check alike.
+            for (int other = 1; other < owners.size(); other++) {
+                compare(partition, owners.get(0), owners.get(other));
             }
         }
     }
