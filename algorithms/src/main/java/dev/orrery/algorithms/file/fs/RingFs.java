@@ -9,6 +9,7 @@ import dev.orrery.algorithms.raft.RaftOptions;
 import dev.orrery.algorithms.raft.RaftOptions.ReadOptions;
 import dev.orrery.algorithms.raft.RaftOptions.ReadOptions.ReadMode;
 import dev.orrery.algorithms.statemachine.leader.ElectionWarning;
+import dev.orrery.algorithms.statemachine.snapshot.SnapshotOptions;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.Cluster;
@@ -114,6 +115,7 @@ public final class RingFs implements SystemProvider {
                 LEASE,
                 ELECTION_TIMEOUT,
                 HEARTBEAT,
+                SnapshotOptions.AFTER,
                 CLIENT_RETRY,
                 MUTANT);
     }
@@ -187,7 +189,7 @@ public final class RingFs implements SystemProvider {
                 options.get(HEARTBEAT),
                 RaftOptions.DEFAULT.replication(),
                 true,
-                RaftOptions.DEFAULT.snapshots(),
+                SnapshotOptions.every(options.get(SnapshotOptions.AFTER)),
                 true,
                 false,
                 new ReadOptions(ReadMode.READ_INDEX, ReadOptions.DEFAULT.lease(), ReadOptions.DEFAULT.driftPpm()),

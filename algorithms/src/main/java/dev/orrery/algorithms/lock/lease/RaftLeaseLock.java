@@ -12,6 +12,7 @@ import dev.orrery.algorithms.raft.RaftOptions.ReadOptions;
 import dev.orrery.algorithms.raft.RaftRules;
 import dev.orrery.algorithms.raft.group.GroupMember;
 import dev.orrery.algorithms.statemachine.EffectListener;
+import dev.orrery.algorithms.statemachine.snapshot.SnapshotOptions;
 import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
@@ -39,7 +40,8 @@ public final class RaftLeaseLock extends ReplicatedLock {
 
     @Override
     protected List<Option<?>> ownOptions() {
-        return List.of(LeaseOptions.LEASE, LeaseOptions.DRIFT, LeaseOptions.RENEWAL_TIMEOUT, POLL);
+        return List.of(
+                LeaseOptions.LEASE, LeaseOptions.DRIFT, LeaseOptions.RENEWAL_TIMEOUT, POLL, SnapshotOptions.AFTER);
     }
 
     @Override
@@ -54,6 +56,7 @@ public final class RaftLeaseLock extends ReplicatedLock {
     protected LockAlgorithm algorithm(List<NodeId> servers, Options options, long retryNanos, LockRules rules) {
         Lease lease = LeaseOptions.renewedLease(options);
         long poll = options.get(POLL);
+        RaftOptions raft = RAFT.with(SnapshotOptions.every(options.get(SnapshotOptions.AFTER)));
         return new LockAlgorithm() {
             @Override
             public Process server(Host host) {
@@ -61,7 +64,7 @@ public final class RaftLeaseLock extends ReplicatedLock {
                 return new GroupMember<>(
                                 host,
                                 servers,
-                                RAFT,
+                                raft,
                                 new RaftRules(),
                                 table,
                                 EffectListener.NONE,

@@ -5,6 +5,7 @@ import dev.orrery.algorithms.lock.LockRules;
 import dev.orrery.algorithms.lock.queue.Lease;
 import dev.orrery.algorithms.lock.queue.LeaseOptions;
 import dev.orrery.algorithms.lock.system.LockAlgorithm;
+import dev.orrery.algorithms.statemachine.snapshot.SnapshotOptions;
 import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
@@ -42,7 +43,8 @@ public final class RaftLock extends ReplicatedLock {
                 LeaseOptions.RENEWAL_TIMEOUT,
                 POLL,
                 PERMITS,
-                LeaseOptions.LOCK_DELAY);
+                LeaseOptions.LOCK_DELAY,
+                SnapshotOptions.AFTER);
     }
 
     @Override
@@ -56,7 +58,7 @@ public final class RaftLock extends ReplicatedLock {
             @Override
             public Process server(Host host) {
                 LockTable table = new LockTable(lease.nanos() + TableClock.slack(tick), permits, delay);
-                return TableClock.server(host, servers, table, tick);
+                return TableClock.server(host, servers, table, tick, options.get(SnapshotOptions.AFTER));
             }
 
             @Override

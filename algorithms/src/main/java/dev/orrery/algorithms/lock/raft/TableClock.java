@@ -7,6 +7,7 @@ import dev.orrery.algorithms.raft.group.GroupMember;
 import dev.orrery.algorithms.raft.group.GroupMember.OwnCommands;
 import dev.orrery.algorithms.statemachine.EffectListener;
 import dev.orrery.algorithms.statemachine.StateMachine;
+import dev.orrery.algorithms.statemachine.snapshot.SnapshotOptions;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Timer;
@@ -37,12 +38,14 @@ public final class TableClock implements GroupMember.Service {
      * Creates a server that replicates a table with a clock.
      *
      * @param interval the interval between ticks, in nanoseconds, more than 0
+     * @param snapshotAfter the number of applied entries after which the log is compacted; 0 for never
      */
-    public static RaftServer server(Host host, List<NodeId> servers, StateMachine table, long interval) {
+    public static RaftServer server(
+            Host host, List<NodeId> servers, StateMachine table, long interval, long snapshotAfter) {
         return new GroupMember<>(
                         host,
                         servers,
-                        RaftOptions.DEFAULT,
+                        RaftOptions.DEFAULT.with(SnapshotOptions.every(snapshotAfter)),
                         new RaftRules(),
                         table,
                         EffectListener.NONE,

@@ -79,13 +79,7 @@ final class RaftKvOptions {
             1_000_000,
             "The maximum drift of one server's clock against another's, in parts per million. Leases are safe only within this"
                     + " bound.");
-    static final Option<Long> SNAPSHOT_AFTER = Option.count(
-                    "snapshot-after",
-                    0,
-                    0,
-                    1_000_000,
-                    "The number of applied entries after which a server takes a snapshot and compacts its log (Raft §7). 0 for never.")
-            .varied("5", "50");
+    static final Option<Long> SNAPSHOT_AFTER = SnapshotOptions.AFTER.varied("5", "50");
     static final Option<Long> SNAPSHOT_KEEP = Option.count(
                     "snapshot-keep",
                     0,

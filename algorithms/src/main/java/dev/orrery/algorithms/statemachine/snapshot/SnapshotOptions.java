@@ -1,5 +1,7 @@
 package dev.orrery.algorithms.statemachine.snapshot;
 
+import dev.orrery.sim.system.Option;
+
 /**
  * The options of log compaction and snapshot transfer (Raft §7).
  *
@@ -11,6 +13,20 @@ package dev.orrery.algorithms.statemachine.snapshot;
 public record SnapshotOptions(long after, long keep, int chunkSize, int maxSize) {
     /** No snapshots. */
     public static final SnapshotOptions NONE = new SnapshotOptions(0, 0, 1 << 16, 1 << 26);
+
+    /** The only option for snapshots of the systems that are built on Raft. */
+    public static final Option<Long> AFTER = Option.count(
+                    "snapshot-after",
+                    0,
+                    0,
+                    1_000_000,
+                    "The number of applied entries after which a server takes a snapshot and compacts its log (Raft §7). 0 for never.")
+            .varied("50");
+
+    /** Returns the options for a snapshot after each such number of applied entries; 0 for none. */
+    public static SnapshotOptions every(long entries) {
+        return new SnapshotOptions(entries, NONE.keep, NONE.chunkSize, NONE.maxSize);
+    }
 
     /** Checks the ranges. */
     public SnapshotOptions {

@@ -78,7 +78,7 @@ final class DbCluster implements Cluster {
     private Process lockServer(Host host) {
         long tick = leaseNanos / TICKS_PER_LEASE;
         LockService state = new LockService(options.policy(), leaseNanos + TableClock.slack(tick));
-        return TableClock.server(host, lockServers, state, tick);
+        return TableClock.server(host, lockServers, state, tick, options.maxRecords());
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.orrery.algorithms.raft.RaftOptions.ReadOptions;
 import dev.orrery.algorithms.raft.RaftOptions.ReadOptions.ReadMode;
 import dev.orrery.algorithms.raft.group.GroupInvariant;
 import dev.orrery.algorithms.raft.group.Groups;
+import dev.orrery.algorithms.statemachine.snapshot.SnapshotOptions;
 import dev.orrery.algorithms.transaction.Procedure;
 import dev.orrery.algorithms.transaction.timestamp.TimestampCluster;
 import dev.orrery.algorithms.transaction.timestamp.TimestampMutants;
@@ -121,8 +122,16 @@ public final class RaftTxn implements SystemProvider {
 
     @Override
     public List<Option<?>> options() {
-        List<Option<?>> options = new ArrayList<>(
-                List.of(TIME, COMMIT, CLOCK_BOUND, KEEP_VERSIONS, GROUPS, GROUP_SIZE, ELECTION_TIMEOUT, HEARTBEAT));
+        List<Option<?>> options = new ArrayList<>(List.of(
+                TIME,
+                COMMIT,
+                CLOCK_BOUND,
+                KEEP_VERSIONS,
+                GROUPS,
+                GROUP_SIZE,
+                ELECTION_TIMEOUT,
+                HEARTBEAT,
+                SnapshotOptions.AFTER));
         DbOptions.ALL.stream()
                 .map(option -> option.equals(DbOptions.MUTANT) ? MUTANT : option)
                 .forEach(options::add);
@@ -216,7 +225,7 @@ public final class RaftTxn implements SystemProvider {
                 options.get(HEARTBEAT),
                 RaftOptions.DEFAULT.replication(),
                 true,
-                RaftOptions.DEFAULT.snapshots(),
+                SnapshotOptions.every(options.get(SnapshotOptions.AFTER)),
                 true,
                 false,
                 hasLocks ? new ReadOptions(ReadMode.READ_INDEX, reads.lease(), reads.driftPpm()) : reads,
