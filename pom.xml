@@ -642,6 +642,7 @@
         <mutation.by>dev.orrery.sim.check.*</mutation.by>
         <mutation.perClass>1000</mutation.perClass>
         <mutation.family>raft</mutation.family>
+        <mutation.seeds>20</mutation.seeds>
       </properties>
       <build>
         <plugins>
@@ -668,7 +669,7 @@
               <features>+CLASSLIMIT(limit[${mutation.perClass}])</features>
               <!-- Not those of Surefire, which name tags and do without the optimising compiler. -->
               <parseSurefireConfig>false</parseSurefireConfig>
-              <jvmArgs>-XX:+UseSerialGC,-Xmx2g,-Dmutation.family=${mutation.family}</jvmArgs>
+              <jvmArgs>-XX:+UseSerialGC,-Xmx2g,-Dmutation.family=${mutation.family},-Dmutation.seeds=${mutation.seeds}</jvmArgs>
               <outputFormats>HTML,CSV</outputFormats>
               <timestampedReports>false</timestampedReports>
             </configuration>

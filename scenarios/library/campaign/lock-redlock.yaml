@@ -3,11 +3,11 @@ name: lock-redlock
 description: >
   Part of the campaign that searches for bugs: five stores that lose their keys in a crash and whose clocks jump, and
   a resource that checks fencing tokens.
-system: {name: redlock, nodes: 6, options: {ttl: 1s, store-timeout: 60ms, client-retry: 50ms, fencing: true}}
+system: {name: redlock, nodes: 6, options: {ttl: 1s, store-timeout: 60ms, client-retry: 50ms, fencing: true, prolong: true}}
 duration: 12s
 network: {latency: 1ms..20ms, loss: 1%, duplicate: 1%}
 disk: {sync: {distribution: lognormal, median: 2ms, p99: 30ms}}
-workload: {name: critical-section, clients: 4, think: 20ms, timeout: 3s, options: {length: 10ms..500ms}}
+workload: {name: critical-section, clients: 4, think: 20ms, timeout: 3s, mix: {acquire: 3, try: 1}, options: {length: 10ms..700ms, extend: true}}
 faults:
   - kill: {target: {nodes: [n1, n2, n3, n4, n5], mode: minority}, restart-after: 1ms..100ms}
     every: 200ms..3s

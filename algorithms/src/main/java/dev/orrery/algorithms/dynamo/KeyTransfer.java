@@ -210,6 +210,7 @@ final class KeyTransfer {
         private void take(Batch batch) {
             batch.objects().forEach(replica::store);
             if (batch.more()) {
+                replica.host.sometimes("a partition moves in several batches");
                 after = batch.objects().get(batch.objects().size() - 1).key();
                 send();
             } else {

@@ -104,6 +104,7 @@ final class TombstoneCollector {
     /** Drops a tombstone, unless the key was written again. */
     void forget(KeyedObject deleted) {
         if (replica.keyspace().get(deleted.key()).equals(deleted.siblings())) {
+            replica.host.sometimes("a tombstone is dropped");
             removals.remove(deleted.key());
             replica.journal.add(new Dropped(deleted.key()));
         }

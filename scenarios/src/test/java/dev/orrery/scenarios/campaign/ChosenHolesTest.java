@@ -4,10 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.orrery.algorithms.mutant.Mutants;
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.WorkloadSpec;
 import dev.orrery.scenarios.language.keys.Catalog;
+import dev.orrery.scenarios.language.keys.DriverKeys;
 import dev.orrery.scenarios.language.keys.FaultKeys;
+import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.result.FaultFamily;
 import dev.orrery.sim.fault.Nemesis;
+import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import java.util.List;
@@ -21,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The scenarios of the campaigns use each system, workload, option and kind of fault, except where {@code chosen-holes.txt} gives a reason. So
+ * The scenarios of the campaigns use each system, workload, operation, option, key of the driver and kind of fault, except where {@code chosen-holes.txt} gives a reason. So
  * what is new is tried from the first day on.
  */
 final class ChosenHolesTest {
@@ -55,6 +59,44 @@ final class ChosenHolesTest {
         });
         unused.removeIf(name -> ChosenHoles.isChosen(MutantFamily.RAFT, "systems", name));
         assertEquals(Set.of(), unused, "no scenario of a campaign uses them");
+    }
+
+    @Test
+    void eachOperationAndOptionOfAWorkloadIsTried() {
+        Set<String> known = new TreeSet<>();
+        Set<String> tried = new TreeSet<>();
+        for (Scenario scenario : all()) {
+            WorkloadSpec workload = scenario.workload();
+            known.addAll(workload.provider().mix().parts().keySet());
+            workload.mix().parts().forEach((operation, weight) -> {
+                if (weight > 0) {
+                    tried.add(operation);
+                }
+            });
+            for (Option<?> option : workload.provider().options()) {
+                known.add(option.name());
+                if (!workload.options().get(option).equals(option.initialValue())) {
+                    tried.add(option.name());
+                }
+            }
+        }
+        known.removeIf(name -> tried.contains(name) || ChosenHoles.isChosen(MutantFamily.RAFT, "workloads", name));
+
+        assertEquals(Set.of(), known, "no scenario of a campaign tries them");
+    }
+
+    @Test
+    void eachKeyOfTheDriverIsSetInACampaign() {
+        Set<String> unset = new TreeSet<>();
+        all().forEach(scenario ->
+                unset.addAll(DriverKeys.supportedBy(scenario.system().provider())));
+        all().stream()
+                .map(ScenarioWriter::write)
+                .forEach(text ->
+                        unset.removeIf(name -> text.contains(" " + name + ": ") || text.contains("{" + name + ": ")));
+        unset.removeIf(name -> ChosenHoles.isChosen(MutantFamily.RAFT, "driver", name));
+
+        assertEquals(Set.of(), unset, "no scenario of a campaign sets them");
     }
 
     @ParameterizedTest

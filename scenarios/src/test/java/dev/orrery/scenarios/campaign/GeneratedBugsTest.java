@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.orrery.algorithms.mutant.Mutants;
+import dev.orrery.scenarios.Scenario;
 import dev.orrery.sim.Progress;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,23 +16,32 @@ import org.junit.jupiter.api.Test;
 /** The first rounds of one family's campaign. They are the only test for the bugs that PIT generates; {@code docs/sweeps.md} has the command. */
 @Tag("long")
 final class GeneratedBugsTest {
-    private static final int SEEDS_PER_SCENARIO = 20;
+    private static final long SEEDS_PER_SCENARIO = Long.getLong("mutation.seeds", 20);
+
+    private static final MutantFamily FAMILY = MutantFamily.valueOf(System.getProperty("mutation.family", "raft")
+            .toUpperCase(Locale.ROOT)
+            .replace('-', '_'));
+
+    private static CampaignResult firstRounds(Map<String, Scenario> scenarios) {
+        Campaign.RunRange runs = Campaign.RunRange.first(SEEDS_PER_SCENARIO * scenarios.size());
+        return Campaign.run(scenarios, Mutants.NONE, runs, 1, Progress.NONE);
+    }
 
     /** A bug that turns a feature off breaks no check, but leaves an event or a rare situation untried. */
     @Test
     void firstRoundsPassAndReachEachEventAndSituation() {
-        String name = System.getProperty("mutation.family", "raft");
-        MutantFamily family = MutantFamily.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
-        Campaign.RunRange round = Campaign.RunRange.first(
-                (long) SEEDS_PER_SCENARIO * family.scenarios().size());
-
-        CampaignResult result = Campaign.run(family, Mutants.NONE, round, 1, Progress.NONE);
+        CampaignResult result = firstRounds(Campaign.scenarios(FAMILY));
 
         assertNull(result.failure());
         assertEquals(
                 List.of(),
-                ChosenHoles.withoutReason(family, result.holes()).stream()
+                ChosenHoles.withoutReason(FAMILY, result.holes()).stream()
                         .filter(hole -> Set.of("code", "events").contains(hole.what()))
                         .toList());
+    }
+
+    @Test
+    void firstVariationsPass() {
+        assertNull(firstRounds(Campaign.varied(Campaign.scenarios(FAMILY))).failure());
     }
 }

@@ -302,7 +302,8 @@ final class OnlineObjectCheck<S> {
 
     private @Nullable List<Checkpoint<S>> allEnds() {
         InternedModel<S> internedModel = new InternedModel<>(model);
-        return new Search<>(new Timeline(intervals(), internedModel), internedModel, beginnings(), true).ends(STEPS_TO_DROP * Math.max(retained.size(), OnlineCheck.MAX_RETAINED));
+        return new Search<>(new Timeline(intervals(), internedModel), internedModel, beginnings(), true)
+                .ends(STEPS_TO_DROP * Math.max(retained.size(), OnlineCheck.MAX_RETAINED));
     }
 
     /**
