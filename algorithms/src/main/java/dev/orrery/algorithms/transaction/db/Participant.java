@@ -330,7 +330,7 @@ final class Participant implements LockTable.Listener {
         } else if (!decision.isCommit() && part.phase == Phase.ACTIVE) {
             abort(part);
         } else if (!decision.isCommit()) {
-            // The next leader may have committed it. Once that is confirmed, the coordinator presumes an abort.
+            // A later leader may have committed it, so that the coordinator has forgotten it and presumes an abort.
             log.confirm(() -> abort(part));
         } else if (part.phase == Phase.PREPARED
                 || part.phase == Phase.PREPARING
