@@ -115,18 +115,20 @@ public final class Pools {
     static void scheduled() throws Exception {
         ScheduledExecutorService s = Executors.newScheduledThreadPool(1);
         AtomicInteger n = new AtomicInteger();
+        // Printed afterwards, since printing would delay the next run.
+        List<Long> ends = new CopyOnWriteArrayList<>();
         long b = System.nanoTime();
         ScheduledFuture<?> f = s.scheduleAtFixedRate(
                 () -> {
-                    int k = n.incrementAndGet();
-                    if (k == 1) sleep(350);
-                    print(k + " at " + Math.round((System.nanoTime() - b) / 1e8));
+                    if (n.incrementAndGet() == 1) sleep(350);
+                    ends.add(Math.round((System.nanoTime() - b) / 1e8));
                 },
                 100,
                 100,
                 TimeUnit.MILLISECONDS);
         sleep(730);
         f.cancel(false);
+        for (int k = 0; k < ends.size(); k++) print(k + 1 + " at " + ends.get(k));
         AtomicInteger m = new AtomicInteger();
         ScheduledFuture<?> g = s.scheduleWithFixedDelay(
                 () -> {

@@ -106,12 +106,14 @@ final class Steps {
     /** Returns how long an action takes, rounded to 100 ms, and what it throws. */
     static String duration(Action action) {
         long begin = System.nanoTime();
-        String thrown = "";
+        Throwable thrown = null;
         try {
             action.run();
         } catch (Throwable each) {
-            thrown = " " + each.getClass().getName() + ": " + each.getMessage();
+            thrown = each;
         }
-        return Math.round((System.nanoTime() - begin) / 1e8) * 100 + "ms" + thrown;
+        // Before any text is built: the first concatenation of a process takes tens of milliseconds.
+        long millis = Math.round((System.nanoTime() - begin) / 1e8) * 100;
+        return millis + "ms" + (thrown == null ? "" : " " + thrown.getClass().getName() + ": " + thrown.getMessage());
     }
 }

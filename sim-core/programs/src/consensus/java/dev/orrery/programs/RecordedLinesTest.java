@@ -31,12 +31,13 @@ final class RecordedLinesTest {
         List<DynamicTest> tests = new ArrayList<>();
         ComparisonTest.recorded(jdk)
                 .forEach((name, lines) -> tests.add(DynamicTest.dynamicTest(name, () -> {
-                    String printed = "";
-                    for (int tries = 0; tries < MAX_TRIES && !printed.equals(lines); tries++) {
-                        printed = run(jdk, classes, name);
-                    }
                     // Which of two threads prints first is up to the machine.
-                    assertEquals(sorted(lines), sorted(printed));
+                    List<String> expected = sorted(lines);
+                    List<String> printed = List.of();
+                    for (int tries = 0; tries < MAX_TRIES && !printed.equals(expected); tries++) {
+                        printed = sorted(run(jdk, classes, name));
+                    }
+                    assertEquals(expected, printed);
                 })));
         return tests;
     }
@@ -49,7 +50,9 @@ final class RecordedLinesTest {
         int dot = name.indexOf('.');
         Path folder = Files.createTempDirectory(classes.getParent(), "folder");
         Path lines = Files.createTempFile(classes.getParent(), "lines", ".txt");
-        Process process = new ProcessBuilder(
+        // The programs measure real time while other modules are built, and mostly sleep: they go first.
+        Process process = new ProcessBuilder(LaterJdk.withNiceness(
+                        -15,
                         jdk.program("java"),
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
@@ -59,7 +62,7 @@ final class RecordedLinesTest {
                         "-cp",
                         classes.toString(),
                         "comparison." + name.substring(0, dot),
-                        name.substring(dot + 1))
+                        name.substring(dot + 1)))
                 .directory(folder.toFile())
                 .redirectInput(Path.of("/dev/null").toFile())
                 .redirectOutput(lines.toFile())

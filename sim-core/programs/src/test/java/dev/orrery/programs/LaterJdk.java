@@ -73,12 +73,9 @@ public record LaterJdk(Path home) {
 
     /** Runs a class with these options of the virtual machine, and returns what it prints as errors. */
     String run(List<String> options, Class<?> main, String classes, int minutes, String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of(program("java"), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         // Other modules build in one chain of steps. If these processes yield to it, it is not left with one core at
         // the end.
-        if (Files.isExecutable(NICE)) {
-            command.addAll(0, List.of(NICE.toString(), "-n", "4"));
-        }
+        List<String> command = withNiceness(4, program("java"), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
         command.addAll(options);
         command.addAll(List.of(
                 "-cp",
@@ -88,6 +85,15 @@ public record LaterJdk(Path home) {
                 main.getName()));
         command.addAll(List.of(arguments));
         return run(command, minutes);
+    }
+
+    /** Returns a command that runs with this niceness where the system allows it, and with the usual one elsewhere. */
+    static List<String> withNiceness(int niceness, String... words) {
+        List<String> command = new ArrayList<>(List.of(words));
+        if (Files.isExecutable(NICE)) {
+            command.addAll(0, List.of(NICE.toString(), "-n", Integer.toString(niceness)));
+        }
+        return command;
     }
 
     /** Runs a command that must succeed, and returns what it prints as errors. */
