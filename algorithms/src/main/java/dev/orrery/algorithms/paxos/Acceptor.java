@@ -9,7 +9,11 @@ import dev.orrery.sim.explore.Fingerprinted;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +32,8 @@ public final class Acceptor implements Fingerprinted {
     /** The state last announced to other nodes. */
     private AcceptorState announced = AcceptorState.BLANK;
 
+    private final Set<Proposal> votes = new LinkedHashSet<>();
+
     /**
      * Creates an acceptor.
      *
@@ -44,7 +50,7 @@ public final class Acceptor implements Fingerprinted {
         @Override
         public void recovered(byte @Nullable [] last) {
             state = last == null ? AcceptorState.BLANK : AcceptorState.decode(last);
-            announced = state;
+            announce(state);
             host.role("acceptor");
         }
 
@@ -92,12 +98,24 @@ public final class Acceptor implements Fingerprinted {
     }
 
     private void answer(AcceptorState latest, List<NodeId> receivers, Message answer) {
-        announced = latest;
+        announce(latest);
         Ballot promised = latest.promised();
         if (promised != null) {
             host.state("promised-round", promised.round());
         }
         receivers.forEach(node -> host.send(node, answer));
+    }
+
+    private void announce(AcceptorState latest) {
+        announced = latest;
+        if (latest.accepted() != null) {
+            votes.add(latest.accepted());
+        }
+    }
+
+    /** The accepted proposals that this incarnation has recovered or announced, in order. */
+    Collection<Proposal> votes() {
+        return Collections.unmodifiableSet(votes);
     }
 
     /** The state last announced to other nodes, or recovered at boot; null until recovery ends. */

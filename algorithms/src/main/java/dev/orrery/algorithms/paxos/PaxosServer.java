@@ -14,6 +14,7 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.node.StatePanel;
 import dev.orrery.sim.time.DurationRange;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -117,6 +118,11 @@ public final class PaxosServer implements Process, PaxosState, Fingerprinted {
     @Override
     public @Nullable AcceptorState acceptor() {
         return acceptor == null ? null : acceptor.announced();
+    }
+
+    @Override
+    public Collection<Proposal> votes() {
+        return acceptor == null ? List.of() : acceptor.votes();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.orrery.algorithms.paxos.check;
 
-import dev.orrery.algorithms.paxos.AcceptorState;
 import dev.orrery.algorithms.paxos.PaxosState;
 import dev.orrery.algorithms.paxos.Proposal;
 import dev.orrery.sim.check.Counted;
@@ -34,9 +33,11 @@ public final class Agreement extends PaxosInvariant {
     @Override
     @Nullable
     String check(NodeId node, PaxosState state) {
-        AcceptorState acceptor = state.acceptor();
-        if (acceptor != null) {
-            return acceptor.accepted() == null ? null : vote(node, acceptor.accepted(), state.quorum());
+        for (Proposal accepted : state.votes()) {
+            String violation = vote(node, accepted, state.quorum());
+            if (violation != null) {
+                return violation;
+            }
         }
         Object value = state.learned();
         if (value == null) {

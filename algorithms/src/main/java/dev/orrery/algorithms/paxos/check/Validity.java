@@ -1,6 +1,5 @@
 package dev.orrery.algorithms.paxos.check;
 
-import dev.orrery.algorithms.paxos.AcceptorState;
 import dev.orrery.algorithms.paxos.PaxosState;
 import dev.orrery.algorithms.paxos.Proposal;
 import dev.orrery.sim.check.Counted;
@@ -26,11 +25,12 @@ public final class Validity extends PaxosInvariant {
         if (wanted != null && !proposed.contains(wanted)) {
             proposed.add(wanted);
         }
-        AcceptorState acceptor = state.acceptor();
-        Proposal accepted = acceptor == null ? null : acceptor.accepted();
-        return accepted == null || proposed.contains(accepted.value())
-                ? null
-                : node + " has accepted " + accepted.value() + ", which no client has proposed";
+        for (Proposal accepted : state.votes()) {
+            if (!proposed.contains(accepted.value())) {
+                return node + " has accepted " + accepted.value() + ", which no client has proposed";
+            }
+        }
+        return null;
     }
 
     @Override

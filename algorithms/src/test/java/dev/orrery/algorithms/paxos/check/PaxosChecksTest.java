@@ -11,6 +11,7 @@ import dev.orrery.sim.check.Invariant;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -25,8 +26,18 @@ final class PaxosChecksTest {
 
     private record Staged(
             @Nullable AcceptorState acceptor,
+            List<Proposal> votes,
             @Nullable Object proposing,
-            @Nullable Object learned) implements Process, PaxosState {
+            @Nullable Object learned)
+            implements Process, PaxosState {
+        Staged(@Nullable AcceptorState acceptor, @Nullable Object proposing, @Nullable Object learned) {
+            this(
+                    acceptor,
+                    acceptor == null || acceptor.accepted() == null ? List.of() : List.of(acceptor.accepted()),
+                    proposing,
+                    learned);
+        }
+
         static Staged acceptor(AcceptorState state) {
             return new Staged(state, null, null);
         }
@@ -53,6 +64,18 @@ final class PaxosChecksTest {
         assertNull(agreement.touched(FIRST, Staged.accepted(LOW, 1L)));
         assertNull(agreement.touched(SECOND, Staged.accepted(HIGH, 2L)));
         assertNull(agreement.touched(THIRD, Staged.accepted(HIGH, 2L)));
+    }
+
+    @Test
+    void secondChosenValueIsReportedIfOneSyncConfirmsBothAcceptances() {
+        Agreement agreement = new Agreement();
+        Proposal later = new Proposal(HIGH, 2L);
+        Staged both = new Staged(new AcceptorState(HIGH, later), List.of(new Proposal(LOW, 1L), later), null, null);
+        assertNull(agreement.touched(FIRST, Staged.accepted(LOW, 1L)));
+        assertNull(agreement.touched(THIRD, Staged.accepted(HIGH, 2L)));
+        assertEquals(
+                "two values are chosen: 1 by proposal 1.n1, and 2 by proposal 2.n1, which [n3, n4] have accepted",
+                agreement.touched(SECOND, both));
     }
 
     @Test
