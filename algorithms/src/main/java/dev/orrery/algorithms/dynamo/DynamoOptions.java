@@ -18,6 +18,7 @@ package dev.orrery.algorithms.dynamo;
  * @param vnodes number of points of each server on the ring
  * @param partitions number of partitions of the ring
  * @param batch maximum number of objects in one message when a partition moves
+ * @param compactAfter the size in bytes up to which a journal is never compacted
  * @param conflicts decides on concurrent writes of a key
  * @param hints whether a coordinator keeps a write for each owner that does not answer
  * @param durable whether a server syncs a write before it counts as having it
@@ -39,6 +40,7 @@ public record DynamoOptions(
         int vnodes,
         int partitions,
         int batch,
+        long compactAfter,
         Conflicts conflicts,
         boolean hints,
         boolean durable,

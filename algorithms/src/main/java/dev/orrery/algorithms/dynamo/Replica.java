@@ -48,7 +48,7 @@ final class Replica {
         this.options = options;
         this.rules = rules;
         this.storage = new Storage(host.self(), new Partitions(options.partitions()), tables);
-        this.journal = new Journal(host, storage);
+        this.journal = new Journal(host, storage, options.compactAfter());
         beginLife();
     }
 

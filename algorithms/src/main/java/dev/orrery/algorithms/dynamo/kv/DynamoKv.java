@@ -99,6 +99,13 @@ public final class DynamoKv implements SystemProvider {
     private static final Option<Long> BATCH = Option.count(
                     "batch", 100, 1, 100_000, "The maximum number of objects in one message when a partition moves.")
             .varied("10");
+    private static final Option<Long> COMPACT_AFTER = Option.count(
+                    "compact-after",
+                    1 << 20,
+                    1,
+                    1 << 30,
+                    "The number of bytes after which a server compacts its journal, if it has also grown to four times its size.")
+            .varied("2000");
     private static final Option<Long> CLIENT_RETRY = Option.duration(
             "client-retry",
             "500ms",
@@ -143,6 +150,7 @@ public final class DynamoKv implements SystemProvider {
                 VNODES,
                 PARTITIONS,
                 BATCH,
+                COMPACT_AFTER,
                 CLIENT_RETRY,
                 CLIENT_REST,
                 READ_FIRST,
@@ -256,6 +264,7 @@ public final class DynamoKv implements SystemProvider {
                         options.get(VNODES).intValue(),
                         options.get(PARTITIONS).intValue(),
                         options.get(BATCH).intValue(),
+                        options.get(COMPACT_AFTER),
                         Conflicts.valueOf(
                                 options.get(CONFLICTS).toUpperCase(Locale.ROOT).replace('-', '_')),
                         options.get(HINTS),

@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
 public final class Journal {
     private static final String FILE = "journal";
     private static final long RETRY_NANOS = 50_000_000;
-    private static final long SMALL = 1 << 20;
     private static final int GROWTH = 4;
 
     private final Host host;
     private final Storage storage;
+    private final long compactAfter;
     private @Nullable WriteAheadLog log;
     private long sizeWhenNew;
 
@@ -34,10 +34,15 @@ public final class Journal {
         void damaged(Damage damage);
     }
 
-    /** Creates the journal of an empty storage. */
-    public Journal(Host host, Storage storage) {
+    /**
+     * Creates the journal of an empty storage.
+     *
+     * @param compactAfter the size in bytes up to which it is never compacted
+     */
+    public Journal(Host host, Storage storage, long compactAfter) {
         this.host = host;
         this.storage = storage;
+        this.compactAfter = compactAfter;
     }
 
     /** Restores the storage from the disk. */
@@ -59,9 +64,10 @@ public final class Journal {
             return;
         }
         log = recovery.log();
-        sizeWhenNew = recovery.log().size();
         List<byte[]> records = recovery.records();
         records.forEach(record -> storage.apply(RecordFormat.decode(record)));
+        // Not the size of the file: a server that restarts often would never see that grow fourfold.
+        sizeWhenNew = shortest().stream().mapToLong(record -> record.length).sum();
         opened.ready(records.isEmpty());
     }
 
@@ -74,12 +80,17 @@ public final class Journal {
     /** Runs an action as soon as all records so far are durable. */
     public void whenDurable(Runnable then) {
         WriteAheadLog open = open();
-        if (!storage.hasFormer() && open.size() > Math.max(SMALL, GROWTH * sizeWhenNew)) {
-            open.rewrite(storage.records().stream().map(RecordFormat::encode).toList(), error -> synced(error, then));
+        if (!storage.hasFormer() && open.size() > Math.max(compactAfter, GROWTH * sizeWhenNew)) {
+            host.sometimes("a server compacts its journal");
+            open.rewrite(shortest(), error -> synced(error, then));
             sizeWhenNew = open.size();
         } else {
             open.sync(error -> synced(error, then));
         }
+    }
+
+    private List<byte[]> shortest() {
+        return storage.records().stream().map(RecordFormat::encode).toList();
     }
 
     private void synced(@Nullable DiskError error, Runnable then) {

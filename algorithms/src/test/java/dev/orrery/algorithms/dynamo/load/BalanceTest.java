@@ -34,6 +34,7 @@ final class BalanceTest {
                 vnodes,
                 partitions,
                 1,
+                1,
                 DynamoOptions.Conflicts.SIBLINGS,
                 false,
                 true,
