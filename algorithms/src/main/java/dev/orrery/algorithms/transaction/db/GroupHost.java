@@ -27,6 +27,8 @@ final class GroupHost extends ForwardingHost {
     private final Map<NodeId, LeaderSearch> leaders = new TreeMap<>();
     /** By group, the time of the first message to it since it was last heard of. */
     private final Map<NodeId, Long> waitingSince = new TreeMap<>();
+    /** By group, the message that went to a silent server when the members were asked. */
+    private final Map<NodeId, Message> stranded = new TreeMap<>();
     /** The messages that will soon be sent again. */
     private final Set<Message> returned = new LinkedHashSet<>();
 
@@ -41,8 +43,13 @@ final class GroupHost extends ForwardingHost {
     /** Learns that a server leads its group. */
     void leads(NodeId server) {
         NodeId group = groups.of(server);
+        boolean isOther = !server.equals(leader(group).target());
         leader(group).found(server);
         waitingSince.remove(group);
+        Message again = stranded.remove(group);
+        if (again != null && isOther) {
+            send(group, again);
+        }
     }
 
     /** Sends a message that a server has returned to the next member of its group. */
@@ -78,6 +85,7 @@ final class GroupHost extends ForwardingHost {
             Long since = waitingSince.putIfAbsent(to, now);
             if (since != null && now - since >= patienceNanos) {
                 waitingSince.put(to, now);
+                stranded.put(to, message);
                 members.forEach(member -> host.send(member, new Ping()));
             }
         }

@@ -56,7 +56,7 @@ final class GroupServer implements RaftGroups, TransactionProcess {
         this.host = host;
         this.groups = groups;
         this.leadership = leadership;
-        groupHost = new GroupHost(host, groups, 2 * database.options().resendNanos());
+        groupHost = new GroupHost(host, groups, database.options().resendNanos());
         records = new RecordStore(groups.of(host.self()), database.options().maxRecords(), database.rules());
         member = new GroupMember<>(
                 host,
