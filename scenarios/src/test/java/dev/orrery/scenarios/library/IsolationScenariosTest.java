@@ -138,6 +138,36 @@ final class IsolationScenariosTest {
         assertEquals(verdict, result.outcome().verdict(), () -> result.checks().toString());
     }
 
+    /** Runs random transactions with the seed 1. */
+    private static RunResult runRandom(String isolation, String options) {
+        return run("""
+                name: random
+                system: %s
+                duration: 2s
+                workload: {name: list-append, clients: 6, keys: {count: 12}, options: {appends-per-key: 2, %s}}
+                checks: [serializable]
+                """.formatted(lockDb(isolation), options));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"repeatable-read, 0, PASS", "repeatable-read, 50, FAIL", "serializable, 50, PASS"})
+    void randomReadsOfRangesMeetPhantomsUnlessGapsAreLocked(String isolation, int ranges, Verdict verdict) {
+        RunResult result = runRandom(isolation, "pause: 0s..20ms, ranges: " + ranges);
+
+        assertEquals(verdict, result.outcome().verdict(), () -> result.checks().toString());
+    }
+
+    /** Six clients, each with one step and one pause of 300 ms at a time, end 6 transactions each in 2 s. */
+    @ParameterizedTest
+    @CsvSource({"0, 36, 0", "100, 0, 36"})
+    void clientEndsItsTransactionAfterItsPause(int rollbacks, long committed, long aborted) {
+        RunResult result = runRandom("serializable", "max-steps: 1, reads: 100, pause: 300ms, rollbacks: " + rollbacks);
+
+        assertEquals(
+                List.of(committed, aborted),
+                List.of(result.operations().ok(), result.operations().fail()));
+    }
+
     private static void assertAnomaly(@Nullable String anomaly, RunResult result) {
         String checks = result.checks().toString();
         assertEquals(

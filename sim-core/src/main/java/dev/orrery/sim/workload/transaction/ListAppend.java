@@ -5,9 +5,10 @@ import dev.orrery.sim.system.Option;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The workload {@code list-append} of Jepsen: transactions that append elements to lists, and read whole lists. */
-public final class ListAppend extends TransactionWorkload {
+public final class ListAppend extends RandomTransactions {
     private static final Option<Long> MAX_APPENDS = Option.count(
             "appends-per-key",
             32,
@@ -28,7 +29,7 @@ public final class ListAppend extends TransactionWorkload {
 
     @Override
     public List<Option<?>> options() {
-        return List.of(MAX_STEPS, READS, MAX_APPENDS);
+        return Stream.concat(super.options().stream(), Stream.of(MAX_APPENDS)).toList();
     }
 
     @Override
@@ -38,8 +39,8 @@ public final class ListAppend extends TransactionWorkload {
 
     @Override
     public Workload workload(WorkloadConfig config) {
-        return (client, ordinal, random) -> new Invocation(
-                TRANSACTION, null, steps(config, "append", firstKey(config, ordinal), client, ordinal, random));
+        return (client, ordinal, random) ->
+                transaction(config, "append", firstKey(config, ordinal), client, ordinal, random);
     }
 
     /** Returns the first of the keys in use, which all clients replace at about the same time. */

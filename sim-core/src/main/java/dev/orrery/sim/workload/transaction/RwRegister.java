@@ -6,7 +6,7 @@ import dev.orrery.sim.workload.WorkloadConfig;
 import java.util.List;
 
 /** The workload {@code rw-register} of Jepsen: transactions that read and write registers. */
-public final class RwRegister extends TransactionWorkload {
+public final class RwRegister extends RandomTransactions {
     @Override
     public String name() {
         return "rw-register";
@@ -25,7 +25,6 @@ public final class RwRegister extends TransactionWorkload {
 
     @Override
     public Workload workload(WorkloadConfig config) {
-        return (client, ordinal, random) ->
-                new Invocation(TRANSACTION, null, steps(config, "w", 0, client, ordinal, random));
+        return (client, ordinal, random) -> transaction(config, "w", 0, client, ordinal, random);
     }
 }

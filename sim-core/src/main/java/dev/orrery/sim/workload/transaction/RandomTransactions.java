@@ -1,0 +1,97 @@
+package dev.orrery.sim.workload.transaction;
+
+import dev.orrery.sim.history.KeyRange;
+import dev.orrery.sim.random.RandomStream;
+import dev.orrery.sim.system.Interaction;
+import dev.orrery.sim.system.Invocation;
+import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Options;
+import dev.orrery.sim.time.DurationRange;
+import dev.orrery.sim.workload.WorkloadConfig;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A workload whose transactions consist of random reads and writes. */
+abstract class RandomTransactions extends TransactionWorkload {
+    static final Option<Long> MAX_STEPS =
+            Option.count("max-steps", 4, 1, 1000, "The maximum number of reads and writes in a transaction.");
+
+    static final Option<Long> READS =
+            Option.count("reads", 50, 0, 100, "The percentage of reads among the steps of a transaction.");
+    private static final Option<Long> RANGES = Option.count(
+            "ranges",
+            0,
+            0,
+            100,
+            "The percentage of reads that read all keys between two (rp), and so may meet phantoms.");
+    private static final Option<DurationRange> PAUSE = Option.delay(
+            "pause",
+            "0s",
+            "The time after each step of an interactive transaction, whose client sends one step at a time. With 0s, it sends all at"
+                    + " once. Programs of your own always receive whole transactions.");
+    private static final Option<Long> ROLLBACKS = Option.count(
+            "rollbacks",
+            0,
+            0,
+            100,
+            "The percentage of interactive transactions that their clients abort after the last step.");
+
+    @Override
+    public List<Option<?>> options() {
+        return List.of(MAX_STEPS, READS, RANGES, PAUSE, ROLLBACKS);
+    }
+
+    @Override
+    public @Nullable String objection(int clients, Options options) {
+        return options.get(ROLLBACKS) > 0 && options.get(PAUSE).max() == 0
+                ? "rollbacks: a client can abort only an interactive transaction; add pause: 1ms"
+                : null;
+    }
+
+    /**
+     * Returns a transaction of random steps on a few keys, each with a value that no other step has.
+     *
+     * @param write the name of a step that writes
+     * @param firstKey the number of the first key
+     */
+    static Invocation transaction(
+            WorkloadConfig config, String write, long firstKey, int client, long ordinal, RandomStream random) {
+        long maxSteps = config.options().get(MAX_STEPS);
+        long count = 1 + random.below(maxSteps);
+        List<Object> steps = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            Long key = firstKey + config.keys().sample(random.next());
+            boolean reads = random.below(100) < config.options().get(READS);
+            Long fresh = 1 + (client + ordinal * config.clients()) * maxSteps + i;
+            if (reads && happens(config.options().get(RANGES), random)) {
+                long other = firstKey + config.keys().sample(random.next());
+                steps.add(step(KeyRange.READ, List.of(Math.min(key, other), Math.max(key, other)), null));
+            } else {
+                steps.add(reads ? step("r", key, null) : step(write, key, fresh));
+            }
+        }
+        return new Invocation(
+                TRANSACTION, null, Collections.unmodifiableList(steps), interaction(config.options(), count, random));
+    }
+
+    private static @Nullable Interaction interaction(Options options, long steps, RandomStream random) {
+        DurationRange pause = options.get(PAUSE);
+        if (pause.max() == 0) {
+            return null;
+        }
+        List<Long> times = new ArrayList<>();
+        long time = 0;
+        while (times.size() < steps) {
+            times.add(time);
+            time += random.between(pause.min(), pause.max());
+        }
+        return new Interaction(times, time, !happens(options.get(ROLLBACKS), random));
+    }
+
+    /** Draws nothing for 0 %, so that an unused option changes no other choice. */
+    private static boolean happens(long percent, RandomStream random) {
+        return percent > 0 && random.below(100) < percent;
+    }
+}
