@@ -4,7 +4,7 @@ description: Disks are full, or their syncs and reads fail, while servers write 
 system:
   name: multi-paxos-kv
   nodes: 3
-  options: {election-timeout: 40ms..80ms, heartbeat: 10ms, client-retry: 60ms, snapshot-after: 5}
+  options: {election-timeout: 40ms..80ms, heartbeat: 10ms, client-retry: 60ms, snapshot-after: 5, phase-1-quorum: 2}
 duration: 3s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 10ms}, loss: 1%}
 disk: {sync: 500us..3ms}

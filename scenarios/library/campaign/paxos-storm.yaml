@@ -4,7 +4,7 @@ description: Multi-Paxos with quorums of four and two servers, under random faul
 system:
   name: multi-paxos-kv
   nodes: 5
-  options: {election-timeout: 30ms..60ms, heartbeat: 10ms, client-retry: 60ms, check-quorum: false, window: 8, phase-1-quorum: 4, phase-2-quorum: 2, snapshot-after: 30}
+  options: {election-timeout: 30ms..60ms, heartbeat: 10ms, client-retry: 60ms, check-quorum: false, window: 8, phase-2-quorum: 2, snapshot-after: 30}
 duration: 4s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 15ms}, loss: 1%, duplicate: 1%}
 disk: {sync: 1ms..4ms}
