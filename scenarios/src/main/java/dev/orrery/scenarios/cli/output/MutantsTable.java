@@ -100,7 +100,7 @@ public final class MutantsTable {
         }
         rows.add(row);
         if (output.isDetailed()) {
-            print(finding, shrunk);
+            print(family, finding, shrunk);
             if (hunted != null) {
                 output.print(List.of("    with --hunt: " + runs(varied.get(varied.size() - 1))));
             }
@@ -132,7 +132,7 @@ public final class MutantsTable {
         }
     }
 
-    private void print(CampaignResult finding, @Nullable ShrinkResult shrunk) {
+    private void print(MutantFamily family, CampaignResult finding, @Nullable ShrinkResult shrunk) {
         CampaignResult.Failure failure = finding.failure();
         StatusSymbols symbols = output.symbols();
         String line = String.format(
@@ -143,7 +143,7 @@ public final class MutantsTable {
                 failure == null
                         ? finding.complete() ? "not found" : "interrupted"
                         : failure.signature().check(),
-                failure == null ? "" : failure.profile(),
+                failure == null ? "the family " + family : failure.profile(),
                 failure == null ? "" : failure.seed().brief(),
                 Numbers.count(finding.runs()),
                 Numbers.count(finding.events()),
