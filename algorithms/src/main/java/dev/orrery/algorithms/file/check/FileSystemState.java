@@ -25,6 +25,8 @@ public final class FileSystemState {
 
     /** The latest incarnation of each metadata server. */
     private final Map<NodeId, MetadataServer> metadata = new TreeMap<>();
+    /** The incarnation, running or not, that had applied the most at the latest look. After a restart, a server goes back to its snapshot. */
+    private @Nullable MetadataServer furthest;
     /** The latest incarnation of each block server. */
     private final Map<NodeId, BlockServer> blocks = new TreeMap<>();
     /** The latest incarnation that has read its disk: if it is down now, the disk still has its blocks. */
@@ -50,6 +52,7 @@ public final class FileSystemState {
     public void booted(NodeId node, Process process) {
         down.remove(node);
         if (process instanceof MetadataServer server) {
+            findFurthest();
             metadata.put(node, server);
         } else if (process instanceof BlockServer server) {
             disk(node);
@@ -75,15 +78,17 @@ public final class FileSystemState {
 
     /** Returns the names of the metadata server that has applied the longest part of the log; null if none has started. */
     public @Nullable Namespace names() {
-        Namespace latest = null;
-        long applied = -1;
+        findFurthest();
+        return furthest == null ? null : furthest.namespace();
+    }
+
+    private void findFurthest() {
         for (MetadataServer server : metadata.values()) {
-            if (server.raft().lastApplied() > applied) {
-                applied = server.raft().lastApplied();
-                latest = server.namespace();
+            if (furthest == null
+                    || server.raft().lastApplied() > furthest.raft().lastApplied()) {
+                furthest = server;
             }
         }
-        return latest;
     }
 
     /** Returns the processes that know what is on the disk of each block server. */
