@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: db-leases
-description: Leases of the lock service end during most steps of a transaction, and servers restart and forget the tokens that they have seen.
+description: Late messages outlast the leases of the lock service, and servers restart and forget the tokens that they have seen.
 system: {name: lock-db, nodes: 7, options: {locks: service, lease: 30ms}}
 duration: 3s
 network: {latency: {distribution: exponential, mean: 1ms}, loss: 1%}
