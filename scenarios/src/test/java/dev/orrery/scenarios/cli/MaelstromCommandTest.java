@@ -69,6 +69,20 @@ final class MaelstromCommandTest {
         assertEquals(digest, digest());
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"name: script|true", "name: list-append, options: {pause: 5ms}|true", "name: list-append|false"})
+    void warningSaysThatAProgramGetsNoInteractiveTransactions(String workload, boolean warns) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("own.yaml"),
+                "{name: own, duration: 1s, system: {name: wasm, nodes: 1, options: {program: '" + program
+                        + "'}}, workload: {clients: 2, " + workload + "}}");
+        Outcome outcome = orrery("validate", file.toString());
+        assertEquals(0, outcome.exitCode(), outcome::toString);
+        assertEquals(warns, outcome.toString().contains("receives each transaction whole"), outcome::toString);
+    }
+
     /** The expected figure is computed from the counts of each kind of message. */
     @Test
     void messagesForEachOperationAreThoseBetweenServers() throws IOException {

@@ -125,6 +125,11 @@ abstract class ProgramSystem implements SystemProvider {
     }
 
     @Override
+    public final boolean sendsWholeTransactions() {
+        return true;
+    }
+
+    @Override
     public final @Nullable String objection(int servers, Options options) {
         try {
             if (options.get(PROGRAM).isEmpty()) {

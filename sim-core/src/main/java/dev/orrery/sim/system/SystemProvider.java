@@ -75,6 +75,11 @@ public interface SystemProvider {
         return List.of();
     }
 
+    /** Returns whether its clients send each transaction at once, and so disregard an {@link Interaction}. By default they follow it. */
+    default boolean sendsWholeTransactions() {
+        return false;
+    }
+
     /**
      * Returns the maximum difference between the clock of a server and the true time, in nanoseconds, on which its properties depend with some
      * options. By default they depend on none, and the result is {@link Long#MAX_VALUE}.

@@ -35,6 +35,11 @@ public interface WorkloadProvider {
         return null;
     }
 
+    /** Returns whether its transactions have an {@link dev.orrery.sim.system.Interaction} with some options. By default they have none. */
+    default boolean isInteractive(Options options) {
+        return false;
+    }
+
     /** Returns the checks of its history, which run unless the scenario selects some. */
     List<Check> checks(Options options);
 

@@ -392,8 +392,7 @@ public enum ProblemCode {
 
             What happens: its rate is never used. Make 'duration' longer, or the stages shorter.""", true),
     ODD_OPTIONS(7, "an unusual combination of options", """
-            Each option of the system is in its range, but their combination is unlikely to be intended; the message
-            says why.
+            Each option is in its range, but their combination is unlikely to be intended; the message says why.
 
             What happens: the run uses them as they are. If that is what you want to test, ignore the warning.""", true),
     CUT_TEXT(8, "a text that ends at a number sign", """

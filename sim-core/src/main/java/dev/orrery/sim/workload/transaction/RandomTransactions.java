@@ -29,8 +29,8 @@ abstract class RandomTransactions extends TransactionWorkload {
     private static final Option<DurationRange> PAUSE = Option.delay(
             "pause",
             "0s",
-            "The time after each step of an interactive transaction, whose client sends one step at a time. With 0s, it sends all at"
-                    + " once. Programs of your own always receive whole transactions.");
+            "The planned time from one step of an interactive transaction to the next, or to its end. After a step that has waited"
+                    + " longer, the next is sent at once. With 0s, the client sends all steps together.");
     private static final Option<Long> ROLLBACKS = Option.count(
             "rollbacks",
             0,
@@ -45,9 +45,14 @@ abstract class RandomTransactions extends TransactionWorkload {
 
     @Override
     public @Nullable String objection(int clients, Options options) {
-        return options.get(ROLLBACKS) > 0 && options.get(PAUSE).max() == 0
+        return options.get(ROLLBACKS) > 0 && !isInteractive(options)
                 ? "rollbacks: a client can abort only an interactive transaction; add pause: 1ms"
                 : null;
+    }
+
+    @Override
+    public boolean isInteractive(Options options) {
+        return options.get(PAUSE).max() > 0;
     }
 
     /**

@@ -49,6 +49,11 @@ public final class Script extends TransactionWorkload {
     }
 
     @Override
+    public boolean isInteractive(Options options) {
+        return true;
+    }
+
+    @Override
     public Workload workload(WorkloadConfig config) {
         ScriptLines script = config.options().get(STEPS);
         long start = config.options().get(START);

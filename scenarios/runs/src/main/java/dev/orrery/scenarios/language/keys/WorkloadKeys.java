@@ -180,9 +180,19 @@ final class WorkloadKeys {
         if (workload == null || clients == null || chosen == null) {
             return;
         }
-        String objection = workload.objection(clients, Options.of(workload.options(), chosen));
+        Options options = Options.of(workload.options(), chosen);
+        String objection = workload.objection(clients, options);
         if (objection != null) {
             scope.problem(ProblemCode.WRONG_OPTION, OptionsForm.place(values.at(OPTIONS), objection), objection);
+        }
+        SystemProvider system = scope.known(Facts.SYSTEM).orElse(null);
+        if (system != null && system.sendsWholeTransactions() && workload.isInteractive(options)) {
+            scope.problem(
+                    ProblemCode.ODD_OPTIONS,
+                    values.at(OPTIONS),
+                    "the system " + system.name() + " receives each transaction whole: its steps are not spread over"
+                            + " time, and it is committed even if its client would abort it; to let transactions"
+                            + " overlap, use list-append or rw-register without 'pause', with more clients on fewer keys");
         }
     }
 
