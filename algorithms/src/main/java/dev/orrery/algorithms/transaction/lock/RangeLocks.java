@@ -77,10 +77,13 @@ public final class RangeLocks {
     public boolean lockRange(TransactionId transaction, Object from, Object to, boolean locksGaps) {
         if (locksGaps) {
             divide(from);
-            divide(to);
         }
         Object last = null;
         while (true) {
+            if (locksGaps) {
+                // Each time: a request may abort the transaction for which this key was kept.
+                divide(to);
+            }
             Object next = next(last, from);
             if (next == null || order.compare(next, to) > 0) {
                 return true;
@@ -103,15 +106,18 @@ public final class RangeLocks {
 
     /**
      * Divides a gap at a key, since a range begins or ends there. Otherwise, two transactions that read and insert at different places of a long
-     * gap would be in each other's way. Those that have locked the gap now have both parts and the key.
+     * gap would be in each other's way.
      */
     private void divide(Object key) {
         if (keys.add(key)) {
-            for (TransactionId holder : table.holders(gap(keys.higher(key)))) {
-                table.acquire(holder, gap(key), LockMode.SHARED);
-                table.acquire(holder, key, LockMode.SHARED);
-            }
+            table.holders(gap(keys.higher(key))).forEach(holder -> inherit(holder, key));
         }
+    }
+
+    /** Locks a key that has divided a gap, and the part before it, for a reader of that gap. Others can only have read the key so far. */
+    private void inherit(TransactionId reader, Object key) {
+        table.acquire(reader, gap(key), LockMode.SHARED);
+        table.acquire(reader, key, LockMode.SHARED);
     }
 
     /** Releases the locks for reading between two keys before the transaction is over. */
@@ -146,7 +152,7 @@ public final class RangeLocks {
                     // From now on, the lock on the key itself stops those that read the range.
                     table.release(transaction, gap);
                 } else {
-                    acquire(transaction, gap(key), LockMode.SHARED);
+                    inherit(transaction, key);
                 }
             }
         }

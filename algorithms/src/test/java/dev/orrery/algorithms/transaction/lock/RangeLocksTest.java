@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +75,15 @@ final class RangeLocksTest implements LockTable.Listener {
     }
 
     @Test
+    void readerOfARangeKeepsAKeyInItWhileItWaitsToInsertIt() {
+        ranges.lockRange(transaction(1), 1L, 9L, true);
+        ranges.lockForRead(transaction(2), 5L);
+        assertFalse(ranges.lockForWrite(transaction(1), 5L));
+
+        assertFalse(ranges.lockForWrite(transaction(2), 5L));
+    }
+
+    @Test
     void twoTransactionsInsertIntoTheSameGapAtATime() {
         assertTrue(ranges.lockForWrite(transaction(1), 5L));
 
@@ -93,7 +103,7 @@ final class RangeLocksTest implements LockTable.Listener {
     @ParameterizedTest
     @EnumSource(DeadlockPolicy.class)
     void noKeyIsWrittenInARangeThatAnotherTransactionHasRead(DeadlockPolicy policy) {
-        for (int seed = 0; seed < 100; seed++) {
+        for (int seed = 0; seed < 300; seed++) {
             new Run(policy, seed).run();
         }
     }
@@ -108,9 +118,12 @@ final class RangeLocksTest implements LockTable.Listener {
         private final LockTable table;
         private final RangeLocks ranges;
         private final Map<TransactionId, Work> running = new TreeMap<>();
-        private final Map<Long, Boolean> rows = new HashMap<>();
+        private final Map<Object, Boolean> rows = new HashMap<>();
         private final List<String> calls = new ArrayList<>();
         private long begun;
+
+        /** A request to read one key, which may have no value. */
+        private record Read(long key) {}
 
         /** The requests that were granted to a transaction, and the one for which it waits. */
         private static final class Work {
@@ -153,7 +166,10 @@ final class RangeLocksTest implements LockTable.Listener {
         }
 
         private void forgetMissing(Work work) {
-            work.written.keySet().stream().filter(key -> !rows.containsKey(key)).forEach(ranges::remove);
+            Stream<Object> ends = work.read.stream().flatMap(range -> Stream.of(range.from(), range.to()));
+            Stream.concat(work.written.keySet().stream(), ends)
+                    .filter(key -> !rows.containsKey(key))
+                    .forEach(ranges::remove);
         }
 
         void run() {
@@ -167,7 +183,7 @@ final class RangeLocksTest implements LockTable.Listener {
                     end(work);
                 } else if (!work.isWaiting()) {
                     long key = random.below(KEYS);
-                    request(work, random.below(2) == 0 ? key : new KeyRange(key, key + random.below(4)));
+                    request(work, random.pick(List.of(key, new Read(key), new KeyRange(key, key + random.below(4)))));
                 }
             }
             while (!running.isEmpty()) {
@@ -176,7 +192,7 @@ final class RangeLocksTest implements LockTable.Listener {
                         .findFirst()
                         .orElse(running.values().iterator().next()));
             }
-            assertEquals(0, table.transactions().size(), name + calls);
+            assertEquals(0, table.transactions().size(), () -> name + calls);
         }
 
         private void end(Work work) {
@@ -199,7 +215,9 @@ final class RangeLocksTest implements LockTable.Listener {
             work.waitsFor = "";
             boolean granted = what instanceof KeyRange range
                     ? ranges.lockRange(transaction, range.from(), range.to(), true)
-                    : ranges.lockForWrite(transaction, what);
+                    : what instanceof Read read
+                            ? ranges.lockForRead(transaction, read.key())
+                            : ranges.lockForWrite(transaction, what);
             calls.add(transaction + (granted ? " has " : " waits for ") + what);
             if (!running.containsKey(transaction)) {
                 return;
@@ -210,6 +228,8 @@ final class RangeLocksTest implements LockTable.Listener {
             }
             if (what instanceof KeyRange range) {
                 work.read.add(range);
+            } else if (what instanceof Read read) {
+                work.read.add(new KeyRange(read.key(), read.key()));
             } else {
                 work.written.put((Long) what, random.below(3) > 0);
             }
@@ -224,7 +244,7 @@ final class RangeLocksTest implements LockTable.Listener {
 
         private void assertApart(Work reader, Work writer) {
             for (KeyRange range : reader.read) {
-                writer.written.keySet().forEach(key -> assertFalse(range.contains(key), name + calls));
+                writer.written.keySet().forEach(key -> assertFalse(range.contains(key), () -> name + calls));
             }
         }
     }
