@@ -48,6 +48,9 @@ public final class GroupMember<S extends GroupMember.Service> {
 
     /** The commands of a leader to its own group. */
     public interface OwnCommands {
+        /** The name of the command of {@link #confirm}. If the state machine says that it only reads, nothing is written for it. */
+        String CONFIRM = "confirm";
+
         /** Returns the term of the leader. */
         long term();
 
@@ -57,6 +60,11 @@ public final class GroupMember<S extends GroupMember.Service> {
          * @param then called with the state machine's answer when the command was applied; never, if this server no longer leads
          */
         void propose(String f, @Nullable Object key, @Nullable Object value, Consumer<@Nullable Object> then);
+
+        /** Runs an action when a majority has confirmed that this server still led at the time of this call; otherwise never. */
+        default void confirm(Runnable then) {
+            propose(CONFIRM, null, null, answer -> then.run());
+        }
     }
 
     /**

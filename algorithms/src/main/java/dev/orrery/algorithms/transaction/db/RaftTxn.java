@@ -218,7 +218,6 @@ public final class RaftTxn implements SystemProvider {
 
     @Override
     public Cluster cluster(List<NodeId> servers, Options options) {
-        boolean hasLocks = options.get(TIME).equals(LOCKS);
         ReadOptions reads = RaftOptions.DEFAULT.reads();
         RaftOptions raft = new RaftOptions(
                 options.get(ELECTION_TIMEOUT),
@@ -228,7 +227,7 @@ public final class RaftTxn implements SystemProvider {
                 SnapshotOptions.every(options.get(SnapshotOptions.AFTER)),
                 true,
                 false,
-                hasLocks ? new ReadOptions(ReadMode.READ_INDEX, reads.lease(), reads.driftPpm()) : reads,
+                new ReadOptions(ReadMode.READ_INDEX, reads.lease(), reads.driftPpm()),
                 RaftOptions.DEFAULT.membership(),
                 RaftOptions.DEFAULT.performance());
         int size = options.get(GROUP_SIZE).intValue();
@@ -236,7 +235,7 @@ public final class RaftTxn implements SystemProvider {
         Groups groups = count == 0 ? new Groups(servers, size) : new Groups(servers, size, count);
         DbOptions onLocks = DbOptions.of(options);
         String mutant = options.get(MUTANT);
-        if (hasLocks) {
+        if (options.get(TIME).equals(LOCKS)) {
             return new GroupCluster(groups, servers, raft, onLocks, DbMutants.ALL.rules(mutant));
         }
         KeyOwners owners = new KeyOwners(groups.names());

@@ -2,6 +2,7 @@ package dev.orrery.algorithms.transaction.db;
 
 import dev.orrery.algorithms.encoding.ByteReader;
 import dev.orrery.algorithms.encoding.ByteWriter;
+import dev.orrery.algorithms.raft.group.GroupMember.OwnCommands;
 import dev.orrery.algorithms.statemachine.StateMachine;
 import dev.orrery.algorithms.transaction.db.DbLog.Entry;
 import dev.orrery.algorithms.transaction.lock.TransactionId;
@@ -42,7 +43,7 @@ final class RecordStore implements StateMachine {
 
     @Override
     public boolean isReadOnly(String f) {
-        return f.equals(ReplicatedLog.CONFIRM);
+        return f.equals(OwnCommands.CONFIRM);
     }
 
     @Override

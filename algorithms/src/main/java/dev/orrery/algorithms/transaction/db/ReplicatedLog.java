@@ -7,9 +7,6 @@ import java.util.List;
 
 /** The records of the leader of a Raft group, as commands to its own group. Once another server leads, no record is confirmed any more. */
 final class ReplicatedLog implements StableLog {
-    /** The name of a command that only asks whether this server leads. */
-    static final String CONFIRM = "confirm";
-
     private final OwnCommands commands;
     private final List<Object> unsent = new ArrayList<>();
 
@@ -29,9 +26,8 @@ final class ReplicatedLog implements StableLog {
         commands.propose("append", null, records, answer -> then.run());
     }
 
-    /** Asks for a read, which the Raft server answers when a majority has confirmed that it still leads. Nothing is written. */
     @Override
     public void confirm(Runnable then) {
-        commands.propose(CONFIRM, null, null, answer -> then.run());
+        commands.confirm(then);
     }
 }

@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupLeader implements GroupMember.Service {
     private final Host host;
+    private final OwnCommands commands;
     private final Proposals proposals;
     private final VersionStore store;
     private final TimeSource source;
@@ -77,6 +78,7 @@ final class GroupLeader implements GroupMember.Service {
             TimestampRules rules,
             Consumer<Boolean> leadership) {
         this.host = host;
+        this.commands = commands;
         proposals = new Proposals(commands);
         this.store = store;
         this.source = source;
@@ -139,9 +141,18 @@ final class GroupLeader implements GroupMember.Service {
                     rules.preventsMissingIntents(),
                     isPlaced -> reply.with(new GroupAnswer.Confirmed(isPlaced)));
         } else if (request instanceof TakeTimestamp take) {
-            long number = Math.max(Math.max(lastNumber + 1, host.clock().wall()), take.atLeast());
-            lastNumber = number;
-            numbers.cover(number, () -> reply.with(new GroupAnswer.Timestamp(number)));
+            SavedBound bound = numbers;
+            Runnable answer = () -> {
+                long number = Math.max(Math.max(lastNumber + 1, host.clock().wall()), take.atLeast());
+                lastNumber = number;
+                bound.cover(number, () -> reply.with(new GroupAnswer.Timestamp(number)));
+            };
+            if (take.begins()) {
+                // A leader that was replaced would place the transaction before some that are over.
+                commands.confirm(answer);
+            } else {
+                answer.run();
+            }
         }
     }
 

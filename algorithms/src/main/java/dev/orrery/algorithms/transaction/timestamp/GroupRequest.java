@@ -95,5 +95,10 @@ sealed interface GroupRequest extends Message {
     record ConfirmIntents(int group, TransactionId transaction, long timestamp) implements GroupRequest {}
 
     /** Asks the oracle for a number that is greater than all earlier ones, and at least this one. */
-    record TakeTimestamp(int group, long atLeast) implements GroupRequest {}
+    record TakeTimestamp(int group, long atLeast) implements GroupRequest {
+        /** Returns whether a transaction begins with this number. Otherwise it has one already, and needs a later one. */
+        boolean begins() {
+            return atLeast == 0;
+        }
+    }
 }

@@ -4,6 +4,7 @@ import static dev.orrery.algorithms.Assertions.holds;
 
 import dev.orrery.algorithms.encoding.ByteReader;
 import dev.orrery.algorithms.encoding.ByteWriter;
+import dev.orrery.algorithms.raft.group.GroupMember.OwnCommands;
 import dev.orrery.algorithms.statemachine.StateMachine;
 import dev.orrery.algorithms.transaction.Outcomes.Outcome;
 import dev.orrery.algorithms.transaction.lock.TransactionId;
@@ -75,6 +76,11 @@ final class VersionStore implements StateMachine {
         List<Integer> groups = new ArrayList<>();
         participants.forEach(group -> groups.add((Integer) group));
         return new Staged(timestamp, groups);
+    }
+
+    @Override
+    public boolean isReadOnly(String f) {
+        return f.equals(OwnCommands.CONFIRM);
     }
 
     @Override
