@@ -59,12 +59,11 @@ final class GroupLeader implements GroupMember.Service {
 
     private final Set<TransactionId> abortedInMemory = new LinkedHashSet<>();
     private @Nullable SavedBound reads;
-    private @Nullable SavedBound numbers;
+    private @Nullable TimestampOracle oracle;
     /** The time above which this leader lets transactions commit. */
     private long floor;
 
     private long latestRead;
-    private long lastNumber;
     private boolean isOver;
 
     /** @param leadership learns when this leader begins and ends */
@@ -94,8 +93,8 @@ final class GroupLeader implements GroupMember.Service {
     public void begin() {
         leadership.accept(true);
         proposals.saveBound("numbers", 0, 0, lastSaved -> {
-            lastNumber = rules.inheritsNumbers() ? lastSaved : 0;
-            numbers = new SavedBound("numbers", proposals, lastSaved, () -> 0);
+            SavedBound numbers = new SavedBound("numbers", proposals, lastSaved, () -> 0);
+            oracle = new TimestampOracle(host.clock(), commands, numbers, rules.inheritsNumbers() ? lastSaved : 0);
         });
         proposals.saveBound("reads", 0, 0, lastSaved -> {
             floor = rules.inheritsMarks() ? lastSaved : 0;
@@ -120,7 +119,7 @@ final class GroupLeader implements GroupMember.Service {
     }
 
     void handle(GroupRequest request, Reply reply) {
-        if (reads == null || numbers == null || isOver) {
+        if (reads == null || oracle == null || isOver) {
             reply.with(new GroupAnswer.NotLeader());
         } else if (!source.isPlausible(request.clockTime())) {
             refuse(reply, "a clock is ahead of that of " + host.self() + " by more than clock-bound allows");
@@ -141,18 +140,7 @@ final class GroupLeader implements GroupMember.Service {
                     rules.preventsMissingIntents(),
                     isPlaced -> reply.with(new GroupAnswer.Confirmed(isPlaced)));
         } else if (request instanceof TakeTimestamp take) {
-            SavedBound bound = numbers;
-            Runnable answer = () -> {
-                long number = Math.max(Math.max(lastNumber + 1, host.clock().wall()), take.atLeast());
-                lastNumber = number;
-                bound.cover(number, () -> reply.with(new GroupAnswer.Timestamp(number)));
-            };
-            if (take.begins()) {
-                // A leader that was replaced would place the transaction before some that are over.
-                commands.confirm(answer);
-            } else {
-                answer.run();
-            }
+            oracle.answer(take, reply);
         }
     }
 
