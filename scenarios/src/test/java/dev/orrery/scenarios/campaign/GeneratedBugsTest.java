@@ -27,7 +27,7 @@ final class GeneratedBugsTest {
         return Campaign.run(scenarios, Mutants.NONE, runs, 1, Progress.NONE);
     }
 
-    /** A bug that turns a feature off breaks no check, but leaves an event or a rare situation untried. */
+    /** A bug that turns a feature off breaks no check, but leaves an event, a role or a rare situation unreached, or an operation without success. */
     @Test
     void firstRoundsPassAndReachEachEventAndSituation() {
         CampaignResult result = firstRounds(Campaign.scenarios(FAMILY));
@@ -36,7 +36,8 @@ final class GeneratedBugsTest {
         assertEquals(
                 List.of(),
                 ChosenHoles.withoutReason(FAMILY, result.holes()).stream()
-                        .filter(hole -> Set.of("code", "events").contains(hole.what()))
+                        .filter(hole -> Set.of("code", "events", "roles", "successful operations")
+                                .contains(hole.what()))
                         .toList());
     }
 

@@ -92,6 +92,36 @@ final class HolesTest {
     }
 
     @Test
+    void operationsThatNeverSucceededComeFirst() throws IOException {
+        String readsOnly = """
+                name: reads-only
+                system: {name: dynamo-kv, nodes: 3, options: {read-quorum: 1, write-quorum: 3}}
+                duration: 2s
+                workload: {name: mv-register, clients: 2, rate: 20/s, mix: {read: 1, write: 1}}
+                faults: [{kill: {target: {nodes: [n3]}}, at: 0s}]
+                """;
+        assertEquals(
+                new Hole("successful operations", List.of("write of dynamo-kv"), ""),
+                holes(readsOnly).get(0));
+    }
+
+    @Test
+    void answerFalseIsNoSuccess() throws IOException {
+        String neverWritten = """
+                name: never-written
+                system: {name: raft-kv, nodes: 3}
+                duration: 2s
+                workload: {name: register, clients: 2, rate: 20/s, mix: {read: 1, cas: 1}}
+                """;
+        assertEquals(List.of("cas of raft-kv"), names(neverWritten, "successful operations"));
+    }
+
+    @Test
+    void rolesThatNoNodeTookAreNamed() throws IOException {
+        assertEquals(List.of("halted"), names(QUIET, "roles"));
+    }
+
+    @Test
     void answerToAnEarlierLeadershipIsLate() throws IOException {
         assertTrue(names(QUIET, "late messages").contains("AppendEntriesReply to a later leader"));
     }

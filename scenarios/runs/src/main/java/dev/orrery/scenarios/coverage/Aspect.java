@@ -20,6 +20,8 @@ public enum Aspect {
     EVENTS,
     /** A rare situation that the code names with {@link dev.orrery.sim.node.Host#sometimes}. */
     SITUATIONS,
+    /** An operation with its system, such as {@code cas of raft-kv}, and {@code succeeded} if it was answered, and not with false. */
+    OPERATIONS,
     /** The system, and the workload. */
     SYSTEMS,
     /** An option of the system, and its value. */

@@ -6,6 +6,8 @@ import dev.orrery.sim.MessageReceiver;
 import dev.orrery.sim.MessageTraffic;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.fault.ExecutedFault;
+import dev.orrery.sim.history.Operation;
+import dev.orrery.sim.history.Operation.Outcome;
 import dev.orrery.sim.node.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,6 +51,7 @@ public final class CoverageLog implements Observer {
                 .toList();
         addTargets(run.faults(), kinds, run.result().system().clients());
         addEvents(run.faults(), kinds);
+        addOperations(run.history().operations(), run.result().system().name());
         for (MessageTraffic traffic : run.traffic()) {
             add(Aspect.MESSAGES, traffic.kind(), "sent");
             if (traffic.lost() > 0) {
@@ -117,6 +120,20 @@ public final class CoverageLog implements Observer {
                 active.forEach(kind -> add(Aspect.DURING, kind, event.name()));
             }
         }
+    }
+
+    private void addOperations(List<Operation> operations, String system) {
+        Map<String, Boolean> succeeded = new HashMap<>();
+        for (Operation operation : operations) {
+            boolean isSuccess = operation.outcome() == Outcome.OK && !Boolean.FALSE.equals(operation.output());
+            succeeded.merge(operation.f(), isSuccess, Boolean::logicalOr);
+        }
+        succeeded.forEach((f, once) -> {
+            add(Aspect.OPERATIONS, f + " of " + system, "");
+            if (once) {
+                add(Aspect.OPERATIONS, f + " of " + system, "succeeded");
+            }
+        });
     }
 
     private void add(Aspect aspect, String name, String with) {
