@@ -180,8 +180,9 @@ public final class IndexPage {
             if (summary.get("signatures") instanceof List<?> signatures) {
                 for (Object each : signatures) {
                     if (each instanceof Map<?, ?> signature) {
-                        String line = text(signature, "check") + ": " + text(signature, "count") + " seeds, smallest "
-                                + text(signature, "smallestSeed");
+                        String count = text(signature, "count");
+                        String line = text(signature, "check") + ": " + count + (count.equals("1") ? " seed" : " seeds")
+                                + ", smallest " + text(signature, "smallestSeed");
                         row.element("div", line, "title", text(signature, "message"));
                     }
                 }
