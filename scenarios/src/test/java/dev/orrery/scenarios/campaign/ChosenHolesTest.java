@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.orrery.algorithms.mutant.Mutants;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.WorkloadSpec;
+import dev.orrery.scenarios.coverage.Coverage;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.DriverKeys;
-import dev.orrery.scenarios.language.keys.FaultKeys;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.result.FaultFamily;
 import dev.orrery.sim.fault.Nemesis;
@@ -120,7 +120,8 @@ final class ChosenHolesTest {
     @ParameterizedTest
     @EnumSource(MutantFamily.class)
     void eachKindOfFaultOccursInACampaign(MutantFamily family) {
-        Set<String> missing = new TreeSet<>(FaultKeys.simpleKinds());
+        Set<String> missing = new TreeSet<>();
+        scenarios(family).forEach(scenario -> missing.addAll(Coverage.possibleFaults(scenario)));
         for (Scenario scenario : scenarios(family)) {
             scenario.faults()
                     .faults()

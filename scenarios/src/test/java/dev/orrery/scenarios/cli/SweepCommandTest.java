@@ -169,6 +169,19 @@ final class SweepCommandTest {
     }
 
     @Test
+    void operationsThatNeverSucceededAreNamedThoughAllSeedsPass() throws IOException {
+        write("""
+                name: never-written
+                system: {name: raft-kv, nodes: 3}
+                duration: 2s
+                workload: {name: register, clients: 2, rate: 20/s, mix: {read: 1, cas: 1}}
+                """);
+        Outcome outcome = sweep("--seeds", "2");
+        assertEquals(0, outcome.exitCode(), outcome::toString);
+        assertTrue(outcome.out().contains("\n  operations  never successful: cas of raft-kv\n"), outcome::out);
+    }
+
+    @Test
     void sweepResumesOnlyItsOwnState() throws IOException {
         assertEquals(1, sweep("--seeds", "20", "--quiet", "--fail-fast").exitCode());
         String cut = Files.readString(summary());

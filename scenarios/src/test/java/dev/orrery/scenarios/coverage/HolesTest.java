@@ -117,6 +117,17 @@ final class HolesTest {
     }
 
     @Test
+    void faultsWithoutEffectOnASystemAreNotProposed() throws IOException {
+        String withoutLeader = """
+                name: without-leader
+                system: {name: redlock}
+                duration: 2s
+                workload: {name: critical-section, clients: 2}
+                """;
+        assertEquals(List.of(), names(withoutLeader, "other"));
+    }
+
+    @Test
     void rolesThatNoNodeTookAreNamed() throws IOException {
         assertEquals(List.of("halted"), names(QUIET, "roles"));
     }

@@ -9,6 +9,7 @@ import dev.orrery.scenarios.language.keys.FaultKeys;
 import dev.orrery.sim.system.SystemProvider;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -44,11 +45,25 @@ public final class Coverage {
                         system.name(),
                         scenario.workload().provider().name()),
                 0);
-        FaultKeys.simpleKinds().forEach(kind -> add(new Cell(Aspect.FAULTS, kind), 0));
+        possibleFaults(scenario).forEach(kind -> add(new Cell(Aspect.FAULTS, kind), 0));
         system.roles().forEach(role -> add(new Cell(Aspect.ROLES, role), 0));
         system.events().forEach(event -> add(new Cell(Aspect.EVENTS, event.name()), 0));
         SituationCalls.of(system.getClass()).forEach(situation -> add(new Cell(Aspect.SITUATIONS, situation), 0));
         system.options().forEach(option -> add(new Cell(Aspect.OPTIONS, option.name(), option.initial()), 0));
+    }
+
+    /** Returns the kinds of faults that are known to have an effect on the system of a scenario. The names of its timers are not known. */
+    public static List<String> possibleFaults(Scenario scenario) {
+        SystemProvider system = scenario.system().provider();
+        return FaultKeys.simpleKinds().stream()
+                .filter(kind -> switch (kind) {
+                    case "timeout" -> false;
+                    case "transfer-leadership" -> system.roles().contains("leader");
+                    case "add-node", "remove-node", "replace-node" ->
+                        system.tolerates(kind, scenario.system().options());
+                    default -> true;
+                })
+                .toList();
     }
 
     /** Adds one run. */
@@ -73,6 +88,19 @@ public final class Coverage {
     /** Returns the number of runs for each second name of a first one, in alphabetical order. */
     Map<String, Long> with(Aspect aspect, String name) {
         return table(aspect).getOrDefault(name, Collections.emptyMap());
+    }
+
+    /** Returns the names that never occurred with a certain second one. */
+    List<String> without(Aspect aspect, String with) {
+        return table(aspect).entrySet().stream()
+                .filter(row -> !row.getValue().containsKey(with))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Returns the operations that clients invoked without success in any run, such as {@code cas of raft-kv}. */
+    public List<String> neverSucceeded() {
+        return without(Aspect.OPERATIONS, "succeeded");
     }
 
     /** Returns the number of runs by both names, in alphabetical order. */

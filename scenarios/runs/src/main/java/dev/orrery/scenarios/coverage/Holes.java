@@ -70,7 +70,7 @@ public final class Holes {
      */
     public static List<Hole> of(Coverage coverage, long virtualNanos) {
         Holes found = new Holes(coverage, virtualNanos);
-        found.add("successful operations", found.without(Aspect.OPERATIONS, "succeeded"), "");
+        found.add("successful operations", coverage.neverSucceeded(), "");
         found.addKinds();
         found.addClients();
         found.add("code", found.never(Aspect.SITUATIONS), "");
@@ -159,7 +159,7 @@ public final class Holes {
         Map<String, String> remedies = new LinkedHashMap<>();
         remedies.put("lost", "network: {loss: 1%}");
         remedies.put("duplicated", "network: {duplicate: 1%}");
-        remedies.forEach((fate, remedy) -> add(fate + " messages", without(Aspect.MESSAGES, fate), remedy));
+        remedies.forEach((fate, remedy) -> add(fate + " messages", coverage.without(Aspect.MESSAGES, fate), remedy));
     }
 
     /** Adds the kinds of faults that occurred, but never hit a node in a role that nodes had; the most frequent roles and kinds first. */
@@ -253,14 +253,6 @@ public final class Holes {
     private List<String> never(Aspect aspect) {
         return coverage.table(aspect).keySet().stream()
                 .filter(name -> coverage.runs(aspect, name) == 0)
-                .toList();
-    }
-
-    /** Returns the names that never occurred with a certain second one. */
-    private List<String> without(Aspect aspect, String with) {
-        return coverage.table(aspect).entrySet().stream()
-                .filter(row -> !row.getValue().containsKey(with))
-                .map(Map.Entry::getKey)
                 .toList();
     }
 

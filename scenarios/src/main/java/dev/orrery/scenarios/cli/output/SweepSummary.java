@@ -80,6 +80,10 @@ public final class SweepSummary {
         if (summary.expectsFailure()) {
             addField("expected", summary.expect() + " failed in " + shown(summary));
         }
+        List<String> operations = summary.coverage().neverSucceeded();
+        if (!operations.isEmpty()) {
+            addField("operations", "never successful: " + String.join(", ", operations));
+        }
     }
 
     private void addGroups(List<Group> groups, String mark) {
