@@ -36,12 +36,16 @@ final class CampaignTest {
     @MethodSource("mutants")
     void plantedBugIsFoundInTheFirstRounds(MutantFamily family, String code, TestReporter reporter) {
         if (FirstFinds.of(code).filter(find -> find.isAmong(family, RUNS)).stream()
-                .anyMatch(FirstFinds.Find::fails)) {
+                .anyMatch(FirstFinds.Find::showsBug)) {
             return;
         }
         CampaignResult result = Campaign.run(family, code, FIRST_ROUNDS, JOBS, Progress.NONE);
         CampaignResult.Failure failure = result.failure();
         assertNotNull(failure, () -> code + " was not found in " + result.runs() + " runs");
+        assertTrue(
+                new FirstFinds.Find(code, failure.profile(), failure.seed()).showsBug(),
+                () -> failure.profile() + " fails without " + code + ", too, with the seed "
+                        + failure.seed().brief());
         reporter.publishEntry(
                 "a line for " + FirstFinds.RECORD,
                 code + " " + failure.profile() + " " + failure.seed().brief());

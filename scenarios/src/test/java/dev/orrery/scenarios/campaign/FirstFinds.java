@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.campaign;
 
+import dev.orrery.algorithms.mutant.Mutants;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
@@ -40,9 +41,13 @@ final class FirstFinds {
             return false;
         }
 
-        /** Returns whether the run still fails. */
-        boolean fails() {
-            return Signature.of(Runs.run(Campaign.subject(scenario, code), seed, RunOptions.LEAN)
+        /** Returns whether the run fails with the planted bug, and only with it. */
+        boolean showsBug() {
+            return failsWith(code) && !failsWith(Mutants.NONE);
+        }
+
+        private boolean failsWith(String mutant) {
+            return Signature.of(Runs.run(Campaign.subject(scenario, mutant), seed, RunOptions.LEAN)
                             .result())
                     .isPresent();
         }

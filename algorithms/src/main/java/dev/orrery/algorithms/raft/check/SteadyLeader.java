@@ -58,6 +58,8 @@ final class SteadyLeader extends RaftInvariant<SteadyLeader.Memory> {
     @Nullable
     String check(NodeId node, RaftState server, Memory memory) {
         boolean begins = memory.requests && server.currentTerm() == memory.term + 1 && node.equals(server.votedFor());
+        // A server that its disk has kept waiting may begin an election, and request the next pre-votes, in one event.
+        List<Contact> contacts = memory.contacts;
         memory.requests = server.isPreCandidate();
         if (memory.requests && memory.term != server.currentTerm()) {
             memory.term = server.currentTerm();
@@ -67,7 +69,7 @@ final class SteadyLeader extends RaftInvariant<SteadyLeader.Memory> {
             return null;
         }
         elections++;
-        List<NodeId> steady = memory.contacts.stream()
+        List<NodeId> steady = contacts.stream()
                 .filter(contact -> contact.lasts(up))
                 .map(Contact::node)
                 .toList();
