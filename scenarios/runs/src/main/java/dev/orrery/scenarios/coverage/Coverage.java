@@ -52,7 +52,7 @@ public final class Coverage {
         system.options().forEach(option -> add(new Cell(Aspect.OPTIONS, option.name(), option.initial()), 0));
     }
 
-    /** Returns the kinds of faults that are known to have an effect on the system of a scenario. The names of its timers are not known. */
+    /** Returns the kinds of faults that are worth proposing for a scenario. A timeout is not, since the names of timers are not known. */
     public static List<String> possibleFaults(Scenario scenario) {
         SystemProvider system = scenario.system().provider();
         return FaultKeys.simpleKinds().stream()
