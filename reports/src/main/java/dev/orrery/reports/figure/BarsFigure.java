@@ -10,6 +10,7 @@ import dev.orrery.reports.text.Format;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /** A bar chart, with the expected range behind the bars. */
 final class BarsFigure {
@@ -41,8 +42,11 @@ final class BarsFigure {
         this.bars = bars;
         this.width = width;
         Expected expected = bars.expected();
-        DoubleStream values =
-                bars.groups().stream().flatMap(group -> group.values().stream()).mapToDouble(value -> value);
+        DoubleStream values = IntStream.range(0, bars.groups().size())
+                .boxed()
+                .flatMapToDouble(group -> IntStream.range(0, bars.things().size())
+                        .mapToDouble(thing -> bars.base(thing, group)
+                                + bars.groups().get(group).values().get(thing)));
         DoubleStream bounds = expected == null ? DoubleStream.empty() : DoubleStream.of(expected.high());
         y = new PixelAxis(AxisLayout.of(bars.y(), DoubleStream.concat(values, bounds), MAX_TICKS), BOTTOM, TOP);
         room = Math.min(
@@ -107,8 +111,8 @@ final class BarsFigure {
 
     private void bar(int thing, int group) {
         double value = bars.groups().get(group).values().get(thing);
-        double bar = 0.7 * room / bars.groups().size();
-        double x = LEFT + room * (thing + 0.15) + group * bar;
+        double bar = 0.7 * room / (bars.isStacked() ? 1 : bars.groups().size());
+        double x = LEFT + room * (thing + 0.15) + (bars.isStacked() ? 0 : group * bar);
         String what = bars.things().get(thing) + ", " + bars.groups().get(group).name() + ": ";
         if (Double.isNaN(value)) {
             drawing.open(what + "no value");
@@ -116,7 +120,9 @@ final class BarsFigure {
             drawing.close();
         } else if (Double.isFinite(y.at(value))) {
             String words = what + Format.number(value) + " " + bars.y().label();
-            drawing.rect("bar line" + group, x, y.at(value), bar, BOTTOM - y.at(value), words);
+            double base = bars.base(thing, group);
+            double top = y.at(base + value);
+            drawing.rect("bar line" + group, x, top, bar, (base == 0 ? BOTTOM : y.at(base)) - top, words);
         }
     }
 }

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param things the labels below the bars
  * @param groups of bars of one colour, each with a number for each thing
  * @param expected a theoretical value, drawn across the bars; null if there is none
+ * @param isStacked whether the groups are parts of one bar for each thing, instead of bars side by side
  */
 public record BarPlot(
         String name,
@@ -16,7 +17,9 @@ public record BarPlot(
         Axis y,
         List<String> things,
         List<Group> groups,
-        @Nullable Expected expected) implements Plot {
+        @Nullable Expected expected,
+        boolean isStacked)
+        implements Plot {
 
     /**
      * Keeps copies.
@@ -32,6 +35,26 @@ public record BarPlot(
                         group.name() + " has " + group.values().size() + " numbers for " + things.size() + " things");
             }
         }
+    }
+
+    /** Creates a chart whose groups are side by side. */
+    public BarPlot(
+            String name, String title, Axis y, List<String> things, List<Group> groups, @Nullable Expected expected) {
+        this(name, title, y, things, groups, expected, false);
+    }
+
+    /** Returns this chart with the groups stacked, the first group at the base. Use it for parts that add up to a total. */
+    public BarPlot stacked() {
+        return new BarPlot(name, title, y, things, groups, expected, true);
+    }
+
+    /** Returns the value at which a bar starts: the sum of the earlier groups if the chart is stacked, and otherwise 0. */
+    public double base(int thing, int group) {
+        return groups.stream()
+                .limit(isStacked ? group : 0)
+                .mapToDouble(earlier -> earlier.values().get(thing))
+                .filter(Double::isFinite)
+                .sum();
     }
 
     /** Bars of one colour. */
