@@ -114,6 +114,11 @@ public enum Algorithm {
         };
     }
 
+    /** Returns whether the algorithm follows a real system that has its own hash function for keys. */
+    public boolean prescribesHash() {
+        return this == KETAMA || this == REDIS;
+    }
+
     /** The description, one sentence. */
     public String description() {
         return description;

@@ -11,16 +11,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The members of one epoch, in order of their names; at least one. Immutable: each join, leave or change creates the members of
- * the next epoch.
+ * the next epoch. They also remember the order in which they were {@link #given()}.
  */
 public final class Members implements Iterable<Member> {
     private static final Comparator<Member> BY_NAME = Comparator.comparing(Member::name);
 
     private final long epoch;
     private final Member[] sorted;
+    private final Member[] given;
     private final int zones;
 
-    private Members(long epoch, Member[] sorted) {
+    private Members(long epoch, Member[] sorted, Member[] given) {
         for (int i = 1; i < sorted.length; i++) {
             if (sorted[i].name().equals(sorted[i - 1].name())) {
                 throw new IllegalArgumentException("two members are named " + sorted[i].name());
@@ -28,22 +29,24 @@ public final class Members implements Iterable<Member> {
         }
         this.epoch = epoch;
         this.sorted = sorted;
+        this.given = given;
         this.zones = countZones(sorted);
     }
 
     /**
      * Creates the members of an epoch.
      *
-     * @param members in any order
+     * @param members in the order that {@link #given()} returns
      * @throws IllegalArgumentException if there are none, or two have the same name
      */
     public static Members of(long epoch, Collection<Member> members) {
         if (members.isEmpty()) {
             throw new IllegalArgumentException("at least one member is required");
         }
-        Member[] sorted = members.toArray(Member[]::new);
+        Member[] given = members.toArray(Member[]::new);
+        Member[] sorted = given.clone();
         Arrays.sort(sorted, BY_NAME);
-        return new Members(epoch, sorted);
+        return new Members(epoch, sorted, given);
     }
 
     /** Creates members of epoch 0, each of weight 1 and without a zone. */
@@ -112,7 +115,9 @@ public final class Members implements Iterable<Member> {
         System.arraycopy(sorted, 0, next, 0, -place - 1);
         next[-place - 1] = joiner;
         System.arraycopy(sorted, -place - 1, next, -place, sorted.length + place + 1);
-        return new Members(epoch + 1, next);
+        Member[] appended = Arrays.copyOf(given, next.length);
+        appended[given.length] = joiner;
+        return new Members(epoch + 1, next, appended);
     }
 
     /**
@@ -125,10 +130,22 @@ public final class Members implements Iterable<Member> {
         if (sorted.length == 1) {
             throw new IllegalArgumentException("cannot remove " + name + ", the last member");
         }
-        Member[] next = new Member[sorted.length - 1];
-        System.arraycopy(sorted, 0, next, 0, place);
-        System.arraycopy(sorted, place + 1, next, place, next.length - place);
-        return new Members(epoch + 1, next);
+        return new Members(epoch + 1, without(sorted, place), without(given, position(name)));
+    }
+
+    private static Member[] without(Member[] members, int index) {
+        Member[] rest = Arrays.copyOf(members, members.length - 1);
+        System.arraycopy(members, index + 1, rest, index, rest.length - index);
+        return rest;
+    }
+
+    /** Returns the position of a member in the given order. */
+    private int position(String name) {
+        int position = 0;
+        while (!given[position].name().equals(name)) {
+            position++;
+        }
+        return position;
     }
 
     /**
@@ -139,7 +156,9 @@ public final class Members implements Iterable<Member> {
     public Members change(Member changed) {
         Member[] next = sorted.clone();
         next[indexOfMember(changed.name())] = changed;
-        return new Members(epoch + 1, next);
+        Member[] nextGiven = given.clone();
+        nextGiven[position(changed.name())] = changed;
+        return new Members(epoch + 1, next, nextGiven);
     }
 
     /**
@@ -180,6 +199,14 @@ public final class Members implements Iterable<Member> {
     /** All members, in order of their names. */
     public List<Member> list() {
         return Collections.unmodifiableList(Arrays.asList(sorted));
+    }
+
+    /**
+     * Returns all members in the order in which they were given, as in a configuration file. A member that joins comes last. This
+     * order does not affect {@link #equals}.
+     */
+    public List<Member> given() {
+        return Collections.unmodifiableList(Arrays.asList(given));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.orrery.algorithms.hashing;
 
 import com.dynatrace.hash4j.hashing.Hashing;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -69,4 +70,18 @@ public interface Placement {
      * @throws IllegalArgumentException if this algorithm does not support them
      */
     Placement with(Members next);
+
+    /**
+     * Returns the placement while some members are down but still configured. The failed members are not among the members of the
+     * result. By default, this is the same as removing them.
+     *
+     * @throws IllegalArgumentException if a name is not a member, if no member is left, or if no other member takes over the keys
+     */
+    default Placement failing(Collection<String> names) {
+        Members left = members();
+        for (String name : names) {
+            left = left.leave(name);
+        }
+        return with(left);
+    }
 }

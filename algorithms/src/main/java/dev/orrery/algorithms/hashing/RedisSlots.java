@@ -2,6 +2,7 @@ package dev.orrery.algorithms.hashing;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -99,6 +100,13 @@ public final class RedisSlots implements Placement {
     @Override
     public RedisSlots with(Members next) {
         return new RedisSlots(table.with(next));
+    }
+
+    @Override
+    public Placement failing(Collection<String> names) {
+        throw new IllegalArgumentException(
+                "Redis Cluster does not move the slots of a failed master: one of its replicas takes them over, and without a"
+                        + " replica they are unavailable");
     }
 
     @Override

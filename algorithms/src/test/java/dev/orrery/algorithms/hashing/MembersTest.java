@@ -17,6 +17,12 @@ final class MembersTest {
     }
 
     @Test
+    void givenOrderSurvivesChanges() {
+        Members changed = members.join(new Member("b2")).leave("a").change(new Member("c", 2));
+        assertEquals("[b, c=2.0, b2]", changed.given().toString());
+    }
+
+    @Test
     void eachChangeIncreasesTheEpoch() {
         Members changed = members.leave("a").join(new Member("a", 2, "east")).change(new Member("b", 0.5));
         assertEquals("epoch 3 [a=2.0@east, b=0.5, c]", changed.toString());

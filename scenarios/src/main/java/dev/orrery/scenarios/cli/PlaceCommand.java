@@ -1,18 +1,16 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.algorithms.hashing.Algorithm;
-import dev.orrery.algorithms.hashing.Ketama;
-import dev.orrery.algorithms.hashing.KetamaClient;
 import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.algorithms.hashing.ReplicatedPlacement;
 import dev.orrery.algorithms.hashing.TableEntry;
-import dev.orrery.scenarios.cli.options.NodeList;
+import dev.orrery.scenarios.cli.options.ChosenPlacement;
+import dev.orrery.scenarios.cli.options.PlacementOptions;
 import dev.orrery.scenarios.cli.options.ScenarioSource;
 import dev.orrery.scenarios.cli.options.UnreadableFileException;
 import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.KeyPlacementOutput;
-import dev.orrery.scenarios.cli.output.Suggestions;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.folder.FolderException;
 import java.io.BufferedInputStream;
@@ -31,9 +29,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -70,28 +68,8 @@ final class PlaceCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Option(
-            names = {"-a", "--algorithm"},
-            paramLabel = "NAME",
-            defaultValue = "ring",
-            description = "The algorithm; see: orrery list algorithms. By default ${DEFAULT-VALUE}.")
-    private String algorithm = "";
-
-    @Option(
-            names = {"-n", "--nodes"},
-            paramLabel = "NODES",
-            required = true,
-            description =
-                    "The nodes, separated by commas: name, name=weight or name=weight@zone. Or @FILE, with a node in each"
-                            + " line.")
-    private String nodes = "";
-
-    @Option(
-            names = "--then",
-            paramLabel = "NODES",
-            description =
-                    "Other nodes, in the same format. Prints only the keys that would move, with the old and the new node.")
-    private @Nullable String then;
+    @Mixin
+    private PlacementOptions options = new PlacementOptions();
 
     @Option(
             names = {"-r", "--replicas"},
@@ -104,22 +82,6 @@ final class PlaceCommand implements Callable<Integer> {
             names = "--across-zones",
             description = "Put the replicas of a key into different zones, as far as possible.")
     private boolean acrossZones;
-
-    @Option(
-            names = "--size",
-            paramLabel = "N",
-            description =
-                    "The size of the algorithm, such as its number of points or the size of its table; see: orrery list"
-                            + " algorithms.")
-    private @Nullable Integer size;
-
-    @Option(
-            names = "--client",
-            paramLabel = "NAME",
-            description =
-                    "The client whose variant of ketama is used: libketama, libmemcached, libmemcached-unweighted or"
-                            + " spymemcached. They name points and round weights differently. By default libketama.")
-    private @Nullable String client;
 
     @Option(
             names = "--hashed",
@@ -149,7 +111,7 @@ final class PlaceCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws FolderException, UnreadableFileException {
-        Stream.concat(Stream.of(nodes, String.valueOf(then)), keys.stream()).forEach(this::checkText);
+        keys.forEach(options::checkText);
         Placement placement = placement();
         OutputStream out = new BufferedOutputStream(System.out, 1 << 16);
         try {
@@ -176,58 +138,21 @@ final class PlaceCommand implements Callable<Integer> {
         }
     }
 
-    /** Rejects bytes that are not text in the locale, which Java replaces by this character; the key would be another one. */
-    private void checkText(String word) {
-        if (word.indexOf('\uFFFD') >= 0) {
-            throw wrong(
-                    "'" + word + "' contains bytes that are not text in this locale: write it to a file (--keys FILE,"
-                            + " --nodes @FILE), or set LC_ALL=C.UTF-8");
-        }
-    }
-
     private Placement placement() throws FolderException, UnreadableFileException {
-        Algorithm chosen = Algorithm.named(algorithm).orElseThrow(() -> wrong(unknown(algorithm)));
-        try {
-            Members members = NodeList.read(nodes);
-            Placement placement = placed(chosen, members);
-            checkReplicas(placement);
-            changed = then == null ? null : placement.with(NodeList.read(then));
-            return placement;
-        } catch (IllegalArgumentException impossible) {
-            throw wrong(String.valueOf(impossible.getMessage()));
+        ChosenPlacement chosen = options.resolve(false);
+        PrintWriter err = spec.commandLine().getErr();
+        chosen.notes().forEach(err::println);
+        chosen.warnings().forEach(warning -> err.println("warning: " + warning));
+        err.flush();
+        if (hashed && chosen.algorithm().prescribesHash()) {
+            throw wrong(chosen.algorithm() + " prescribes the hash function, so it does not work with --hashed");
         }
+        changed = chosen.then();
+        checkReplicas(chosen.algorithm(), chosen.placement());
+        return chosen.placement();
     }
 
-    private Placement placed(Algorithm chosen, Members members) {
-        boolean prescribed = chosen == Algorithm.KETAMA || chosen == Algorithm.REDIS;
-        if (hashed && prescribed) {
-            throw wrong(algorithm + " prescribes the hash function, so it does not work with --hashed");
-        }
-        String variant = client;
-        if (variant == null) {
-            return size == null ? chosen.place(members) : chosen.place(members, size);
-        }
-        if (chosen != Algorithm.KETAMA || size != null) {
-            throw wrong("--client works only with --algorithm ketama, and without --size");
-        }
-        return Ketama.of(
-                members,
-                KetamaClient.named(variant)
-                        .orElseThrow(() -> wrong(Suggestions.message(
-                                "unknown client",
-                                variant,
-                                Arrays.stream(KetamaClient.values())
-                                        .map(KetamaClient::toString)
-                                        .toList()))));
-    }
-
-    private static String unknown(String algorithm) {
-        List<String> names =
-                Arrays.stream(Algorithm.values()).map(Algorithm::toString).toList();
-        return Suggestions.message("unknown algorithm", algorithm, names);
-    }
-
-    private void checkReplicas(Placement placement) {
+    private void checkReplicas(Algorithm algorithm, Placement placement) {
         int max = placement.members().size();
         if (replicas < 1 || replicas > max) {
             throw wrong("--replicas must be from 1 to " + max + ", the number of nodes, not " + replicas);
@@ -235,7 +160,7 @@ final class PlaceCommand implements Callable<Integer> {
         if (replicas > 1 && !(placement instanceof ReplicatedPlacement)) {
             throw wrong(algorithm + " supports only one node for each key; for replicas use " + replicating());
         }
-        if (replicas > 1 && then != null) {
+        if (replicas > 1 && changed != null) {
             throw wrong("--then compares the first node of each key, so it does not work with --replicas");
         }
         if (table && placement.table().isEmpty()) {
