@@ -1,0 +1,43 @@
+package dev.orrery.scenarios.keys;
+
+import dev.orrery.reports.text.Format;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The lines of a key file that were skipped or look suspicious, counted by kind. */
+final class Anomalies {
+    private final List<String> general = new ArrayList<>();
+    private final Map<String, Occurrences> kinds = new LinkedHashMap<>();
+
+    private static final class Occurrences {
+        private final long firstLine;
+        private long count;
+
+        Occurrences(long firstLine) {
+            this.firstLine = firstLine;
+        }
+    }
+
+    /** Adds a warning about the whole file. */
+    void add(String warning) {
+        general.add(warning);
+    }
+
+    /**
+     * Counts a line.
+     *
+     * @param kind the warning, with {@code %s} where the number of lines goes
+     */
+    void add(String kind, long line) {
+        kinds.computeIfAbsent(kind, first -> new Occurrences(line)).count++;
+    }
+
+    List<String> warnings() {
+        List<String> warnings = new ArrayList<>(general);
+        kinds.forEach((kind, lines) -> warnings.add(kind.replace("%s", Format.count(lines.count, "line"))
+                + (lines.count == 1 ? " (line " : " (first: line ") + lines.firstLine + ")"));
+        return warnings;
+    }
+}

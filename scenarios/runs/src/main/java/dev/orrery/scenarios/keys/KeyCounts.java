@@ -1,0 +1,171 @@
+package dev.orrery.scenarios.keys;
+
+import com.dynatrace.hash4j.hashing.Hasher64;
+import com.dynatrace.hash4j.hashing.Hashing;
+import dev.orrery.reports.text.Format;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The distinct keys of a file, with the requests and bytes of each. Keys are numbered from 0 in order of first appearance.
+ *
+ * <p>Keys are told apart by a 64-bit hash. Among ten million keys, two are confused with a probability of 3 in a million.
+ */
+public final class KeyCounts {
+    /** The maximum number of distinct keys. */
+    public static final int MAX_KEYS = 10_000_000;
+
+    private static final long MEMORY_FOR_KEY_TEXT = 64L << 20;
+
+    private final KeyStore keys = new KeyStore(MEMORY_FOR_KEY_TEXT);
+    private final KeyReader source;
+    private long[] requests = new long[1024];
+    private long[] bytes;
+    private long totalRequests;
+    private long totalBytes;
+
+    private KeyCounts(KeyReader source) {
+        this.source = source;
+        this.bytes = new long[source.hasBytes() ? requests.length : 0];
+    }
+
+    /**
+     * Reads a file.
+     *
+     * @param field see {@link KeyFields#key()}
+     * @throws KeyFileException if the file is invalid or ambiguous, or has no keys or too many
+     */
+    public static KeyCounts read(Path file, @Nullable String field) throws IOException, KeyFileException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return read(KeyReader.open(in, KeyFields.of(field)));
+        }
+    }
+
+    /**
+     * Reads all remaining keys of a reader.
+     *
+     * @throws KeyFileException if a line is invalid, or there are no keys or too many
+     */
+    public static KeyCounts read(KeyReader reader) throws IOException, KeyFileException {
+        return read(reader, MAX_KEYS);
+    }
+
+    static KeyCounts read(KeyReader reader, int maxKeys) throws IOException, KeyFileException {
+        KeyCounts counts = new KeyCounts(reader);
+        Hasher64 hasher = Hashing.xxh64();
+        FingerprintIndex index = new FingerprintIndex();
+        while (reader.next()) {
+            byte[] key = reader.key();
+            int number = index.numberOf(hasher.hashBytesToLong(key));
+            if (number == maxKeys) {
+                throw new KeyFileException(
+                        reader.line(),
+                        "the file has more than " + Format.count(maxKeys)
+                                + " distinct keys, which is the limit; use a part of it, such as the lines before this one");
+            }
+            counts.add(number, key);
+        }
+        if (counts.totalRequests == 0) {
+            throw new KeyFileException(
+                    1, String.join("; ", "the file has no requests for any key", counts.description()));
+        }
+        return counts;
+    }
+
+    private void add(int number, byte[] key) throws IOException, KeyFileException {
+        if (number == keys.size()) {
+            keys.add(key);
+            if (number == requests.length) {
+                requests = Arrays.copyOf(requests, Math.min(MAX_KEYS, 2 * number));
+                bytes = hasBytes() ? Arrays.copyOf(bytes, requests.length) : bytes;
+            }
+        }
+        requests[number] += source.requests();
+        totalRequests += source.requests();
+        if (hasBytes()) {
+            bytes[number] += source.bytes();
+            totalBytes += source.bytes();
+        }
+        if (Math.max(totalRequests, totalBytes) > Long.MAX_VALUE / 1000) {
+            throw new KeyFileException(
+                    source.line(), "the requests or bytes add up to more than 9 × 10^15; check their columns");
+        }
+    }
+
+    /** Returns the number of distinct keys, at least 1. */
+    public int size() {
+        return keys.size();
+    }
+
+    /** Returns the bytes of a key. */
+    public byte[] key(int index) {
+        return keys.get(index);
+    }
+
+    /** Returns a key decoded as UTF-8. */
+    public String text(int index) {
+        return new String(key(index), StandardCharsets.UTF_8);
+    }
+
+    /** Returns the number of requests for all keys, at least 1. */
+    public long requests() {
+        return totalRequests;
+    }
+
+    /** Returns the number of requests for a key. */
+    public long requests(int index) {
+        return requests[index];
+    }
+
+    /** Returns whether the file has the sizes of requests. */
+    public boolean hasBytes() {
+        return bytes.length > 0;
+    }
+
+    /** Returns the bytes that all requests for a key transferred; 0 if the file does not say. */
+    public long bytes(int index) {
+        return hasBytes() ? bytes[index] : 0;
+    }
+
+    /** Returns the hash of each key. */
+    public long[] hashes(ToLongFunction<byte[]> function) {
+        long[] hashes = new long[size()];
+        keys.forEach((key, index) -> hashes[index] = function.applyAsLong(key));
+        return hashes;
+    }
+
+    /** Returns the indices of the most requested keys, in descending order of requests and then in file order. */
+    public int[] hottest(int count) {
+        Comparator<Integer> coldestFirst =
+                Comparator.<Integer>comparingLong(key -> requests[key]).thenComparing(Comparator.reverseOrder());
+        PriorityQueue<Integer> hot = new PriorityQueue<>(coldestFirst);
+        for (int key = 0; key < size() && count > 0; key++) {
+            if (hot.size() < count) {
+                hot.add(key);
+            } else if (requests[key] > requests[hot.element()]) {
+                hot.remove();
+                hot.add(key);
+            }
+        }
+        return hot.stream().sorted(coldestFirst.reversed()).mapToInt(key -> key).toArray();
+    }
+
+    /** Returns what was detected, such as {@code access log, key: url (gzip)}. */
+    public String description() {
+        return source.description();
+    }
+
+    /** Returns the warnings about lines that were skipped or look suspicious. */
+    public List<String> warnings() {
+        return source.warnings();
+    }
+}

@@ -1,0 +1,183 @@
+package dev.orrery.scenarios.keys;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.orrery.scenarios.keys.KeyFormat.Entry;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
+
+/** A stream of the keys in a file. The caller closes the file. */
+public final class KeyReader {
+    /** The maximum length of a line, in bytes. */
+    public static final int MAX_LINE_BYTES = 1 << 16;
+
+    /** The maximum length of a line that {@link #wholeLines} accepts, in bytes. */
+    public static final int MAX_WHOLE_LINE_BYTES = 1 << 26;
+
+    private static final Pattern JSON = Pattern.compile("\\s*+(?:\\[\\s*+[\"{]|\\[\\s*+$|\\{?\\s*+\"[^\"]*+\"\\s*+:)");
+
+    private final Decoding decoding;
+    private final Lines lines;
+    private final KeyFormat format;
+    private final Anomalies anomalies = new Anomalies();
+    private Entry entry = new Entry("", 0, 0);
+
+    private KeyReader(Decoding decoding, KeyFormat format, boolean anyEnding, int maxLineBytes) {
+        this.decoding = decoding;
+        this.format = format;
+        this.lines = new Lines(decoding.content(), anyEnding, maxLineBytes);
+        String text = new String(decoding.head().getBytes(ISO_8859_1), UTF_8);
+        int invalid = text.indexOf('\uFFFD');
+        // The head may end in the middle of a character.
+        if (invalid >= 0 && invalid < text.length() - 1) {
+            anomalies.add("the file is not valid UTF-8; keys are hashed with the bytes that the file has");
+        }
+    }
+
+    /**
+     * Detects the format of a file, and prepares to read its keys.
+     *
+     * @throws KeyFileException if the file is not text, lacks a field, or can be read in more than one way
+     */
+    public static KeyReader open(InputStream file, KeyFields fields) throws IOException, KeyFileException {
+        Decoding decoding = decode(file);
+        String notText = decoding.whyNotText();
+        if (notText != null && !KeyFields.LINE.equals(fields.key())) {
+            throw new KeyFileException(1, notText);
+        }
+        return new KeyReader(decoding, format(Sample.of(decoding.head()), fields), true, MAX_LINE_BYTES);
+    }
+
+    /**
+     * Prepares to read each line as a key, byte for byte, including empty lines. A carriage return ends a line only if
+     * the whole file uses that convention. If the file looks like something else than a list, there is a warning.
+     *
+     * @param fix the advice at the end of that warning
+     */
+    public static KeyReader wholeLines(InputStream file, String fix) throws IOException, KeyFileException {
+        Decoding decoding = decode(file);
+        String head = decoding.head();
+        String notText = decoding.whyNotText();
+        boolean anyEnding = notText == null
+                && head.contains("\r")
+                && !head.replace("\r\n", "").contains("\n");
+        KeyReader reader = new KeyReader(decoding, new PlainList(true), anyEnding, MAX_WHOLE_LINE_BYTES);
+        String other = otherThanList(Sample.of(head));
+        if (notText != null) {
+            reader.anomalies.add(notText);
+        } else if (other != null) {
+            reader.anomalies.add("this looks like " + other + ", but each whole line was taken as a key; " + fix);
+        }
+        return reader;
+    }
+
+    private static Decoding decode(InputStream file) throws IOException, KeyFileException {
+        try {
+            return Decoding.of(file);
+        } catch (EOFException | ZipException broken) {
+            throw Lines.brokenGzip(1);
+        }
+    }
+
+    /** Returns what the file looks like, such as {@code a table}, or null if it looks like a plain list. */
+    private static @Nullable String otherThanList(Sample sample) {
+        List<String> content = sample.content();
+        if (isJson(sample)) {
+            return "JSON";
+        } else if (AccessLog.matches(sample)) {
+            return "an access log";
+        } else if (Delimiter.detect(sample) != null) {
+            return content.size() == 1 ? "a list in one line" : "a table or a log";
+        }
+        boolean quoted = sample.mostly(line -> line.startsWith("\"") && line.endsWith("\""));
+        return quoted || (content.size() > 1 && KeyTable.isKeyHeading(content.get(0))) ? "a table" : null;
+    }
+
+    private static boolean isJson(Sample sample) {
+        return sample.content().stream()
+                .limit(2)
+                .anyMatch(line -> JSON.matcher(line).lookingAt());
+    }
+
+    private static KeyFormat format(Sample sample, KeyFields fields) throws KeyFileException {
+        boolean hasColumns = fields.key() != null || fields.requests() != null || fields.bytes() != null;
+        if (KeyFields.LINE.equals(fields.key())
+                || sample.content().isEmpty()
+                || sample.content().get(0).length() > MAX_LINE_BYTES
+                || (!hasColumns && otherThanList(sample) == null)) {
+            return new PlainList(false);
+        }
+        if (isJson(sample)) {
+            throw new KeyFileException(
+                    1,
+                    "this looks like JSON, which is not supported; extract one key per line, for example with jq -r .url");
+        }
+        boolean byNumber = fields.key() != null && fields.key().matches("\\d+");
+        if (AccessLog.matches(sample) && !byNumber) {
+            return AccessLog.of(sample, fields);
+        }
+        Delimiter delimiter = Delimiter.detect(sample);
+        if (delimiter != null && !hasColumns && sample.content().size() == 1) {
+            throw KeyFileException.needingField(1, "this looks like a list in one line; write one key per line");
+        }
+        return new KeyTable(sample, delimiter == null ? Delimiter.COMMA : delimiter, fields);
+    }
+
+    /** Advances to the next key, and returns whether there is one. */
+    public boolean next() throws IOException, KeyFileException {
+        for (String line = lines.next(); line != null; line = lines.next()) {
+            Entry parsed = format.parse(line, lines, anomalies);
+            if (parsed != null) {
+                entry = parsed;
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the current key. */
+    public byte[] key() {
+        return entry.key().getBytes(ISO_8859_1);
+    }
+
+    /** Returns the number of requests that the current line stands for. */
+    long requests() {
+        return entry.requests();
+    }
+
+    /** Returns the bytes that the current line transferred; 0 if the file does not say. */
+    long bytes() {
+        return entry.bytes();
+    }
+
+    boolean hasBytes() {
+        return format.hasBytes();
+    }
+
+    /** Returns the number of the current line, from 1. */
+    public long line() {
+        return lines.number();
+    }
+
+    /** Returns what was detected, such as {@code access log, key: url (gzip)}. */
+    public String description() {
+        List<String> steps = new ArrayList<>(decoding.steps());
+        if (decoding.head().contains("\r\n")
+                && !decoding.head().replace("\r\n", "").contains("\n")) {
+            steps.add("CRLF line endings");
+        }
+        return format.description() + (steps.isEmpty() ? "" : " (" + String.join(", ", steps) + ")");
+    }
+
+    /** Returns the warnings about the lines that have been read. */
+    public List<String> warnings() {
+        return anomalies.warnings();
+    }
+}

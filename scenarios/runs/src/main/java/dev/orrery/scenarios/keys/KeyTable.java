@@ -1,0 +1,222 @@
+package dev.orrery.scenarios.keys;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.orrery.reports.text.Format;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** A table with a column of keys, and optionally columns of request counts and bytes. */
+final class KeyTable implements KeyFormat {
+    private static final List<String> KEY_NAMES = List.of("key", "keys", "cachekey");
+    private static final List<String> REQUEST_NAMES = List.of("requests", "requestcount", "count", "hits", "frequency");
+    private static final List<String> BYTE_NAMES = List.of("bytes", "size", "sizebytes", "sizeinbytes", "valuesize");
+
+    private static final Pattern NUMBER = Pattern.compile("[-+]?\\d[\\d.,]*");
+    private static final Pattern COLUMN_NUMBER = Pattern.compile("[1-9]\\d{0,5}");
+    private static final int MISSING = -1;
+    private static final long MAX_NUMBER = 1L << 50;
+
+    private final Delimiter delimiter;
+    private final int width;
+    private final long firstLine;
+    private final List<String> firstRow;
+    private final boolean hasHeader;
+    private final int key;
+    private final int requests;
+    private final int bytes;
+
+    KeyTable(Sample sample, Delimiter delimiter, KeyFields fields) throws KeyFileException {
+        this.delimiter = delimiter;
+        List<List<String>> rows = sample.lines().stream()
+                .map(line -> Objects.requireNonNullElse(delimiter.split(line), List.<String>of()))
+                .toList();
+        int usual = delimiter.width(sample);
+        List<String> wanted = fields.key() == null ? KEY_NAMES : List.of(normalized(asBytes(fields.key())));
+        boolean byNumber = fields.key() != null && isColumnNumber(fields.key());
+        int header = IntStream.range(0, byNumber ? 0 : Math.min(rows.size(), 20))
+                .filter(row -> Math.abs(rows.get(row).size() - usual) <= usual / 2 && find(rows.get(row), wanted) >= 0)
+                .findFirst()
+                .orElse(MISSING);
+        int first = header >= 0 ? header : firstRow(sample, rows, usual);
+        firstLine = first + 1L;
+        firstRow = rows.get(first);
+        width = header >= 0 ? firstRow.size() : usual;
+        hasHeader = header >= 0 || isHeader(rows.subList(first, rows.size()));
+        key = column(fields.key(), header >= 0 ? KEY_NAMES : List.of());
+        if (key == MISSING) {
+            throw KeyFileException.needingField(firstLine, "this looks like a table" + columns());
+        }
+        requests = column(fields.requests(), REQUEST_NAMES);
+        bytes = column(fields.bytes(), BYTE_NAMES);
+    }
+
+    /** Returns whether a line is the heading of a single column of keys. */
+    static boolean isKeyHeading(String line) {
+        return KEY_NAMES.contains(line.replace("\"", "").trim().toLowerCase(Locale.ROOT));
+    }
+
+    /** Skips titles and comments above the table. Rows separated by spaces may have any length. */
+    private int firstRow(Sample sample, List<List<String>> rows, int usual) {
+        return IntStream.range(0, rows.size())
+                .filter(row -> !sample.lines().get(row).isBlank()
+                        && !sample.lines().get(row).startsWith("#"))
+                .filter(row -> delimiter == Delimiter.SPACES || rows.get(row).size() >= usual)
+                .findFirst()
+                .orElse(0);
+    }
+
+    /** Takes the first row as a header if it has no number although the next row has one, or has a known heading. */
+    private static boolean isHeader(List<List<String>> rows) {
+        return find(rows.get(0), KEY_NAMES) >= 0
+                || (!hasNumber(rows.get(0)) && rows.size() > 1 && hasNumber(rows.get(1)));
+    }
+
+    private static boolean hasNumber(List<String> row) {
+        return row.stream().anyMatch(cell -> NUMBER.matcher(cell).matches());
+    }
+
+    private static boolean isColumnNumber(String field) {
+        return COLUMN_NUMBER.matcher(field).matches();
+    }
+
+    private int column(@Nullable String field, List<String> defaults) throws KeyFileException {
+        if (field == null) {
+            return hasHeader ? find(firstRow, defaults) : MISSING;
+        }
+        int column = isColumnNumber(field)
+                ? Integer.parseInt(field) - 1
+                : find(firstRow, List.of(normalized(asBytes(field))));
+        if ((column == MISSING && !field.equals(KeyFields.NONE)) || column >= width) {
+            throw new KeyFileException(firstLine, "there is no column '" + field + "' in this table" + columns());
+        }
+        return column;
+    }
+
+    private String columns() {
+        String cells = firstRow.stream().limit(30).map(Lines::shown).collect(Collectors.joining(", "));
+        return hasHeader
+                ? " with the columns " + cells
+                : " with " + Format.count(width, "column") + ", whose first row is: " + cells;
+    }
+
+    private static int find(List<String> row, List<String> names) {
+        List<String> headings = row.stream().map(KeyTable::normalized).toList();
+        return names.stream()
+                .mapToInt(headings::indexOf)
+                .filter(column -> column >= 0)
+                .findFirst()
+                .orElse(MISSING);
+    }
+
+    private static String normalized(String heading) {
+        return heading.toLowerCase(Locale.ROOT).replaceAll("^#|[ _-]", "");
+    }
+
+    private static String asBytes(String text) {
+        return new String(text.getBytes(UTF_8), ISO_8859_1);
+    }
+
+    @Override
+    public @Nullable Entry parse(String line, Lines rest, Anomalies anomalies) throws IOException, KeyFileException {
+        long number = rest.number();
+        if (number < firstLine) {
+            anomalies.add("skipped %s above the table", number);
+            return null;
+        }
+        List<String> cells = row(line, rest);
+        // Concatenated files repeat their header.
+        if (hasHeader && cells.equals(firstRow)) {
+            return null;
+        }
+        if (cells.size() != width && delimiter != Delimiter.SPACES && !isPadded(cells)) {
+            throw new KeyFileException(
+                    number,
+                    "this row has " + Format.count(cells.size(), "cell") + ", but the table has "
+                            + Format.count(width, "column")
+                            + "; fix or remove the row, and quote cells that contain the separator");
+        }
+        if (key >= cells.size() || cells.get(key).isEmpty()) {
+            anomalies.add("skipped %s without a key", number);
+            return null;
+        }
+        if (delimiter == Delimiter.SPACES && cells.size() != width) {
+            anomalies.add("read %s with an unusual number of columns, perhaps because a key contains spaces", number);
+        }
+        return new Entry(
+                cells.get(key),
+                requests == MISSING ? 1 : number(cells, requests, number),
+                bytes == MISSING ? 0 : number(cells, bytes, number));
+    }
+
+    /** Returns whether a row is blank, or has only empty cells past the table's last column. */
+    private boolean isPadded(List<String> cells) {
+        return cells.subList(cells.size() < width ? 0 : width, cells.size()).stream()
+                .allMatch(String::isEmpty);
+    }
+
+    private List<String> row(String line, Lines rest) throws IOException, KeyFileException {
+        long start = rest.number();
+        String row = line;
+        List<String> cells = delimiter.split(row);
+        while (cells == null) {
+            String next = rest.next();
+            if (next == null || row.length() > KeyReader.MAX_LINE_BYTES) {
+                throw new KeyFileException(start, "a quoted cell starts in this line and is never closed");
+            }
+            row += "\n" + next;
+            cells = next.indexOf('"') < 0 ? null : delimiter.split(row);
+        }
+        return cells;
+    }
+
+    private long number(List<String> cells, int column, long line) throws KeyFileException {
+        String cell = column < cells.size() ? cells.get(column) : "";
+        if (column == bytes && (cell.isEmpty() || cell.equals("-"))) {
+            return 0;
+        }
+        int end = cell.endsWith(".0") ? cell.length() - 2 : cell.length();
+        long value = end == 0 ? -1 : 0;
+        for (int at = 0; at < end && value >= 0; at++) {
+            int digit = cell.charAt(at) - '0';
+            value = digit < 0 || digit > 9 || value > MAX_NUMBER ? -1 : 10 * value + digit;
+        }
+        if (value < 0) {
+            throw new KeyFileException(
+                    line,
+                    "'" + Lines.shown(cell) + "' in " + name(column) + " is not a number of "
+                            + (column == bytes ? "bytes" : "requests")
+                            + "; write an integer without separators or units");
+        }
+        return value;
+    }
+
+    private String name(int column) {
+        return "column "
+                + (hasHeader && column < firstRow.size() ? "'" + Lines.shown(firstRow.get(column)) + "'" : column + 1);
+    }
+
+    @Override
+    public boolean hasBytes() {
+        return bytes != MISSING;
+    }
+
+    @Override
+    public String description() {
+        List<String> parts = new ArrayList<>(List.of(delimiter + (hasHeader ? "" : " without a header")));
+        parts.add("key: " + name(key));
+        parts.add(requests == MISSING ? "one request per row" : "requests: " + name(requests));
+        if (bytes != MISSING) {
+            parts.add("bytes: " + name(bytes));
+        }
+        return String.join(", ", parts);
+    }
+}

@@ -1,0 +1,111 @@
+package dev.orrery.scenarios.keys;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.orrery.reports.text.Format;
+import dev.orrery.sim.history.ControlCharacters;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Arrays;
+import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
+
+/** The lines of a stream, with a limit on their length. */
+final class Lines {
+    private final InputStream in;
+    private final boolean anyEnding;
+    private final int maxBytes;
+    private byte[] buffer = new byte[1 << 16];
+    private int start;
+    private int end;
+    private boolean afterReturn;
+    private long number;
+
+    /**
+     * Starts before the first line.
+     *
+     * @param anyEnding whether CR and CRLF end a line too; otherwise only LF does
+     */
+    Lines(InputStream in, boolean anyEnding, int maxBytes) {
+        this.in = in;
+        this.anyEnding = anyEnding;
+        this.maxBytes = maxBytes;
+    }
+
+    /** Returns a line, or a part of it, as text that is safe to print. */
+    static String shown(String bytes) {
+        return ControlCharacters.escape(Format.brief(new String(bytes.getBytes(ISO_8859_1), UTF_8), 60));
+    }
+
+    /** Returns the number of the last line that was read, from 1. */
+    long number() {
+        return number;
+    }
+
+    /** Returns the next line without its ending, or null after the last line. */
+    @Nullable
+    String next() throws IOException, KeyFileException {
+        if (afterReturn && (start < end || fill()) && buffer[start] == '\n') {
+            start++;
+        }
+        int length = 0;
+        do {
+            int at = endOfLine(start + length);
+            length = at - start;
+            checkLength(length);
+            if (at < end) {
+                afterReturn = buffer[at] == '\r';
+                return take(length, 1);
+            }
+        } while (fill());
+        afterReturn = false;
+        return length == 0 ? null : take(length, 0);
+    }
+
+    private void checkLength(int length) throws KeyFileException {
+        if (length > maxBytes) {
+            throw new KeyFileException(
+                    number + 1,
+                    "this line is longer than the limit of " + Format.count(maxBytes)
+                            + " bytes; write one key per line");
+        }
+    }
+
+    private int endOfLine(int from) {
+        byte other = (byte) (anyEnding ? '\r' : '\n');
+        int at = from;
+        while (at < end && buffer[at] != '\n' && buffer[at] != other) {
+            at++;
+        }
+        return at;
+    }
+
+    private String take(int length, int ending) {
+        String line = new String(buffer, start, length, ISO_8859_1);
+        start += length + ending;
+        number++;
+        return line;
+    }
+
+    private boolean fill() throws IOException, KeyFileException {
+        System.arraycopy(buffer, start, buffer, 0, end - start);
+        end -= start;
+        start = 0;
+        if (end == buffer.length) {
+            buffer = Arrays.copyOf(buffer, 2 * end);
+        }
+        try {
+            int count = in.read(buffer, end, buffer.length - end);
+            end += Math.max(0, count);
+            return count > 0;
+        } catch (EOFException | ZipException broken) {
+            throw brokenGzip(number + 1);
+        }
+    }
+
+    static KeyFileException brokenGzip(long line) {
+        return new KeyFileException(line, "the gzip data is truncated or corrupt; copy or compress the file again");
+    }
+}

@@ -1,0 +1,37 @@
+package dev.orrery.scenarios.keys;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A file with one key per line.
+ *
+ * @param keepsEmptyLines whether an empty line is the empty key
+ */
+record PlainList(boolean keepsEmptyLines) implements KeyFormat {
+
+    @Override
+    public @Nullable Entry parse(String line, Lines rest, Anomalies anomalies) {
+        if (!keepsEmptyLines && line.isBlank()) {
+            anomalies.add("skipped %s without a key", rest.number());
+            return null;
+        } else if (line.isEmpty()) {
+            anomalies.add("took the empty key from %s with no text", rest.number());
+        } else if (line.indexOf('\r') >= 0) {
+            anomalies.add("kept a carriage return as part of the key in %s, as line endings are mixed", rest.number());
+        } else if (isSpace(line.charAt(0)) || isSpace(line.charAt(line.length() - 1))) {
+            anomalies.add("kept leading or trailing whitespace as part of the key in %s", rest.number());
+        } else if (line.startsWith("# ")) {
+            anomalies.add("took what looks like a comment as a key in %s", rest.number());
+        }
+        return new Entry(line, 1, 0);
+    }
+
+    private static boolean isSpace(char unit) {
+        return unit == ' ' || unit == '\t';
+    }
+
+    @Override
+    public String description() {
+        return "one key per line";
+    }
+}

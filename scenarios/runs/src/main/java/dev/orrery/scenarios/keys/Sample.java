@@ -1,0 +1,32 @@
+package dev.orrery.scenarios.keys;
+
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The first lines of a file, from which its format is detected.
+ *
+ * @param lines including blank lines, so that line n has index n - 1
+ */
+record Sample(List<String> lines) {
+    private static final int MAX_LINES = 500;
+
+    static Sample of(String head) {
+        List<String> lines = head.lines().limit(MAX_LINES + 1).toList();
+        boolean lastIsCut = lines.size() > MAX_LINES || (head.length() == Decoding.HEAD_BYTES && lines.size() > 1);
+        return new Sample(lastIsCut ? lines.subList(0, lines.size() - 1) : lines);
+    }
+
+    /** Returns the lines that are neither blank nor comments. */
+    List<String> content() {
+        return lines.stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .toList();
+    }
+
+    /** Returns whether more than half of the content passes a test. */
+    boolean mostly(Predicate<String> test) {
+        List<String> content = content();
+        return 2 * content.stream().filter(test).count() > content.size();
+    }
+}
