@@ -3,6 +3,8 @@ package dev.orrery.scenarios.cli;
 import dev.orrery.scenarios.cli.options.Listing;
 import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.ListingDetails;
+import dev.orrery.scenarios.cli.output.ListingOverview;
+import dev.orrery.scenarios.cli.output.Numbers;
 import dev.orrery.scenarios.cli.output.Suggestions;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.cli.output.TextLayout;
@@ -29,10 +31,11 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "list",
         description = {
-            "Lists scenarios, systems, checks, faults and more, or those that mention some words.",
+            "Lists or searches scenarios, systems, checks, faults and more.",
             "",
-            "Systems, workloads and studies are those on the class path, with their options. Models and formats are"
-                    + " those of histories, algorithms those that place keys."
+            "Without arguments, shows the topics and a few scenarios to start with. Systems, workloads and studies"
+                    + " come from the class path, and are listed with their options. The campaign/ scenarios of"
+                    + " `orrery mutants` are shown only if you search for 'campaign', or with --json."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
@@ -50,6 +53,9 @@ final class ListCommand implements Runnable {
     /** The end of a sentence, not that of an abbreviation. */
     private static final Pattern SENTENCE_END = Pattern.compile("\\. (?=\\p{Lu})");
 
+    /** The directory of the scenarios that {@code orrery mutants} uses, and the word that asks for them. */
+    private static final String CAMPAIGN = "campaign";
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -63,14 +69,15 @@ final class ListCommand implements Runnable {
 
     @Parameters(
             completionCandidates = Kinds.class,
-            paramLabel = "KIND|WORD",
+            paramLabel = "TOPIC|WORD",
             arity = "0..*",
             description =
-                    "One of scenarios, studies, systems, workloads, checks, faults, profiles, models, formats, algorithms; by"
-                            + " default scenarios. Other words are searched for in names and descriptions.")
+                    "A topic: scenarios, studies, systems, workloads, checks, faults, measures, profiles, models,"
+                            + " formats or algorithms. Any other words are searched for in names and descriptions.")
     private List<String> arguments = List.of();
 
-    @Option(names = "--json", description = "Print all details as JSON, and nothing else.")
+    @Option(names = "--json", description = "Print all details as JSON instead of text. Without a topic or a word,"
+            + " prints all scenarios.")
     private boolean json;
 
     @Override
@@ -78,12 +85,17 @@ final class ListCommand implements Runnable {
         Optional<Listing> kind = arguments.stream().findFirst().flatMap(ListCommand::kind);
         List<String> words = arguments.subList(kind.isPresent() ? 1 : 0, arguments.size());
         PrintWriter out = spec.commandLine().getOut();
-        if (words.isEmpty()) {
+        if (arguments.isEmpty() && !json) {
+            ListingOverview.lines(Terminal.textWidth()).forEach(out::println);
+        } else if (words.isEmpty()) {
             Listing listing = kind.orElse(Listing.SCENARIOS);
             if (json) {
                 out.print(JsonText.of(listing.all()));
             } else {
-                print(listing.all(), out);
+                List<Map<String, Object>> all = listing.all();
+                List<Map<String, Object>> shown = withoutCampaign(all);
+                print(shown, out);
+                printHidden(all.size() - shown.size(), words, true, out);
             }
         } else {
             search(kind.map(List::of).orElse(List.of(Listing.values())), words, out);
@@ -121,15 +133,42 @@ final class ListCommand implements Runnable {
             out.print(JsonText.of(found.values().stream().flatMap(List::stream).toList()));
             return;
         }
+        boolean wantsCampaign =
+                words.stream().anyMatch(word -> word.toLowerCase(Locale.ROOT).contains(CAMPAIGN));
+        int hidden = 0;
         String between = "";
         for (Map.Entry<String, List<Map<String, Object>>> kind : found.entrySet()) {
+            List<Map<String, Object>> shown = wantsCampaign ? kind.getValue() : withoutCampaign(kind.getValue());
+            hidden += kind.getValue().size() - shown.size();
+            if (shown.isEmpty()) {
+                continue;
+            }
             out.print(between);
             if (kinds.size() > 1) {
                 out.println(kind.getKey() + ":");
             }
-            printNames(kind.getValue(), out);
+            printNames(shown, out);
             between = System.lineSeparator();
         }
+        printHidden(hidden, words, !between.isEmpty(), out);
+    }
+
+    private static List<Map<String, Object>> withoutCampaign(List<Map<String, Object>> items) {
+        return items.stream()
+                .filter(item -> !String.valueOf(item.get("name")).startsWith(CAMPAIGN + "/"))
+                .toList();
+    }
+
+    /** Prints how many campaign scenarios were omitted, if any, and the command that lists them. */
+    private static void printHidden(int hidden, List<String> words, boolean afterItems, PrintWriter out) {
+        if (hidden == 0) {
+            return;
+        }
+        if (afterItems) {
+            out.println();
+        }
+        String command = ("orrery list " + CAMPAIGN + " " + String.join(" ", words)).strip();
+        Terminal.printFitted(Numbers.count(hidden, "campaign scenario") + " not shown; see: " + command, out);
     }
 
     private static boolean mentions(Map<String, Object> item, List<String> words) {

@@ -1,8 +1,8 @@
 package dev.orrery.scenarios.cli;
 
+import dev.orrery.scenarios.cli.help.CommandGroup;
 import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.Terminal;
-import dev.orrery.scenarios.cli.output.TextLayout;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -10,11 +10,9 @@ import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -28,55 +26,49 @@ import picocli.CommandLine.RunLast;
 @Command(
         name = "orrery",
         description =
-                "A deterministic simulator for distributed systems: every failure can be reproduced from its seed.",
+                "A deterministic simulator for distributed systems. Run fault scenarios, reproduce any failure from"
+                        + " its seed, and report on load balance and latency.",
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
         synopsisSubcommandLabel = "COMMAND",
+        commandListHeading = "",
         footer = {
             "%nFirst steps:%n",
-            "  orrery run raft-leader-isolated --open     runs a scenario and shows its page",
-            "  orrery run bugs/raft-vote-without-log-check --seed 1",
-            "  orrery explain runs/latest                 explains why it failed",
-            "  orrery list                                lists the other scenarios",
-            "  orrery play                                shows a cluster to touch",
-            "  orrery run --help"
+            "  orrery run raft-leader-isolated --open       run a fault scenario",
+            "  orrery run bugs/raft-reads-locally --seed 1  reproduce a bug from its seed",
+            "  orrery shrink runs/latest                    reduce it to a minimal case",
+            "  orrery run load/hot-key --open               chart load balance and latency"
         },
         exitCodeOnExecutionException = ExitCode.INTERNAL)
 public final class Orrery {
 
     /** The commands, in the order of the help. */
     private static final List<Class<?>> COMMANDS = List.of(
+            NewCommand.class,
             RunCommand.class,
             SweepCommand.class,
+            ReplayCommand.class,
+            ShrinkCommand.class,
+            ExplainCommand.class,
             BalanceCommand.class,
+            ReportCommand.class,
+            ListCommand.class,
+            ValidateCommand.class,
+            ViewCommand.class,
             CompareCommand.class,
             AssessCommand.class,
-            ExplainCommand.class,
-            ShrinkCommand.class,
-            CheckCommand.class,
-            PlayCommand.class,
-            ListCommand.class,
-            MaelstromCommand.class,
-            NewCommand.class,
-            ValidateCommand.class,
-            ReplayCommand.class,
             DiffCommand.class,
-            ReportCommand.class,
-            ViewCommand.class,
+            CheckCommand.class,
             ExportCommand.class,
+            PlaceCommand.class,
+            PlayCommand.class,
+            MaelstromCommand.class,
             MutantsCommand.class,
             SchemaCommand.class,
-            PlaceCommand.class,
-            BenchCommand.class,
-            GalleryCommand.class,
+            CompletionCommand.class,
             HelpCommand.class,
-            CompletionCommand.class);
-
-    /** The number of commands that the help describes; it only names the others. */
-    private static final int DESCRIBED = 10;
-
-    /** The commands that only the development of Orrery needs. */
-    private static final List<String> OF_DEVELOPERS = List.of("bench", "gallery");
+            BenchCommand.class,
+            GalleryCommand.class);
 
     /** The mask for the type of a file in its POSIX mode, and two types. */
     private static final int FILE_TYPE = 0xF000;
@@ -179,21 +171,19 @@ public final class Orrery {
         return new RunLast().execute(parsed);
     }
 
+    /** Returns the command list of the help: the commands for the three main uses, and then all others. */
     private static String commands(Help help) {
-        Map<String, Help> described = new LinkedHashMap<>(help.subcommands());
-        List<String> others = described.keySet().stream().skip(DESCRIBED).toList();
-        others.forEach(described::remove);
-        String more =
-                others.stream().filter(name -> !OF_DEVELOPERS.contains(name)).collect(Collectors.joining(", "));
-        return help.commandList(described)
-                + (others.isEmpty()
-                        ? ""
-                        : System.lineSeparator()
-                                + TextLayout.wrapAll(
-                                        "More, which 'orrery help COMMAND' describes: " + more
-                                                + "\n\nFor the development of Orrery itself: "
-                                                + String.join(", ", OF_DEVELOPERS) + "\n",
-                                        help.commandSpec().usageMessage().width()));
+        List<CommandGroup> uses = List.of(
+                new CommandGroup("Run fault scenarios written in YAML", List.of("new", "run", "sweep")),
+                new CommandGroup("Reproduce a bug from its seed", List.of("replay", "shrink", "explain")),
+                new CommandGroup("Report on load balance and latency", List.of("balance", "report")));
+        List<String> others = new ArrayList<>(help.subcommands().keySet());
+        StringBuilder text = new StringBuilder();
+        for (CommandGroup use : uses) {
+            text.append(use.text(help));
+            others.removeAll(use.names());
+        }
+        return text + new CommandGroup("Other commands", others).text(help);
     }
 
     private static @Nullable Class<?> named(String word) {

@@ -1,0 +1,73 @@
+package dev.orrery.scenarios.cli.output;
+
+import dev.orrery.scenarios.cli.options.Listing;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The one-screen output of {@code orrery list} without arguments: the topics, and a few scenarios to start with. */
+public final class ListingOverview {
+    /** The column at which a description starts, after the indentation. */
+    private static final int COLUMN = 34;
+
+    private static final List<Section> STARTERS = List.of(
+            new Section(
+                    "Run a fault scenario (orrery run NAME):",
+                    List.of(
+                            new Entry("raft-leader-isolated", "A partition isolates the Raft leader"),
+                            new Entry("raft-nemesis", "Raft under random faults of every kind"),
+                            new Entry("locks/redlock-clock-jump", "A clock jump breaks Redlock"))),
+            new Section(
+                    "Reproduce a bug from a seed (orrery sweep NAME, then orrery run NAME --seed N):",
+                    List.of(
+                            new Entry("bugs/raft-vote-without-log-check", "A planted bug loses committed entries"),
+                            new Entry("bugs/raft-reads-locally", "A planted bug causes stale reads"))),
+            new Section(
+                    "Report on load balance and latency (orrery run NAME --open):",
+                    List.of(
+                            new Entry("ring-churn", "Servers join and leave a hash ring"),
+                            new Entry("load/hot-key", "One key gets 90% of all requests"),
+                            new Entry("vnode-sweep", "Load balance by number of virtual nodes"))));
+
+    private record Entry(String name, String description) {}
+
+    private record Section(String heading, List<Entry> entries) {}
+
+    private ListingOverview() {}
+
+    /** Returns the lines of the overview, for a width in columns. Reads no scenario. */
+    public static List<String> lines(int width) {
+        List<Entry> topics = new ArrayList<>();
+        for (Listing topic : Listing.values()) {
+            topics.add(new Entry("orrery list " + topic, describe(topic)));
+        }
+        List<String> lines = new ArrayList<>();
+        add(new Section("Topics:", topics), width, lines);
+        STARTERS.forEach(section -> add(section, width, lines));
+        lines.addAll(TextLayout.wrap("To search all topics, add words, for example: orrery list zone lost", width));
+        return lines;
+    }
+
+    private static void add(Section section, int width, List<String> lines) {
+        lines.addAll(TextLayout.wrap(section.heading(), width));
+        for (Entry entry : section.entries()) {
+            lines.addAll(TextLayout.entry(TextLayout.INDENT, COLUMN, entry.name(), entry.description(), width));
+        }
+        lines.add("");
+    }
+
+    private static String describe(Listing topic) {
+        return switch (topic) {
+            case SCENARIOS -> "Bundled scenarios to run or copy";
+            case STUDIES -> "Experiments that produce tables and charts";
+            case SYSTEMS -> "Systems to simulate, with their options";
+            case WORKLOADS -> "Operations that clients can send";
+            case CHECKS -> "Properties that a run must satisfy";
+            case FAULTS -> "Faults that a scenario can inject";
+            case MEASURES -> "Metrics that thresholds can limit";
+            case PROFILES -> "Presets for real products and environments";
+            case MODELS -> "Data models for orrery check";
+            case FORMATS -> "History formats for check and export";
+            case ALGORITHMS -> "Hashing algorithms for balance and place";
+        };
+    }
+}
