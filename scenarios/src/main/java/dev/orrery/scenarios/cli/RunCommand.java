@@ -38,21 +38,21 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "run",
         description = {
-            "Runs a scenario once, and checks it.",
+            "Runs a scenario once and checks it.",
             "",
-            "The result is written to a folder, with a page that shows the run."
+            "The result and an HTML report are written to a run directory."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            " 0:all checks pass, or failed as the scenario expects",
+            " 0:all checks passed, or failed as the scenario expects",
             " 1:a check failed, a threshold was missed, or the system under test threw an exception",
-            " 2:the command line or the scenario is wrong, or a file cannot be written",
+            " 2:the command line or the scenario is invalid, or a file cannot be written",
             " 3:inconclusive: there was nothing to check, or a check gave up",
-            " 4:not deterministic: the repeated run differs",
-            "70:internal error of orrery",
+            " 4:not deterministic: the replayed run differs",
+            "70:internal error in Orrery",
             "130:interrupted"
         },
         footer = {
@@ -72,37 +72,37 @@ final class RunCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "SCENARIO",
-            description = "The name of a bundled scenario or study, a file, or - for standard input.")
+            description = "A scenario file, the name of a bundled scenario or study, or - for standard input.")
     private String scenario = "";
 
     @Option(
             names = "--seed",
             paramLabel = "N",
             converter = Converters.ToSeed.class,
-            description = "The seed of the run: 64 bits, decimal or 0x…. By default that of the scenario, otherwise a"
-                    + " random one.")
+            description = "The seed of the run: a 64-bit integer, decimal or 0x…. Default: the scenario's seed, or"
+                    + " else a random seed.")
     private @Nullable Seed seed;
 
     @Option(
             names = ScenarioArgument.SYSTEM,
             paramLabel = "NAME",
             split = ",",
-            description = "Run the scenario on another system. Several systems, separated by commas, run with the"
-                    + " same seed and are compared; `orrery compare` does so with many seeds.")
+            description = "Run the scenario on another system. Specify several, separated by commas, to compare them"
+                    + " with the same seed. To compare them over many seeds, use `orrery compare`.")
     private List<String> systems = List.of();
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "runs",
-            description = "The folder of all runs; this one is written to DIR/<scenario>/<seed>. By default"
+            description = "The output directory. The run is written to DIR/<scenario>/<seed>. Default:"
                     + " ${DEFAULT-VALUE}.")
     private Path out = Path.of("runs");
 
-    @Option(names = "--trace", description = "Write all events to trace.jsonl. For a failed run this is the default.")
+    @Option(names = "--trace", description = "Write all events to trace.jsonl. This is the default for a failed run.")
     private boolean trace;
 
-    @Option(names = "--json", description = "Print the result as JSON, and nothing else.")
+    @Option(names = "--json", description = "Print the result as JSON instead of text.")
     private boolean json;
 
     @Option(names = "--keep-going", description = "Continue after the first violation.")
@@ -110,13 +110,14 @@ final class RunCommand implements Callable<Integer> {
 
     @Option(
             names = "--paranoid",
-            description = "Detect messages that are changed after they were sent, run twice, and compare all events.")
+            description = "Detect messages that are modified after they are sent. Also run twice and compare all"
+                    + " events.")
     private boolean paranoid;
 
     @Option(
             names = "--blind",
             description =
-                    "Use only the clients' observations, and ignore the linearization points that the system reports.")
+                    "Use only what clients observed, and ignore the linearization points that the system reports.")
     private boolean blind;
 
     @Option(
@@ -124,7 +125,7 @@ final class RunCommand implements Callable<Integer> {
             description = "Also write each chart to charts/, as a light and a dark PNG, as SVG and as CSV.")
     private boolean charts;
 
-    @Option(names = "--open", description = "Show the report in the desktop's browser.")
+    @Option(names = "--open", description = "Open the HTML report in your browser.")
     private boolean open;
 
     @Mixin
@@ -174,7 +175,8 @@ final class RunCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(),
                     "'" + scenario
-                            + "' is a study, which takes only --set, --seed, --out, --json, --charts, --open and --quiet");
+                            + "' is a study, which accepts only --set, --seed, --out, --json, --charts, --open and"
+                            + " --quiet");
         }
         Seed root = seedOr(study.seed());
         CommandOutput output = outputOptions.of(spec.commandLine(), json);
@@ -202,7 +204,7 @@ final class RunCommand implements Callable<Integer> {
                 Reproduction reproduction = ordered.reproduction(folder.path(), root, run.options());
                 try {
                     FinishedRun finished = run.run(ordered.subject(), root, folder, reproduction, interruption);
-                    output.end(finished.result(), folder, reproduction);
+                    output.end(ordered.subject(), finished.result(), folder, reproduction);
                     output.printException(finished.broken());
                     if (open) {
                         output.open(folder);

@@ -34,7 +34,7 @@ public final class RunOutput {
     }
 
     /** Prints the result of a run whose folder is complete. */
-    public void end(RunResult result, RunFolder folder, Reproduction reproduction) {
+    public void end(Subject subject, RunResult result, RunFolder folder, Reproduction reproduction) {
         if (output.json()) {
             ResultJson.DOCUMENT.write(new ResultDocument(result, reproduction.anywhere()), output.out());
             output.out().flush();
@@ -42,8 +42,10 @@ public final class RunOutput {
         }
         if (!output.quiet()) {
             output.print(RunSummary.body(result, output.symbols()));
+            output.print(RunSummary.skippedThresholds(subject.scenario(), result));
         }
         if (output.verbose()) {
+            output.print(RunSummary.reasonsNotExercised(result, output.symbols()));
             result.notices().forEach(notice -> output.printField("note", notice));
         }
         output.print(RunSummary.warnings(result, output.symbols()));
@@ -75,7 +77,7 @@ public final class RunOutput {
         if (Files.notExists(report)) {
             output.report("orrery: the run has no report");
         } else if (!Browser.open(report)) {
-            output.report("orrery: found no browser to open; the report is " + report.toAbsolutePath());
+            output.report("orrery: no browser found; the report is at " + report.toAbsolutePath());
         }
     }
 

@@ -110,6 +110,30 @@ final class RunSummary {
         return summary.lines;
     }
 
+    /** Returns a line with the reason for each check that {@link #body} only lists as not exercised. */
+    static List<String> reasonsNotExercised(RunResult result, StatusSymbols symbols) {
+        List<CheckVerdict> checks = groupedChecks(result);
+        int width = longestName(checks);
+        return checks.stream()
+                .map(check ->
+                        INDENT + symbols.unviolated(TextLayout.padded(check.name(), width), "", check.notExercised()))
+                .toList();
+    }
+
+    /** Returns a line if the scenario has thresholds and the run stopped before they were evaluated. */
+    static List<String> skippedThresholds(Scenario scenario, RunResult result) {
+        if (scenario.thresholds().isEmpty() || !result.thresholds().isEmpty()) {
+            return List.of();
+        }
+        boolean stoppedAtViolation = result.outcome().verdict() == Verdict.FAIL
+                && !result.outcome().interrupted()
+                && !result.source().keepGoing();
+        return List.of(TextLayout.field(
+                "thresholds",
+                "not evaluated, because the run "
+                        + (stoppedAtViolation ? "stopped at a violation (see --keep-going)" : "ended early")));
+    }
+
     /** Returns the lines directly above the verdict: the faults that the run did not test. */
     static List<String> warnings(RunResult result, StatusSymbols symbols) {
         return symbols.warnings(
@@ -162,11 +186,12 @@ final class RunSummary {
     }
 
     private void addChecks() {
-        int width = result.checks().stream()
-                .mapToInt(check -> check.name().length())
-                .max()
-                .orElse(0);
-        for (CheckVerdict check : result.checks()) {
+        List<CheckVerdict> grouped = groupedChecks(result);
+        List<CheckVerdict> listed = result.checks().stream()
+                .filter(check -> !grouped.contains(check))
+                .toList();
+        int width = longestName(listed);
+        for (CheckVerdict check : listed) {
             String name = TextLayout.padded(check.name(), width);
             switch (check.verdict()) {
                 case PASS -> lines.add(INDENT + symbols.unviolated(name, check.message(), check.notExercised()));
@@ -177,6 +202,20 @@ final class RunSummary {
                 }
             }
         }
+        if (!grouped.isEmpty()) {
+            lines.add(INDENT + symbols.notExercised() + " not exercised (-v shows why): "
+                    + grouped.stream().map(CheckVerdict::name).collect(Collectors.joining(", ")));
+        }
+    }
+
+    /** Returns the unexercised checks that share a line. If there is only one, it keeps its line and its reason. */
+    private static List<CheckVerdict> groupedChecks(RunResult result) {
+        List<CheckVerdict> checks = result.notExercised();
+        return checks.size() > 1 ? checks : List.of();
+    }
+
+    private static int longestName(List<CheckVerdict> checks) {
+        return checks.stream().mapToInt(check -> check.name().length()).max().orElse(0);
     }
 
     private static String place(CheckVerdict check) {
@@ -240,7 +279,7 @@ final class RunSummary {
         if (longest.size() > MAX_LISTED) {
             addFigure(
                     "",
-                    "and " + Numbers.count(longest.size() - MAX_LISTED, "time") + " for at most "
+                    "and " + Numbers.count(longest.size() - MAX_LISTED, "more outage") + " of at most "
                             + Durations.brief(longest.get(MAX_LISTED).length()));
         }
     }
@@ -256,7 +295,7 @@ final class RunSummary {
                         + (faults.size() > MAX_LISTED
                                 ? Numbers.count(faults.size(), "fault")
                                 : String.join(", ", faults));
-        return Durations.brief(outage.length()) + " from " + Durations.brief(outage.from()) + " on"
+        return Durations.brief(outage.length()) + " starting at " + Durations.brief(outage.from())
                 + (outage.isTotal() ? "" : " for " + outage.scope()) + during
                 + (outage.end().isEmpty() ? "" : "; ended " + outage.end());
     }
@@ -292,7 +331,7 @@ final class RunSummary {
                     Numbers.count(attempts.operations() + attempts.retries()) + ", of which " + attempts.retryPercent()
                             + "% were retries; " + attempts.retryPercent(worst) + "% at "
                             + Durations.brief(worst * attempts.windowNanos()) + "; up to "
-                            + Numbers.count(attempts.most()) + " for an operation");
+                            + Numbers.count(attempts.most()) + " per operation");
         }
         if (!result.goals().isEmpty()) {
             addFigure("goals", result.goals().stream().map(RunSummary::goal).collect(Collectors.joining(", ")));
@@ -332,7 +371,7 @@ final class RunSummary {
                     "moved",
                     balance.movedPercent() + "% of " + balance.item() + " in "
                             + Numbers.count(balance.changes().size(), "membership change")
-                            + "; an even placement moves " + balance.minimumPercent() + "%");
+                            + "; a balanced placement would move " + balance.minimumPercent() + "%");
         }
     }
 
@@ -406,7 +445,7 @@ final class RunSummary {
                             .map(kind -> Numbers.count(kind.getValue()) + " " + kind.getKey())
                             .collect(Collectors.joining(", ")));
         }
-        result.atOnce().forEach(notice -> addFigure("at once", notice));
+        result.atOnce().forEach(notice -> addFigure(notice.contains("holder") ? "two holders" : "two leaders", notice));
         addSome("not fired", plan.skipped());
         addSome("held back", plan.heldBack());
     }

@@ -1,0 +1,85 @@
+package dev.orrery.scenarios.cli;
+
+import static dev.orrery.scenarios.cli.CommandLineRun.orrery;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the lines of a run's summary about unexercised checks, skipped thresholds and overlapping leaders. */
+final class SummaryLinesTest {
+    private static final String WRITES = """
+        name: writes
+        system: {name: raft-kv, nodes: 3}
+        seed: 1
+        duration: 1s
+        workload: {name: register, mix: {write: 1}}
+        checks: [election-safety, linearizable, lease-safety]
+        """;
+
+    private static final String BUG = "bugs/raft-vote-without-log-check-shrunk";
+    private static final String THRESHOLD = "thresholds={unavailable: '< 1h'}";
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    @Test
+    void unexercisedChecksShareOneLine() throws IOException {
+        assertEquals(
+                List.of("- not exercised (-v shows why): linearizable, lease-safety"),
+                run(writes()).stream().filter(line -> line.startsWith("- ")).toList());
+    }
+
+    @Test
+    void verboseSummaryGivesTheReasons() throws IOException {
+        List<String> lines = run(writes(), "-v");
+        assertTrue(lines.contains("- linearizable not exercised: no read completed"), lines::toString);
+        assertTrue(lines.stream().anyMatch(line -> line.startsWith("- lease-safety not exercised: ")));
+    }
+
+    @Test
+    void singleUnexercisedCheckKeepsItsReason() throws IOException {
+        List<String> lines = run(writes(), "--set", "checks=[election-safety, linearizable]");
+        assertTrue(lines.contains("- linearizable not exercised: no read completed"), lines::toString);
+    }
+
+    @Test
+    void runThatStopsAtAViolationSaysThatThresholdsWereSkipped() {
+        String skipped = "thresholds not evaluated, because the run stopped at a violation (see --keep-going)";
+        assertTrue(run(BUG, "--set", THRESHOLD).contains(skipped));
+        assertFalse(run(BUG).contains(skipped));
+    }
+
+    @Test
+    void runThatReachesItsEndDoesNotSayThatThresholdsWereSkipped() throws IOException {
+        assertFalse(run(writes(), "--set", THRESHOLD).toString().contains("not evaluated"));
+    }
+
+    @Test
+    void overlappingLeadersAreLabelledTwoLeaders() {
+        List<String> lines = run("raft-leader-isolated", "--seed", "1", "--set", "system.options.check-quorum=false");
+        assertTrue(lines.stream().anyMatch(line -> line.startsWith("two leaders n")), lines::toString);
+    }
+
+    private String writes() throws IOException {
+        return Files.writeString(folder.resolve("writes.yaml"), WRITES).toString();
+    }
+
+    /** Returns the lines of a run's summary, with single spaces between words. */
+    private List<String> run(String scenario, String... options) {
+        List<String> words = new ArrayList<>(List.of("run", scenario, "--out", folder.toString()));
+        words.addAll(List.of(options));
+        return orrery(words.toArray(String[]::new))
+                .out()
+                .lines()
+                .map(line -> line.strip().replaceAll(" +", " "))
+                .toList();
+    }
+}
