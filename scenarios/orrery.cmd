@@ -21,12 +21,12 @@ for /f %%s in ('powershell -NoProfile -Command "$root = Split-Path $env:here.Tri
 if not defined stale goto run
 
 where mvn >nul 2>nul || goto no_maven
-echo orrery: building the program; the first time it also fetches what it needs, which takes a few minutes ... 1>&2
+echo orrery: building the program; the first build also downloads dependencies and takes a few minutes ... 1>&2
 pushd "%here%.."
 call mvn -q -B -ntp -Dquick -Dmaven.test.skip=true -pl scenarios -am package 1>&2
 if errorlevel 1 (
     popd
-    echo orrery: the build failed; its messages are above 1>&2
+    echo orrery: the build failed; see the messages above 1>&2
     exit /b 70
 )
 popd
@@ -41,9 +41,9 @@ if defined CLASSPATH set "jar=%jar%;%CLASSPATH%"
 exit /b %errorlevel%
 
 :no_java
-echo orrery: Java 17 or later is needed; set JAVA_HOME, or install it from https://adoptium.net 1>&2
+echo orrery: Java 17 or later is required; set JAVA_HOME, or install it from https://adoptium.net 1>&2
 exit /b 70
 
 :no_maven
-echo orrery: Maven 3.8 or later is needed to build the program: https://maven.apache.org/install.html 1>&2
+echo orrery: Maven 3.8 or later is required to build the program: https://maven.apache.org/install.html 1>&2
 exit /b 70

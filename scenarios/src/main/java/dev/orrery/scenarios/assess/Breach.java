@@ -30,7 +30,7 @@ public record Breach(Comparison.Failure failure, List<String> reasons) {
         Stream<String> thresholds = result.thresholds().stream()
                 .filter(threshold -> threshold.verdict() == Verdict.FAIL)
                 .map(threshold ->
-                        threshold.name() + ": " + threshold.value() + ", with the limit " + threshold.limit());
+                        threshold.name() + ": " + threshold.value() + ", limit " + threshold.limit());
         return new Breach(failure, Stream.concat(checks, thresholds).toList());
     }
 

@@ -85,7 +85,7 @@ public record Situation(String name, String faults, int load, long peak, List<St
 
     /** Returns a cluster to which nothing happens, for as long as the situations last; empty if it plans something for later. */
     public static Optional<Variant> usual(Subject cluster) {
-        return with("as it is", cluster, List.of());
+        return with("baseline", cluster, List.of());
     }
 
     /** Returns a cluster in this situation, once for each zone if it concerns zones; nothing if its system cannot get there. */

@@ -85,7 +85,7 @@ public final class BalanceAnalysis {
     private void tryFailures(Progress progress) {
         Members nodes = current.nodes();
         if (nodes.size() == 1) {
-            untriedFailures.add("only one node is active, so all requests fail or go to a backup server if it fails");
+            untriedFailures.add("only one node is active, so if it fails, all requests fail or go to a backup server");
             return;
         }
         List<Member> busiestFirst = IntStream.range(0, nodes.size())

@@ -98,10 +98,10 @@ final class BalancePage {
     }
 
     private void load() {
-        page.section("load", "How even is the load?");
+        page.section("load", "How balanced is the load?");
         page.note(
-                "Load is what a node gets, divided by its fair share by weight. At 1.00x, a node has exactly its share."
-                        + " Max/mean is the highest load of any node.");
+                "Load is the amount that a node receives, divided by its fair share by weight. At 1.00x, a node has"
+                        + " exactly its fair share. Max/mean is the highest load of any node.");
         chart(plots.load());
         table(tables.nodes(MAX_ROWS), MAX_ROWS);
         table(tables.balance(), MAX_ROWS);
@@ -109,7 +109,7 @@ final class BalancePage {
     }
 
     private void hotKeys() {
-        page.section("hot-keys", "How much is caused by hot keys?");
+        page.section("hot-keys", "How much of the imbalance do hot keys cause?");
         paragraphs(List.of(String.join(" ", findings.hotKeys())));
         if (analysis.input.keys().requests() > analysis.input.keys().size()) {
             page.table(tables.hotKeys().table(10));
@@ -119,15 +119,16 @@ final class BalancePage {
 
     private void changes() {
         page.section("changes", "What moves when nodes change?");
-        page.note("A moved key is a cache miss, or data to copy. The theoretical minimum is what a perfectly balanced"
-                + " placement must move, so a placement that gives a node less than its share can be below it.");
+        page.note("A moved key means a cache miss or data to copy. The theoretical minimum is what a perfectly"
+                + " balanced placement must move, so a placement that gives a node less than its share can be below"
+                + " it.");
         plots.moved().ifPresent(this::chart);
         if (!analysis.changes.isEmpty()) {
             table(tables.changes(), MAX_ROWS);
         }
         analysis.untriedChanges.forEach(reason -> page.note("Not tried: " + reason + "."));
         for (WhatIf change : analysis.changes) {
-            details("From and to: " + change.name(), BalanceTables.transfers("moves", "change", List.of(change)));
+            details("Moves between nodes: " + change.name(), BalanceTables.transfers("moves", "change", List.of(change)));
         }
         if (analysis.input.then() != null) {
             page.markup().element("h3", "Load after the change");
@@ -137,7 +138,7 @@ final class BalancePage {
     }
 
     private void failures() {
-        page.section("failures", "Who takes the load in a failure?");
+        page.section("failures", "Which nodes take the load after a failure?");
         paragraphs(findings.failures());
         plots.failure().ifPresent(this::chart);
         if (!analysis.failures.isEmpty()) {
@@ -156,9 +157,9 @@ final class BalancePage {
         page.note(
                 "Each algorithm placed the same keys on the same nodes, with its default settings. Differences between "
                         + times(analysis.skew.low()) + " and " + times(analysis.skew.high())
-                        + " are luck, and may reverse with other"
-                        + " keys. A disruptive algorithm moves many keys between nodes that did not change, and ranks last. HAProxy"
-                        + " does so only if its servers have no fixed id."
+                        + " are due to chance and may reverse with other keys. A disruptive algorithm moves many"
+                        + " keys between nodes that did not change, and ranks last. HAProxy does so only if its"
+                        + " servers have no fixed id."
                         + (analysis.current.size() > Assignment.SAMPLE
                                 ? " Moved keys were measured on the first " + Format.count(Assignment.SAMPLE)
                                         + " distinct keys."

@@ -159,7 +159,7 @@ record BalanceTables(BalanceAnalysis analysis) {
                         of(moved -> recipient(moved).map(Map.Entry::getKey).orElse(null)))
                 .column(
                         "recipientFraction",
-                        "its part",
+                        "recipient's part",
                         FRACTION,
                         of(moved -> recipient(moved)
                                 .map(node -> (double) node.getValue() / Math.max(1, moved.requests()))

@@ -124,7 +124,7 @@ final class Recommendation {
         }
         String cause = analysis.skew.floor() > target
                 ? "no algorithm gets below " + times(analysis.skew.floor()) + " while each "
-                        + (analysis.hasGroups() ? "group" : "key") + " has one node"
+                        + (analysis.hasGroups() ? "group" : "key") + " is on one node"
                 : now > reachable
                         ? "several of them happen to share "
                                 + analysis.usage().requests().mostLoaded()
@@ -170,7 +170,7 @@ final class Recommendation {
                         doublings(1).subList(0, 8),
                         NGINX_POINTS_PER_WEIGHT,
                         factor -> placement.with(NodeChange.scaled(nodes, factor)),
-                        factor -> "Multiply every weight by " + factor + " to get more points on the ring");
+                        factor -> "Multiply every weight by " + factor + " to get more virtual nodes on the ring");
             case ENVOY ->
                 analysis.input.description().contains("maglev")
                         ? Optional.empty()
@@ -248,7 +248,7 @@ final class Recommendation {
         double result = tried.usage().requests().maxOverMean();
         double moved = new Movement(analysis.current, tried).fractionOfKeys();
         return now - result < SMALL_GAIN && moved > LARGE_MOVE
-                ? advice + " only when you can afford to move " + percent(moved) + " of the keys, because it merely "
+                ? advice + " only if you can afford to move " + percent(moved) + " of the keys, because it only "
                         + lowers(result) + "."
                 : advice + ", which " + lowers(result) + " and moves " + percent(moved) + " of the keys once"
                         + rest(result);

@@ -49,8 +49,8 @@ public record Threshold(String metric, double limit) {
             }
         }
         throw new IllegalArgumentException(
-                "'" + text + "' is not a threshold; write a max/mean of at least 1, such as 1.25 (for"
-                        + " requests), keys=1.1, bytes=1.5 or replicas=1.2, or a percentage of keys, such as moved=10%");
+                "'" + text + "' is not a threshold. Use a max/mean of at least 1, such as 1.25 (for requests),"
+                        + " keys=1.1, bytes=1.5 or replicas=1.2, or a percentage of keys, such as moved=10%");
     }
 
     /**
@@ -84,7 +84,7 @@ public record Threshold(String metric, double limit) {
         if (verdicts.isEmpty()) {
             throw new IllegalArgumentException("the threshold on " + metric + " cannot be checked: "
                     + switch (metric) {
-                        case MOVED -> "no change was tried; give one with --then";
+                        case MOVED -> "no change was tried; specify one with --then";
                         case "bytes" -> "the key file has no sizes; specify their column with --bytes-field";
                         default -> "each key has one node; add --replicas";
                     });

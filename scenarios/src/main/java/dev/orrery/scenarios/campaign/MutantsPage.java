@@ -10,8 +10,8 @@ public final class MutantsPage {
             <!-- Generated from the code; do not edit. `scenarios/orrery mutants --markdown > algorithms/MUTANTS.md` \
             regenerates it. -->
 
-            Each of these bugs is one wrong decision in a correct algorithm. The option `mutant` of its system plants it:
-            `mutant: R20`. `orrery mutants` tests whether the checks find them all.
+            Each planted bug is one wrong decision in a correct algorithm. To plant it, set the system's
+            `mutant` option: `mutant: R20`. Run `orrery mutants` to test whether the checks find them all.
             """;
 
     private MutantsPage() {}

@@ -53,19 +53,20 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "assess",
         description = {
-            "Shows what clients of your cluster notice if something goes wrong, and what helps.",
+            "Tests a cluster against common failure modes, and suggests fixes.",
             "",
-            "The cluster of a scenario meets one situation after the other: its leader or a zone is lost, a disk is slow or full,"
-                    + " clocks are wrong, all servers are restarted, the load grows. Faults of the scenario's own are left out. Where clients notice something, values that may help are tried."
+            "Runs the scenario's cluster through a series of failure modes: the loss of the leader or a zone, a slow"
+                    + " or full disk, clock skew, a rolling restart, and higher load. The scenario's own faults are"
+                    + " ignored. Where clients are affected, settings that may reduce the impact are tried."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            " 0:no check or threshold failed in any situation",
+            " 0:no check or threshold failed in any failure mode",
             " 1:a check or a threshold failed",
-            " 2:the command line or the scenario is wrong, or a file cannot be written",
+            " 2:the command line or the scenario is invalid, or a file cannot be written",
             " 3:inconclusive: no run failed, but some had no verdict",
             "130:interrupted"
         },
@@ -74,7 +75,7 @@ import picocli.CommandLine.Spec;
             "  orrery assess my-cluster.yaml",
             "  orrery assess my-cluster.yaml --set system.nodes=3 --seeds 30 --open",
             "",
-            "A cluster in six lines; `orrery list profiles` shows other products and places:%n",
+            "An example cluster (`orrery list profiles` shows other products and networks):%n",
             "  name: my-cluster",
             "  system: {like: etcd-3.5, nodes: 5}",
             "  profile: aws-three-zones",
@@ -88,7 +89,8 @@ final class AssessCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "CLUSTER",
-            description = "A scenario with the cluster and its usual load: a file, or a bundled one.")
+            description = "A scenario with the cluster and its normal load: a file, or the name of a bundled"
+                    + " scenario.")
     private String cluster = "";
 
     @Mixin
@@ -99,23 +101,23 @@ final class AssessCommand implements Callable<Integer> {
             paramLabel = "SEEDS",
             defaultValue = "12",
             converter = Converters.ToSeedRange.class,
-            description = "The number of runs for each situation, or a range of seeds. By default ${DEFAULT-VALUE}.")
+            description = "The number of runs per failure mode, or a range of seeds. Default: ${DEFAULT-VALUE}.")
     private SeedRange seeds = SeedRange.parse("12");
 
-    @Option(names = "--jobs", paramLabel = "N", description = "The number of threads. By default one for each core.")
+    @Option(names = "--jobs", paramLabel = "N", description = "The number of threads. Default: one per core.")
     private int jobs = Runtime.getRuntime().availableProcessors();
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "runs",
-            description = "The folder of all runs, in which the page is written. By default ${DEFAULT-VALUE}.")
+            description = "The output directory for the HTML report. Default: ${DEFAULT-VALUE}.")
     private Path out = Path.of("runs");
 
-    @Option(names = "--json", description = "Print the assessment as JSON, and nothing else.")
+    @Option(names = "--json", description = "Print the assessment as JSON instead of text.")
     private boolean json;
 
-    @Option(names = "--open", description = "Show the page in the desktop's browser.")
+    @Option(names = "--open", description = "Open the HTML report in your browser.")
     private boolean open;
 
     @Mixin
@@ -129,7 +131,7 @@ final class AssessCommand implements Callable<Integer> {
         if (cluster.equals(ScenarioSource.STANDARD_INPUT)) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "an assessment cannot read standard input, from which its runs could not be reproduced: name a file");
+                    "assess cannot read standard input, because its runs could not be reproduced; specify a file");
         }
         ScenarioText file = ScenarioText.read(spec.commandLine(), cluster);
         Overrides overrides = override.values(spec.commandLine());
@@ -143,7 +145,8 @@ final class AssessCommand implements Callable<Integer> {
                         () -> new ParameterException(
                                 spec.commandLine(),
                                 "'" + cluster
-                                        + "' plans something for a time after the assessment, or for its own faults: leave that out"));
+                                        + "' has settings that apply after the assessment ends, or that depend on"
+                                        + " its own faults; remove them"));
         CommandOutput output = outputOptions.of(spec.commandLine(), json);
         Map<Variant, Situation> situations = new LinkedHashMap<>();
         List<Variant> variants = new ArrayList<>(List.of(usual));
@@ -215,10 +218,10 @@ final class AssessCommand implements Callable<Integer> {
             return List.of();
         }
         Comparison comparison = run(
-                variants, "seeds, with what may help if " + finding.variant().name(), output, interruption);
+                variants, "seeds, trying mitigations for: " + finding.variant().name(), output, interruption);
         if (comparison.done() < comparison.minSeeds() && !interruption.isRequested()) {
-            output.report(Numbers.count(comparison.done(), "seed") + " cannot show what helps if "
-                    + finding.variant().name() + ": use --seeds " + comparison.minSeeds());
+            output.report(Numbers.count(comparison.done(), "seed") + " cannot show which mitigations work for '"
+                    + finding.variant().name() + "': use --seeds " + comparison.minSeeds());
         }
         List<String> better = comparison.results().stream()
                 .filter(result ->
@@ -265,7 +268,7 @@ final class AssessCommand implements Callable<Integer> {
             output.printField("report", page.toString());
         }
         if (open && !Browser.open(page)) {
-            output.report("orrery: found no browser");
+            output.report("orrery: no browser found");
         }
     }
 
@@ -286,10 +289,11 @@ final class AssessCommand implements Callable<Integer> {
                 "The system is " + scenario.system().provider().name()
                         + (product.isEmpty() ? "" : " like " + product) + ", with "
                         + scenario.system().nodes().size() + " servers.",
-                "A fault lasts " + Durations.format(Situation.faultNanos(argument.subject()))
-                        + ". If clients get no answer for as long, the cluster does not recover by itself.",
-                "Each figure is the average of " + seeds.count() + " runs, except that of the worst one.",
-                "Without an answer: the longest time in which no client got one. Errors: operations that failed or have no known result, beyond those of the cluster as it is."
-                        + " Those include the time before it had a leader.");
+                "Each fault lasts " + Durations.format(Situation.faultNanos(argument.subject()))
+                        + ". An outage of that length means that the cluster does not recover by itself.",
+                "Each result is the mean of " + seeds.count() + " runs, except for the worst outage.",
+                "Outage: the longest time in which no client got a response. Errors: operations that failed or have"
+                        + " an unknown outcome, in excess of the baseline. The baseline's errors include the time"
+                        + " before the first leader was elected.");
     }
 }

@@ -84,15 +84,15 @@ final class BalanceCommand implements Callable<Integer> {
     @Option(
             names = "--requests-field",
             paramLabel = "NAME",
-            description = "The column with the number of requests that a row stands for, or none. By default a column"
-                    + " named requests, count or hits; without one, each row is one request.")
+            description = "The column with each row's request count, or none. Default: a column named requests,"
+                    + " count or hits. Without such a column, each row is one request.")
     private @Nullable String requestsField;
 
     @Option(
             names = "--bytes-field",
             paramLabel = "NAME",
             description =
-                    "The column with the bytes that a row transferred, or none. By default a column named bytes or size.")
+                    "The column with each row's transferred bytes, or none. Default: a column named bytes or size.")
     private @Nullable String bytesField;
 
     @Option(
@@ -106,20 +106,21 @@ final class BalanceCommand implements Callable<Integer> {
     @Option(names = "--no-ranking", description = "Measure only your algorithm, which is faster.")
     private boolean noRanking;
 
-    @Option(names = "--no-charts", description = "Do not write the charts as files. The HTML report still has them.")
+    @Option(names = "--no-charts", description = "Do not write chart files. The HTML report still contains the"
+            + " charts.")
     private boolean noCharts;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "runs/balance",
-            description = "The directory for the report. By default ${DEFAULT-VALUE}.")
+            description = "The directory for the report. Default: ${DEFAULT-VALUE}.")
     private Path out = Path.of("");
 
-    @Option(names = "--json", description = "Print the report as JSON, and nothing else.")
+    @Option(names = "--json", description = "Print the report as JSON instead of text.")
     private boolean json;
 
-    @Option(names = "--open", description = "Show the HTML report in the desktop's browser.")
+    @Option(names = "--open", description = "Open the HTML report in your browser.")
     private boolean open;
 
     @Mixin
@@ -142,7 +143,7 @@ final class BalanceCommand implements Callable<Integer> {
             new BalanceSummary(report, output).print(page);
         }
         if (open && !Browser.open(page)) {
-            output.report("no browser was found; open " + page + " yourself");
+            output.report("no browser found; open " + page + " manually");
         }
         return report.passed() ? ExitCode.OK : ExitCode.FAILED;
     }
@@ -230,7 +231,7 @@ final class BalanceCommand implements Callable<Integer> {
         String hashed = chosen.keyField();
         if (field != null && hashed != null && keys.description().startsWith("access log") && !hashed.equals(field)) {
             warnings.add("the configuration hashes " + hashed + ", but --field selects " + field
-                    + ", so the real servers may get other requests than shown");
+                    + ", so the real servers may get different requests than shown");
         }
         List<String> words = spec.root().commandLine().getParseResult().originalArgs();
         return new BalanceReport.Origin(Reproduction.anywhere(words), notes, warnings);

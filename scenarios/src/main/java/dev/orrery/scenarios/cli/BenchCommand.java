@@ -22,18 +22,19 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
         name = "bench",
         description = {
-            "Measures the overhead of the simulator, its checks and hashing.",
+            "Benchmarks the simulator (for Orrery developers).",
             "",
-            "Each line compares a feature with a plain loop that does the same without the simulator, or a check with"
-                    + " one pass over the history, alternately in the same process. The ratio hardly depends on the machine, unlike the other figures. Seconds are processor time.",
+            "Each row compares a feature with a plain loop that does the same work without the simulator, or a check"
+                    + " with one pass over the history. Both run alternately in the same process. Unlike the other"
+                    + " columns, the ratio hardly depends on the machine. Times are CPU time.",
             "",
-            "The groups process and report start the program repeatedly, as users do, so they include the JVM's startup."
+            "The process and report groups start the program repeatedly, as users do, so they include JVM startup."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {" 0:measured", " 1:a check gave a wrong verdict"},
+        exitCodeList = {" 0:the benchmarks completed", " 1:a check gave a wrong verdict"},
         footer = {"", "Examples:", "  orrery bench", "  orrery bench check --json"})
 final class BenchCommand implements Callable<Integer> {
     private static final double MILLION = 1e6;
@@ -48,13 +49,14 @@ final class BenchCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "GROUP",
             arity = "0..*",
-            description = "The areas to measure: ${COMPLETION-CANDIDATES}. All by default.")
+            description = "The benchmark groups to run: ${COMPLETION-CANDIDATES}. Default: all.")
     private List<BenchmarkGroup> groups = new ArrayList<>();
 
     @Option(names = "--json", description = "Print one JSON document: [{name, value, unit, baseline, ratio, goal}].")
     private boolean json;
 
-    @Option(names = "--markdown", description = "Print a page in Markdown, with the machine and the versions.")
+    @Option(names = "--markdown", description = "Print the results as a Markdown page, with the machine and the"
+            + " versions.")
     private boolean markdown;
 
     @Override
@@ -89,12 +91,16 @@ final class BenchCommand implements Callable<Integer> {
 
     private static void printPageHeader(PrintWriter out) {
         out.println("""
-            # Measured figures
+            # Performance
 
-            This page is the output of `orrery bench --markdown`. Each row compares the work in its first column with a baseline: a
-            plain loop without the simulator, the same work without one feature, or another program. The ratio hardly depends on the
-            machine, the other figures do. MicroRaft, the baseline for operations of Raft, runs without the disks, digest, history and
-            invariants that the simulated servers have.
+            This page shows how fast Orrery simulates systems, checks histories and writes reports. The results table is the output of
+            `orrery bench --markdown`.
+
+            Each row compares a benchmark (**measured**) with a **baseline**: a plain loop, the same work without one feature, or another
+            program. The **ratio** is the benchmark's time divided by the baseline's, so 2 means twice as slow. Unlike the other columns,
+            it hardly depends on the machine. MicroRaft, the baseline for Raft operations, runs without disks, digest, history or invariants.
+
+            ## Results
             """);
         out.printf(
                 Locale.ROOT,

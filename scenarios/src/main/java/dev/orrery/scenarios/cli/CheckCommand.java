@@ -39,11 +39,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "check",
         description = {
-            "Checks the consistency of a history, recorded by a run or another tool.",
+            "Checks a recorded history for consistency violations.",
             "",
-            "Histories of Jepsen, Maelstrom, Elle, Porcupine and other tools are supported; see below.",
-            "The format is detected from the text, the data model from the operations. Each key is checked"
-                    + " separately. Operations with an unknown outcome may have taken effect at any time after their invocation, or never. Without times, the order of the events counts."
+            "Supports histories from Orrery, Jepsen, Maelstrom, Elle, Porcupine and other tools (see below).",
+            "The format is detected from the content, and the data model from the operations. Each key is checked"
+                    + " separately. An operation with an unknown outcome may have taken effect at any time after its"
+                    + " invocation, or never. If there are no timestamps, the order of the events is used."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
@@ -52,8 +53,8 @@ import picocli.CommandLine.Spec;
         exitCodeList = {
             " 0:no violation was found",
             " 1:the history violates the consistency level",
-            " 2:the history does not exist or cannot be read, or no model has its operations",
-            " 3:inconclusive: no operation completed, or the budget was used up"
+            " 2:the history does not exist or cannot be read, or no model supports its operations",
+            " 3:inconclusive: no operation completed, or the budget was exhausted"
         })
 final class CheckCommand implements Callable<Integer> {
 
@@ -74,23 +75,25 @@ final class CheckCommand implements Callable<Integer> {
     @Option(
             names = {"-m", "--model"},
             paramLabel = "MODEL",
-            description = "The data model, instead of the detected one; see below.")
+            description = "The data model (see below). Default: detected from the operations.")
     private @Nullable String model;
 
     @Option(
             names = {"-l", "--level"},
             paramLabel = "LEVEL",
             description =
-                    "The consistency level; see below. By default that of the run, otherwise the strongest level of"
-                            + " the model, but 'eventual' for sets that are only added to and read, queues that are drained, and counters with final reads. In a format without times, sessions are always in order.")
+                    "The consistency level (see below). Default: the run's level, or else the model's strongest"
+                            + " level. For grow-only sets, drained queues and counters with final reads, the default"
+                            + " is 'eventual'. In a format without timestamps, sessions are always in order.")
     private @Nullable String level;
 
     @Option(
             names = {"-i", "--initial"},
             paramLabel = "VALUE",
             description = {
-                "The initial value of each key: a whole number or a text. For registers, counters and texts, and for"
-                        + " the permits of a semaphore. Only with the level linearizable, except for the model rw-register."
+                "The initial value of each key: an integer or a string. Applies to registers, counters, strings and"
+                        + " a semaphore's permits. Requires the level linearizable, except with the model"
+                        + " rw-register."
             })
     private @Nullable String initial;
 
@@ -99,20 +102,19 @@ final class CheckCommand implements Callable<Integer> {
             paramLabel = "STEPS",
             defaultValue = "" + DEFAULT_STEPS,
             description =
-                    "The maximum number of steps in the search for a legal order. By default ${DEFAULT-VALUE}. The search"
-                            + " also gives up when it would use too much of Java's heap.")
+                    "The maximum number of steps in the search for a legal order. Default: ${DEFAULT-VALUE}. The"
+                            + " search also gives up when it would use too much of the JVM heap.")
     private long budget = DEFAULT_STEPS;
 
     @Option(
             names = "--blind",
             description =
-                    "Use only the clients' observations, and ignore the linearization points that histories of runs"
-                            + " contain.")
+                    "Use only what clients observed, and ignore the linearization points in a run's history.")
     private boolean blind;
 
     @Option(
             names = "--json",
-            description = "Print the result as JSON, and nothing else; docs/histories.md explains the keys.")
+            description = "Print the result as JSON instead of text. docs/histories.md describes the fields.")
     private boolean json;
 
     @Mixin
@@ -191,7 +193,7 @@ final class CheckCommand implements Callable<Integer> {
             return "";
         }
         return isWorkload
-                ? "the workload of the run"
+                ? "from the run's workload"
                 : "detected from " + String.join(", ", ModelGuess.operations(file.history()));
     }
 
@@ -205,7 +207,7 @@ final class CheckCommand implements Callable<Integer> {
             });
             throw new ParameterException(
                     spec.commandLine(),
-                    "no model has the operations "
+                    "no model supports the operations "
                             + String.join(", ", ModelGuess.operations(file.history()))
                             + "; choose one with --model: " + String.join(", ", names));
         }
@@ -223,12 +225,12 @@ final class CheckCommand implements Callable<Integer> {
             return checker.beginningWith(value)
                     .orElseThrow(() -> new ParameterException(
                             spec.commandLine(),
-                            "--initial is for " + String.join(", ", HistoryChecker.withInitialValues()) + ", not for "
+                            "--initial applies only to " + String.join(", ", HistoryChecker.withInitialValues()) + ", not to "
                                     + checker.model()));
         } catch (IllegalArgumentException impossible) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--initial: a " + checker.model() + " cannot begin with " + initial,
+                    "--initial: a " + checker.model() + " cannot have the initial value " + initial,
                     impossible);
         }
     }
@@ -249,7 +251,8 @@ final class CheckCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(),
                     (format.hasRealTime() ? "a history without invocations" : format.text())
-                            + " does not say which operations completed before others began, which is required for "
+                            + " does not record which operations completed before others started, which is required"
+                            + " for "
                             + asked.orElse(checker.levels().get(0)));
         }
         throw new ParameterException(

@@ -50,22 +50,22 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "compare",
         description = {
-            "Runs variants of a scenario with the same seeds, and shows which one is better.",
+            "Compares variants of a scenario under the same seeds.",
             "",
-            "Each variant is compared with the first one: the unchanged scenario, or the first of several systems or"
-                    + " scenarios. Latencies, throughput, outages, failures and events are compared seed by seed, and"
-                    + " each difference has a 95 %% interval."
+            "Each variant is compared with the baseline: the unchanged scenario, or the first of several systems or"
+                    + " scenarios. Latency, throughput, outages, failures and events are compared seed by seed, and"
+                    + " each difference has a 95%% confidence interval."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            " 0:all runs of all variants passed, whichever is better",
+            " 0:all runs passed, regardless of which variant is better",
             " 1:a run failed a check or missed a threshold",
-            " 2:the command line or a scenario is wrong, or a file cannot be written",
+            " 2:the command line or a scenario is invalid, or a file cannot be written",
             " 3:inconclusive: no run failed, but some had no verdict",
-            "70:internal error of orrery",
+            "70:internal error in Orrery",
             "130:interrupted; the comparison covers the seeds that were run"
         },
         footer = {
@@ -91,8 +91,8 @@ final class CompareCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "SCENARIO",
             arity = "1..*",
-            description = "The names of bundled scenarios, or files. Variants of several scenarios are compared with"
-                    + " the first one.")
+            description = "Scenario files, or names of bundled scenarios. If you specify several, the first is the"
+                    + " baseline.")
     private List<String> scenarios = List.of();
 
     @Mixin
@@ -103,11 +103,11 @@ final class CompareCommand implements Callable<Integer> {
             paramLabel = "SEEDS",
             defaultValue = "100",
             converter = Converters.ToSeedRange.class,
-            description = "The number of seeds, such as 200 for 0 to 199, or a range, such as 0x0..0xFF. By default"
-                    + " ${DEFAULT-VALUE}. More seeds show smaller differences.")
+            description = "The number of seeds, such as 200 for 0 to 199, or a range, such as 0x0..0xFF. Default:"
+                    + " ${DEFAULT-VALUE}. More seeds reveal smaller differences.")
     private SeedRange seeds = SeedRange.parse("100");
 
-    @Option(names = "--jobs", paramLabel = "N", description = "The number of threads. By default one for each core.")
+    @Option(names = "--jobs", paramLabel = "N", description = "The number of threads. Default: one per core.")
     private int jobs = Runtime.getRuntime().availableProcessors();
 
     @Option(
@@ -117,20 +117,20 @@ final class CompareCommand implements Callable<Integer> {
             description = "Stop after this time, such as 10m. The comparison then covers the seeds that were run.")
     private long timeLimit = Long.MAX_VALUE;
 
-    @Option(names = "--resume", description = "Resume the same comparison from the state in its folder.")
+    @Option(names = "--resume", description = "Resume an interrupted comparison from the state in its directory.")
     private boolean resume;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "runs",
-            description = "The folder of all runs, in which the page is written. By default ${DEFAULT-VALUE}.")
+            description = "The output directory for the HTML report. Default: ${DEFAULT-VALUE}.")
     private Path out = Path.of("runs");
 
-    @Option(names = "--json", description = "Print the comparison as JSON, and nothing else.")
+    @Option(names = "--json", description = "Print the comparison as JSON instead of text.")
     private boolean json;
 
-    @Option(names = "--open", description = "Show the page in the desktop's browser.")
+    @Option(names = "--open", description = "Open the HTML report in your browser.")
     private boolean open;
 
     @Mixin
@@ -160,7 +160,7 @@ final class CompareCommand implements Callable<Integer> {
         try (Interruption interruption = Interruption.watch()) {
             Comparison comparison = compare(state, folder, output, interruption);
             if (comparison.done() == 0) {
-                output.report("the comparison ended before all variants had run with one seed");
+                output.report("the comparison stopped before one seed had run on all variants");
                 return ExitCode.of(comparison.verdict(), interruption.isRequested());
             }
             Map<Variant, Function<Seed, Reproduction>> commands = new LinkedHashMap<>();
@@ -176,12 +176,13 @@ final class CompareCommand implements Callable<Integer> {
                 print(comparison, reproduction, output);
             }
             if (interruption.isRequested() && Files.exists(folder.resolve(RunFolder.REPORT))) {
-                output.report("this comparison was interrupted, so " + folder + " still contains the earlier one");
+                output.report("this comparison was interrupted, so " + folder + " still contains the earlier"
+                        + " comparison");
             } else {
                 write(comparison, document, reproduction, folder, output);
             }
             if (comparison.done() < seeds.count() && !json) {
-                output.printField("to resume", "the same command with --resume");
+                output.printField("to resume", "run the same command with --resume");
             }
             return ExitCode.of(comparison.verdict(), interruption.isRequested());
         }
@@ -200,7 +201,7 @@ final class CompareCommand implements Callable<Integer> {
         if (scenarios.contains(ScenarioSource.STANDARD_INPUT)) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "a comparison cannot read standard input, from which its runs could not be reproduced: name a file");
+                    "compare cannot read standard input, because its runs could not be reproduced; specify a file");
         }
     }
 
@@ -222,7 +223,7 @@ final class CompareCommand implements Callable<Integer> {
                 if (equal == null) {
                     variants.put(new Variant(name, argument.subject()), argument);
                 } else {
-                    output.report("'" + name + "' is the same as '" + equal + "', and is not run again");
+                    output.report("'" + name + "' is the same as '" + equal + "', so it is skipped");
                 }
             }
         }
@@ -297,7 +298,7 @@ final class CompareCommand implements Callable<Integer> {
             output.printField("report", page.toString());
         }
         if (open && !Browser.open(page)) {
-            output.report("orrery: found no browser");
+            output.report("orrery: no browser found");
         }
     }
 

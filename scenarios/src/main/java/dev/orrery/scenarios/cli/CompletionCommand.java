@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
 /** {@code orrery completion [SHELL]}: prints a script with which a shell completes commands. */
 @Command(
         name = "completion",
-        description = "Prints a script with which a shell completes commands, options and scenarios.",
+        description = "Prints a completion script for bash, zsh or fish.",
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
         footer = {
@@ -39,7 +39,7 @@ final class CompletionCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "SHELL", arity = "0..1", description = "One of ${COMPLETION-CANDIDATES}. By default bash.")
+    @Parameters(paramLabel = "SHELL", arity = "0..1", description = "One of ${COMPLETION-CANDIDATES}. Default: bash.")
     private Shell shell = Shell.BASH;
 
     @Override

@@ -40,10 +40,11 @@ import tools.jackson.core.JacksonException;
 @Command(
         name = "diff",
         description = {
-            "Compares two runs: where they diverge, and all differences.",
+            "Compares two runs, and shows where they diverge.",
             "",
-            "Events are matched by node, name and number, messages by link, kind and number, not by their position. A"
-                    + " run without a trace in its folder is repeated with this version; to compare two versions, record traces with `orrery run --trace`."
+            "Events are matched by node, name and number, and messages by link, kind and number, not by position. A"
+                    + " run without a stored trace is replayed with this version. To compare two versions, record"
+                    + " traces with `orrery run --trace`."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
@@ -62,13 +63,13 @@ final class DiffCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(index = "0", paramLabel = "RUN_A", description = "The folder of a run, or a scenario with a seed.")
+    @Parameters(index = "0", paramLabel = "RUN_A", description = "A run directory, or a scenario with a seed.")
     private String first = "";
 
     @Parameters(index = "1", paramLabel = "RUN_B", description = "The run to compare it with.")
     private String second = "";
 
-    @Option(names = "--json", description = "Print the difference as JSON, and nothing else.")
+    @Option(names = "--json", description = "Print the difference as JSON instead of text.")
     private boolean json;
 
     @Mixin

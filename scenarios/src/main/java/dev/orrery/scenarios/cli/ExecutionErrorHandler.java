@@ -26,10 +26,11 @@ final class ExecutionErrorHandler implements IExecutionExceptionHandler {
         }
         if (error instanceof OutOfMemoryError) {
             Terminal.printFitted(
-                    "error: out of memory; give Java more, for example with JAVA_TOOL_OPTIONS=-Xmx4g, or run for less time",
+                    "error: out of memory; increase the heap, for example with JAVA_TOOL_OPTIONS=-Xmx4g, or shorten"
+                            + " the run",
                     err);
         } else {
-            err.println("internal error: please report it, with the command and the following lines");
+            err.println("internal error: please report it, and include the command and the following lines");
             error.printStackTrace(err);
             err.flush();
         }

@@ -129,8 +129,8 @@ final class ExhaustiveRun {
         if (subject.scenario().checks().stream().noneMatch(Check.OnNodes.class::isInstance)) {
             throw new ParameterException(
                     command,
-                    "the scenario has no check of nodes, the only kind that an exhaustive search supports; see: orrery"
-                            + " list checks");
+                    "an exhaustive search supports only invariants on node state, and the scenario has none; see:"
+                            + " orrery list checks");
         }
         try {
             Model model = ScenarioModel.of(subject.scenario(), seed, extent);

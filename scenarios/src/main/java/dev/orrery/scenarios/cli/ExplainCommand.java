@@ -45,16 +45,16 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "explain",
         description = {
-            "Explains why a run failed or did not answer its clients, or the meaning of a word or an error code.",
+            "Explains a failure or an outage, or any name or error code.",
             "",
-            "For a run: the events that may have influenced the failure, the faults that are necessary for it, and the"
-                    + " event after which it was inevitable. To find out, the run is repeated without some of the faults,"
-                    + " and with other seeds from many moments on.",
-            "For a missed threshold or an outage: the operations that waited the longest, the servers that their"
-                    + " clients asked, and what happened meanwhile. With --points or --tries, also the probability of"
-                    + " missing the threshold.",
-            "For an error code, a check, an anomaly, a fault, a system or workload and their options, an event, a measure, a"
-                    + " planted bug or a key of a scenario: its meaning, and what to do."
+            "For a failed run, shows the events that may have led to the failure, the faults that it requires, and"
+                    + " the event after which it was inevitable. To find these, Orrery reruns the scenario without"
+                    + " some of the faults, and with different random choices from many points in time.",
+            "For a missed threshold or an outage, shows the operations that waited longest, the servers that their"
+                    + " clients contacted, and what happened in the meantime. With --points or --tries, also shows"
+                    + " the probability of missing the threshold.",
+            "For an error code, check, anomaly, fault, system, workload, option, event, metric, planted bug or"
+                    + " scenario key, shows what it means and what you can do."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
@@ -88,23 +88,23 @@ final class ExplainCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "RUN|WORD",
             description =
-                    "The folder of a run, or the file or name of a scenario; or the code of an error, such as S005, or"
-                            + " any name that the program prints, such as that of a check, an option or a key.")
+                    "A run directory, a scenario file or a bundled scenario. Or an error code, such as S005, or any"
+                            + " name that Orrery prints, such as a check, an option or a key.")
     private String word = "";
 
     @Option(
             names = "--seed",
             paramLabel = "N",
             converter = Converters.ToSeed.class,
-            description = "The seed of the run. By default that of the folder or the scenario.")
+            description = "The seed of the run. Default: the seed in the run directory or the scenario.")
     private @Nullable Seed seed;
 
     @Option(
             names = "--points",
             paramLabel = "K",
             defaultValue = "20",
-            description = "The number of moments at which the probability of the failure is measured. By default"
-                    + " ${DEFAULT-VALUE}; for a script or WebAssembly " + POINTS_OF_A_PROGRAM + ".")
+            description = "The number of points in time at which the failure probability is measured. Default:"
+                    + " ${DEFAULT-VALUE}, or for a script or WebAssembly " + POINTS_OF_A_PROGRAM + ".")
     private int points = 20;
 
     @Option(
@@ -112,11 +112,12 @@ final class ExplainCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "20",
             description =
-                    "The number of runs for each of them, with different seeds. By default ${DEFAULT-VALUE}; for a script or WebAssembly "
+                    "The number of runs per point, each with a different seed. Default: ${DEFAULT-VALUE}, or for a"
+                            + " script or WebAssembly "
                             + TRIES_OF_A_PROGRAM + ".")
     private int tries = 20;
 
-    @Option(names = "--json", description = "Print the explanation as JSON, and nothing else.")
+    @Option(names = "--json", description = "Print the explanation as JSON instead of text.")
     private boolean json;
 
     @Mixin
@@ -172,7 +173,7 @@ final class ExplainCommand implements Callable<Integer> {
                 return ExitCode.INTERRUPTED;
             }
             if (explanation.isEmpty()) {
-                return reportPassed(argument.subject().scenario().name() + " with the seed "
+                return reportPassed(argument.subject().scenario().name() + " with seed "
                         + argument.seed().brief() + " has neither a failure nor an outage");
             }
             if (argument.folder() != null) {

@@ -48,10 +48,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "export",
         description = {
-            "Exports a run or a history in the format of another tool.",
+            "Exports a run or a history in another tool's format.",
             "",
-            "If the format cannot express something, such as an unknown outcome, nothing is written. For a format of"
-                    + " runs, the run is repeated, so its folder need not contain a trace."
+            "If the format cannot express something, such as an unknown outcome, nothing is written. For a run"
+                    + " format, the run is replayed, so its directory does not need a trace."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
@@ -60,7 +60,7 @@ import picocli.CommandLine.Spec;
         exitCodeList = {
             " 0:written",
             " 2:the run or history does not exist, the format cannot express it, or a file cannot be written",
-            " 4:not deterministic: the repeated run differs"
+            " 4:not deterministic: the replayed run differs"
         })
 final class ExportCommand implements Callable<Integer> {
 
@@ -74,13 +74,13 @@ final class ExportCommand implements Callable<Integer> {
             names = {"-t", "--to"},
             paramLabel = "FORMAT",
             required = true,
-            description = "The format; see below.")
+            description = "The output format (see below).")
     private String to = "";
 
     @Option(
             names = {"-o", "--out"},
             paramLabel = "FILE",
-            description = "The output file; - is standard output, which is the default.")
+            description = "The output file, or - for standard output (the default).")
     private String target = ScenarioSource.STANDARD_INPUT;
 
     /** Accepts the name that {@code --out} had in 0.1.0. */
@@ -93,14 +93,14 @@ final class ExportCommand implements Callable<Integer> {
             names = {"-k", "--key"},
             paramLabel = "KEY",
             description =
-                    "For a format of histories: export only the operations on this key, as those of a single object.")
+                    "For a history format: export only the operations on this key, as the history of a single object.")
     private @Nullable String key;
 
     @Option(
             names = "--seed",
             paramLabel = "N",
             converter = Converters.ToSeed.class,
-            description = "For a format of runs: export the run of a scenario with this seed, which needs no folder.")
+            description = "For a run format: run a scenario with this seed and export it. No run directory is needed.")
     private @Nullable Seed seed;
 
     @Option(
@@ -108,8 +108,8 @@ final class ExportCommand implements Callable<Integer> {
             paramLabel = "PLACE",
             converter = Converters.ToPlace.class,
             description =
-                    "For a format that shows events: the last event, such as violation:1 or event:4812. By default the"
-                            + " first violation, otherwise the end of the run.")
+                    "For a format that shows events: the last event to show, such as violation:1 or event:4812."
+                            + " Default: the first violation, or else the end of the run.")
     private Window.@Nullable Place around;
 
     /** Writes the complete document. */
@@ -140,16 +140,16 @@ final class ExportCommand implements Callable<Integer> {
     private int exportRun(RunFormat format) throws FolderException, UnsupportedRunException, NotDeterministicException {
         if (key != null) {
             throw new ParameterException(
-                    spec.commandLine(), "--key works only with formats of histories; " + to + " is a format of runs");
+                    spec.commandLine(), "--key works only with history formats, but " + to + " is a run format");
         }
         if (argument.count() > 1) {
             throw new ParameterException(
-                    spec.commandLine(), "several files are a history, and " + to + " is a format of runs");
+                    spec.commandLine(), "several files can only be a history, but " + to + " is a run format");
         }
         if (argument.isHistory()) {
             throw new ParameterException(
                     spec.commandLine(),
-                    argument.name() + " is a history, and " + to + " is a format of runs; formats of histories are "
+                    argument.name() + " is a history, but " + to + " is a run format; the history formats are "
                             + String.join(", ", HistoryFormat.writable()));
         }
         RunArgument run = RunArgument.read(spec.commandLine(), argument.word(), seed, Overrides.NONE);
@@ -201,8 +201,8 @@ final class ExportCommand implements Callable<Integer> {
         if (format.losesKeys() && !HistoryKeys.of(history).isEmpty()) {
             PrintWriter err = spec.commandLine().getErr();
             err.println(
-                    "warning: each value contains its key, which Knossos and elle-cli would take for a part of the value;"
-                            + " for them, export one key with --key");
+                    "warning: each value includes its key, which Knossos and elle-cli would treat as part of the"
+                            + " value; for these tools, export one key with --key");
             err.flush();
         }
         return out -> out.append(text);

@@ -62,7 +62,7 @@ record FailureFolders(ScenarioArgument argument, Path base, Progress progress) {
             }
             if (!same) {
                 throw new NotDeterministicException("seed " + seed.brief() + " failed in the sweep with " + signature
-                        + ", but not when it was repeated");
+                        + ", but not when it was replayed");
             }
             String reproduce =
                     argument.reproduction(folder.path(), seed, List.of()).anywhere();

@@ -26,10 +26,10 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
         name = "gallery",
         description = {
-            "Regenerates the pictures of the README.",
+            "Regenerates the README's images (for Orrery developers).",
             "",
-            "Each is made from a bundled scenario, in a light and a dark version.",
-            "The picture of the viewer needs an installed browser (Chromium or Chrome); otherwise it is skipped."
+            "Each image is generated from a bundled scenario, in a light and a dark version.",
+            "The screenshot of the viewer requires Chromium or Chrome, and is skipped if neither is installed."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
@@ -48,7 +48,7 @@ final class GalleryCommand implements Callable<Integer> {
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "gallery",
-            description = "The folder for the pictures. By default ${DEFAULT-VALUE}.")
+            description = "The output directory for the images. Default: ${DEFAULT-VALUE}.")
     private Path out = Path.of("gallery");
 
     @Override
@@ -101,7 +101,7 @@ final class GalleryCommand implements Callable<Integer> {
                 .setErr(new PrintWriter(output))
                 .execute(words);
         if (code != ExitCode.OK) {
-            throw new IOException("orrery " + String.join(" ", words) + " ended with " + code + ": " + output);
+            throw new IOException("orrery " + String.join(" ", words) + " exited with code " + code + ": " + output);
         }
     }
 

@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 /** {@code orrery help [COMMAND…]}: shows the help of a command, or prints that of all as a man page. */
 @Command(
         name = "help",
-        description = "Shows the help of a command.",
+        description = "Shows the help for a command.",
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
         footer = {"%nExamples:%n", "  orrery help run", "  orrery help sweep merge", "  orrery help --man | man -l -"})
@@ -28,10 +28,10 @@ final class HelpCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "COMMAND", description = "The command. By default a list of all.")
+    @Parameters(paramLabel = "COMMAND", description = "The command to describe. If omitted, all commands are listed.")
     private List<String> words = List.of();
 
-    @Option(names = "--man", description = "Print the help of all commands as a man page.")
+    @Option(names = "--man", description = "Print the help for all commands as a man page.")
     private boolean man;
 
     @Override

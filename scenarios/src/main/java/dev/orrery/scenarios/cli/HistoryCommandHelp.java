@@ -68,8 +68,8 @@ final class HistoryCommandHelp {
     private static String forExport(Help help) {
         Map<String, String> runs = new LinkedHashMap<>();
         RunFormat.all().forEach(format -> runs.put("  " + format.name(), format.description()));
-        return table(help, "Formats of runs", runs)
-                + table(help, "Formats of histories", formats(HistoryFormat::isWritable))
+        return table(help, "Run formats", runs)
+                + table(help, "History formats", formats(HistoryFormat::isWritable))
                 + lines(EXPORTED);
     }
 

@@ -45,7 +45,7 @@ final class Interruption implements AutoCloseable {
         requested = true;
         try {
             if (!finished.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                System.err.println("orrery: gave up waiting for the run to end");
+                System.err.println("orrery: timed out waiting for the run to stop");
             }
         } catch (InterruptedException impatient) {
             Thread.currentThread().interrupt();

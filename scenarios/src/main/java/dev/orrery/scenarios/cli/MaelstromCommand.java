@@ -25,11 +25,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "maelstrom",
         description = {
-            "Tests servers in any language, with the options of Maelstrom.",
+            "Tests a server in any language, with Maelstrom's options.",
             "",
-            "The program reads messages as lines of JSON and writes them, as for Maelstrom. It is a script, such as one in Python, a native program, or"
-                    + " compiled to WebAssembly: for Go with 'GOOS=wasip1 GOARCH=wasm go build -o node.wasm .'. A seed repeats each run, and"
-                    + " all other commands work with the scenario that this one writes."
+            "Your program reads and writes messages as JSON lines, as it does under Maelstrom. It can be a script"
+                    + " (for example in Python), a native executable, or a WebAssembly module. For Go, build with"
+                    + " 'GOOS=wasip1 GOARCH=wasm go build -o node.wasm .'. The seed reproduces a run, and all other"
+                    + " commands accept the scenario that this command writes."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
@@ -37,10 +38,10 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:all checks passed",
-            " 1:a check failed, a threshold was missed, or the program broke the protocol",
-            " 2:the command line or the program is wrong",
+            " 1:a check failed, a threshold was missed, or the program violated the protocol",
+            " 2:the command line or the program is invalid",
             " 3:inconclusive: no check failed, but one had no verdict",
-            " 4:not deterministic: the repeated run of a script differs"
+            " 4:not deterministic: the second run of a script differs"
         },
         footer = {
             "%nExamples:%n",
@@ -56,7 +57,7 @@ final class MaelstromCommand implements Callable<Integer> {
     @Mixin
     private MaelstromOptions test = new MaelstromOptions();
 
-    @Option(names = "--seed", paramLabel = "SEED", description = "The seed of the run. By default a random one.")
+    @Option(names = "--seed", paramLabel = "SEED", description = "The seed of the run. Default: a random seed.")
     private @Nullable String seed;
 
     @Option(
@@ -69,18 +70,18 @@ final class MaelstromCommand implements Callable<Integer> {
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "runs",
-            description = "The folder for the scenario and its runs. By default ${DEFAULT-VALUE}.")
+            description = "The output directory for the scenario and its runs. Default: ${DEFAULT-VALUE}.")
     private Path out = Path.of("runs");
 
-    @Option(names = "--open", description = "Show the page of the run in the desktop's browser.")
+    @Option(names = "--open", description = "Open the HTML report in your browser.")
     private boolean open;
 
-    @Option(names = "--json", description = "Print the result as JSON, and nothing else.")
+    @Option(names = "--json", description = "Print the result as JSON instead of text.")
     private boolean json;
 
     @Option(
             names = {"-q", "--quiet"},
-            description = "Print the verdict only, and no progress.")
+            description = "Print only the verdict, without progress.")
     private boolean quiet;
 
     @Override
@@ -89,8 +90,8 @@ final class MaelstromCommand implements Callable<Integer> {
         if (seeds != null && (seed != null || open)) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--seeds runs many seeds, and " + (open ? "--open" : "--seed")
-                            + " is for a single run; leave one of them out");
+                    "--seeds runs many seeds, but " + (open ? "--open" : "--seed")
+                            + " is for a single run; remove one of them");
         }
         Path file = out.resolve(scenario.name() + ".yaml");
         NewFile.write(file, scenario.text());
@@ -106,7 +107,8 @@ final class MaelstromCommand implements Callable<Integer> {
                 && !quiet
                 && (exitCode == ExitCode.OK || exitCode == ExitCode.FAILED)) {
             printed.println(
-                    "  repeated    the program is a real process, so it ran twice: both runs had the same events");
+                    "  replayed    the program is a real process, so it was run twice, and both runs had the same"
+                            + " events");
             printed.flush();
         }
         return exitCode;

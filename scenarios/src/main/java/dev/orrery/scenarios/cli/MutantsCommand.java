@@ -39,11 +39,11 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "mutants",
         description = {
-            "Tests the checks: plants known bugs, and reports which of them are found.",
+            "Plants known bugs, and reports which of them the checks find.",
             "",
-            "Each bug is planted alone, and searched with the same scenarios (campaign/...), which know nothing about the bug."
-                    + " Half of the runs are random variations of these scenarios. A bug counts as found only if the same"
-                    + " run does not fail without it.",
+            "Each bug is planted on its own, and searched for with the same scenarios (campaign/...), which are not"
+                    + " tailored to it. Half of the runs are random variations of these scenarios. A bug counts as"
+                    + " found only if the same run does not fail without it.",
             "",
             "For each bug, the table shows the check that found it, the seed, and the number of runs and events. The"
                     + " result does not depend on the machine or the number of threads."
@@ -53,9 +53,9 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            " 0:each bug was found; with --correct: no run failed",
+            " 0:every bug was found; with --correct: no run failed",
             " 1:a bug was not found; with --correct: a run failed",
-            " 2:the command line is wrong, or a file cannot be written",
+            " 2:the command line is invalid, or a file cannot be written",
             "130:interrupted"
         },
         footer = {
@@ -84,22 +84,22 @@ final class MutantsCommand implements Callable<Integer> {
     @Option(
             names = "--family",
             paramLabel = "FAMILY",
-            description = "The algorithms to test: ${COMPLETION-CANDIDATES}. By default all.")
+            description = "The algorithms to test: ${COMPLETION-CANDIDATES}. Default: all.")
     private @Nullable MutantFamily family;
 
     @Option(
             names = "--mutant",
             paramLabel = "CODE",
             split = ",",
-            description = "The codes of the bugs to plant, such as R20 or R20,P03. By default all.")
+            description = "The codes of the bugs to plant, such as R20 or R20,P03. Default: all.")
     private List<String> codes = new ArrayList<>();
 
-    @Option(names = "--correct", description = "Test the algorithms without bugs: no run may fail.")
+    @Option(names = "--correct", description = "Test the algorithms without planted bugs. No run may fail.")
     private boolean correct;
 
     @Option(
             names = "--coverage",
-            description = "With --correct: also print what no run has tried, except what is left out for a reason.")
+            description = "With --correct: also list the coverage gaps, except the intentional ones.")
     private boolean coverage;
 
     @Option(
@@ -107,8 +107,9 @@ final class MutantsCommand implements Callable<Integer> {
             paramLabel = "SCENARIO",
             arity = "0..1",
             description =
-                    "Search each bug twice and compare the numbers of runs: first with seeds alone, then only in the variations that"
-                            + " `orrery sweep --hunt` draws. Uses this scenario, or else the campaign. With --correct, run only variations.")
+                    "Search for each bug twice and compare the number of runs: first by varying only the seed, then"
+                            + " with only the variations that `orrery sweep --hunt` generates. Uses this scenario,"
+                            + " or the campaign if omitted. With --correct, runs only variations.")
     private @Nullable String hunt;
 
     /** The scenario of {@link #hunt}; null for those of the campaign. */
@@ -119,7 +120,7 @@ final class MutantsCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "10000",
             description =
-                    "The maximum number of runs for each bug, in all scenarios together. By default ${DEFAULT-VALUE}.")
+                    "The maximum number of runs per bug, across all scenarios. Default: ${DEFAULT-VALUE}.")
     private long seeds = 10_000;
 
     @Option(
@@ -129,26 +130,26 @@ final class MutantsCommand implements Callable<Integer> {
             description = "The number of runs to skip for each bug, to resume an interrupted campaign.")
     private long after;
 
-    @Option(names = "--jobs", paramLabel = "N", description = "The number of threads. By default one for each core.")
+    @Option(names = "--jobs", paramLabel = "N", description = "The number of threads. Default: one per core.")
     private int jobs = Runtime.getRuntime().availableProcessors();
 
     @Option(
             names = "--shrink",
-            description = "Shrink each failed run to a minimal case. By default shrinking ends after " + QUICK_MAX_RUNS
+            description = "Shrink each failed run to a minimal case. Without this option, shrinking stops after " + QUICK_MAX_RUNS
                     + " runs.")
     private boolean shrink;
 
-    @Option(names = "--json", description = "Print the results as JSON, and nothing else.")
+    @Option(names = "--json", description = "Print the results as JSON instead of text.")
     private boolean json;
 
-    @Option(names = "--markdown", description = "Print a page that describes all planted bugs, and run nothing.")
+    @Option(names = "--markdown", description = "Print a Markdown page that describes all planted bugs, and exit.")
     private boolean markdown;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "runs",
-            description = "The folder for the results and the failed runs, in its subfolder mutants. By default"
+            description = "The output directory. Results and failed runs are written to DIR/mutants. Default:"
                     + " ${DEFAULT-VALUE}.")
     private Path out = Path.of("runs");
 
@@ -197,12 +198,12 @@ final class MutantsCommand implements Callable<Integer> {
         if (correct && hunt != null && !hunt.isEmpty()) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--correct takes no scenario: `orrery sweep " + hunt + " --hunt` runs the correct algorithm");
+                    "--correct does not accept a scenario: `orrery sweep " + hunt + " --hunt` runs the correct algorithm");
         }
         if (coverage && !correct) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--coverage needs --correct: a campaign for a planted bug ends when it is found");
+                    "--coverage requires --correct, because the search for a planted bug stops when the bug is found");
         }
         if (seeds < 1 || jobs < 1) {
             throw new ParameterException(spec.commandLine(), "--seeds and --jobs must be at least 1");

@@ -31,10 +31,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "new",
         description = {
-            "Creates a new scenario from a template.",
+            "Creates a scenario file from a template.",
             "",
-            "Writes NAME.yaml, a copy of a bundled scenario that runs as it is. An existing file is overwritten only"
-                    + " with -f."
+            "Writes NAME.yaml, a copy of a bundled scenario that is ready to run. An existing file is overwritten"
+                    + " only with -f."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
             "%nExamples:%n",
             "  orrery new my-scenario",
             "  orrery new my-scenario --template raft-nemesis",
-            "  orrery list scenarios       shows the templates"
+            "  orrery list scenarios       lists the templates"
         })
 final class NewCommand implements Runnable {
 
@@ -54,18 +54,18 @@ final class NewCommand implements Runnable {
 
     private static final String CAPACITY = """
 
-            # Messages take time, so that load has an effect: `orrery run capacity --set options.scenario=NAME.yaml`
-            # measures how much this cluster can take.
+            # Handling a message takes CPU time, so load affects latency. To measure this cluster's capacity, run
+            # `orrery run capacity --set options.scenario=NAME.yaml`.
             cpu: {cores: 1, service-time: 50us}
             """;
 
     private static final Pattern NAME_LINE = Pattern.compile("^name: .*$", Pattern.MULTILINE);
 
     private static final String HEAD = """
-            # Run it:    orrery run NAME.yaml
-            # A key:     orrery explain workload.rate
-            # Editors:   orrery schema > orrery-scenario.schema.json, and as the first line of this file
-            #            # yaml-language-server: $schema=orrery-scenario.schema.json
+            # Run it:         orrery run NAME.yaml
+            # Look up a key:  orrery explain workload.rate
+            # Editor support: run `orrery schema > orrery-scenario.schema.json`, and start this file with
+            #                 # yaml-language-server: $schema=orrery-scenario.schema.json
             """;
 
     @Spec
@@ -77,10 +77,10 @@ final class NewCommand implements Runnable {
     @Option(
             names = "--template",
             paramLabel = "SCENARIO",
-            description = "The bundled scenario to copy. By default " + USUAL + ", and servers have a capacity.")
+            description = "The bundled scenario to copy. Default: " + USUAL + ", with a CPU model for the servers.")
     private @Nullable String template;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "The folder to write to. By default the current one.")
+    @Option(names = "--out", paramLabel = "DIR", description = "The output directory. Default: the current directory.")
     private Path folder = Path.of(".");
 
     /** Accepts the name that {@code --out} had in 0.1.0. */
@@ -101,7 +101,7 @@ final class NewCommand implements Runnable {
         try {
             Files.writeString(file, text, options());
         } catch (FileAlreadyExistsException there) {
-            throw new ParameterException(spec.commandLine(), "'" + file + "' already exists; -f overwrites it", there);
+            throw new ParameterException(spec.commandLine(), "'" + file + "' already exists; use -f to overwrite it", there);
         } catch (IOException broken) {
             throw new ParameterException(
                     spec.commandLine(), "cannot write '" + file + "': " + broken.getMessage(), broken);

@@ -44,7 +44,7 @@ final class OptionalLibraries {
     }
 
     private static String missing(String need) {
-        return need + ", which is not on the class path; add it, or run the jar that has all libraries,"
+        return need + ", which is not on the class path; add it, or use the jar that includes all libraries,"
                 + " dev.orrery:scenarios:" + Version.current().number() + ":all";
     }
 }

@@ -36,17 +36,17 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "place",
         description = {
-            "Shows the node of each key, by consistent hashing.",
+            "Shows which node each key maps to under consistent hashing.",
             "",
-            "Each line of the output has a key and its nodes, separated by tabs. For redis, the slot and the part of the"
-                    + " key that is hashed follow. Each whole line of a key file is a key, unless you specify --field. For a"
-                    + " report on a whole file, use orrery balance."
+            "Each output line has a key and its nodes, separated by tabs. For redis, it also has the slot and the"
+                    + " hashed part of the key. Each line of a key file is one key, unless you specify --field. For"
+                    + " a report on a whole file, use orrery balance."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {" 0:placed", " 2:the algorithm cannot serve these nodes, or a file cannot be read"},
+        exitCodeList = {" 0:the keys were placed", " 2:the algorithm does not support these nodes, or a file cannot be read"},
         footer = {
             "%nExamples:%n",
             "  orrery place --nodes a,b,c user:42",
@@ -71,17 +71,18 @@ final class PlaceCommand implements Callable<Integer> {
 
     @Option(
             names = "--hashed",
-            description = "The keys are hashes of your own function: integers from 0 to 2^64-1, or 0x and hexadecimal"
-                    + " digits.")
+            description = "Treat the keys as precomputed hashes: integers from 0 to 2^64-1, in decimal or with 0x in"
+                    + " hexadecimal.")
     private boolean hashed;
 
     @Option(
             names = "--table",
-            description = "Print the lookup table of the algorithm; with --then, the table after the change. Keys are"
-                    + " printed only if some are given.")
+            description = "Print the algorithm's lookup table. With --then, print the table after the change. Keys"
+                    + " are printed only if you specify some.")
     private boolean table;
 
-    @Parameters(paramLabel = "KEY", arity = "0..*", description = "The keys. Without any, standard input is read.")
+    @Parameters(paramLabel = "KEY", arity = "0..*", description = "The keys to place. If omitted, keys are read from"
+            + " standard input.")
     private List<String> keys = new ArrayList<>();
 
     @Override
@@ -117,7 +118,7 @@ final class PlaceCommand implements Callable<Integer> {
 
     private void check(ChosenPlacement chosen, int replicas) {
         if (hashed && chosen.algorithm().prescribesHash()) {
-            throw wrong(chosen.algorithm() + " prescribes the hash function, so it does not work with --hashed");
+            throw wrong(chosen.algorithm() + " has a fixed hash function, so it does not work with --hashed");
         }
         if (replicas > 1 && chosen.then() != null) {
             throw wrong("--then compares the first node of each key, so it does not work with --replicas");
@@ -126,7 +127,7 @@ final class PlaceCommand implements Callable<Integer> {
             throw wrong(chosen.algorithm() + " has no lookup table");
         }
         if (keyOptions.field() != null && !readsFile()) {
-            throw wrong("--field selects a part of each line in a file; give the file with --keys");
+            throw wrong("--field selects a part of each line in a file; specify the file with --keys");
         }
     }
 

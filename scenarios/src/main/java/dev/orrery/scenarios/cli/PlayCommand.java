@@ -34,29 +34,29 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "play",
         description = {
-            "Shows a running cluster in the browser, to be broken by hand.",
+            "Opens an interactive cluster in the browser for you to break.",
             "",
-            "Kill a server, cut the network, lose a single message: the future is computed again at once, and the old"
-                    + " one stays visible beside it. What was done is a scenario, which `orrery run` repeats event by"
-                    + " event. Without an argument, the page begins with lessons.",
+            "Kill a server, partition the network or drop a single message. The rest of the run is recomputed"
+                    + " immediately, and shown next to the previous version. Your actions form a scenario that"
+                    + " `orrery run` reproduces event by event. Without an argument, the page starts with lessons.",
             "",
-            "The page is one file with the whole simulator in it. It needs no server and no network."
+            "The page is a single file that contains the whole simulator. It needs no server and no network."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            " 0:written, and shown if there is a browser",
-            " 2:the scenario is wrong, the run does not exist, or the page cannot be written"
+            " 0:the page was written, and opened if there is a browser",
+            " 2:the scenario is invalid, the run does not exist, or the page cannot be written"
         },
         footer = {
             "%nExamples:%n",
             "  orrery play                               lessons about consensus and locks",
             "  orrery play my-scenario.yaml",
             "  orrery play runs/latest                   a run, shortly before its first violation",
-            "  orrery play runs/latest --at 12.5s        the same run at another moment",
-            "  orrery play --out site                    articles, lessons and a gallery, for any web server"
+            "  orrery play runs/latest --at 12.5s        the same run at another time",
+            "  orrery play --out site                    a static site with articles and lessons"
         })
 final class PlayCommand implements Callable<Integer> {
     private static final String DEFAULT_PAGE = "runs/play.html";
@@ -67,21 +67,21 @@ final class PlayCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "SCENARIO|RUN",
             arity = "0..1",
-            description = "The name of a bundled scenario, a file, or the folder of a run. By default the lessons.")
+            description = "A bundled scenario, a scenario file or a run directory. Default: the lessons.")
     private @Nullable String scenario;
 
     @Option(
             names = "--at",
             paramLabel = "TIME",
             converter = Converters.ToDuration.class,
-            description = "The virtual time to begin at, such as 12.5s.")
+            description = "The virtual time to start at, such as 12.5s.")
     private @Nullable Long at;
 
     @Option(
             names = "--seed",
             paramLabel = "N",
             converter = Converters.ToSeed.class,
-            description = "The seed of the run. By default that of the scenario or the run, otherwise 1.")
+            description = "The seed of the run. Default: the seed of the scenario or the run, or else 1.")
     private @Nullable Seed seed;
 
     @Mixin
@@ -91,8 +91,8 @@ final class PlayCommand implements Callable<Integer> {
             names = "--out",
             paramLabel = "DIR",
             description =
-                    "Write DIR/index.html, and do not open it: the page of the scenario or, without one, the first page of"
-                            + " a site with articles, the lessons and a gallery. By default the page is written to "
+                    "Write DIR/index.html without opening it. Without a scenario, this is the home page of a site"
+                            + " with articles, lessons and a gallery. By default, the page is written to "
                             + DEFAULT_PAGE + ".")
     private @Nullable Path out;
 
@@ -100,7 +100,7 @@ final class PlayCommand implements Callable<Integer> {
             names = "--url",
             paramLabel = "URL",
             description =
-                    "The address at which the site of --out will be published. Previews of links to it need this.")
+                    "The URL at which the site in --out will be published. Link previews require it.")
     private @Nullable URI url;
 
     @Override
@@ -111,7 +111,8 @@ final class PlayCommand implements Callable<Integer> {
         if (page == null) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "this program was built without the page: use the archive of a release, or scenarios/orrery of a clone");
+                    "this build does not include the playground; use a release archive, or run scenarios/orrery in a"
+                            + " clone");
         }
         String text = null;
         if (scenario != null) {
@@ -137,12 +138,12 @@ final class PlayCommand implements Callable<Integer> {
     private void checkUrl(boolean writesSite) {
         if (url != null && !writesSite) {
             throw new ParameterException(
-                    spec.commandLine(), "--url is for the site: use it with --out, and without a scenario");
+                    spec.commandLine(), "--url applies only to the site; use it with --out and without a scenario");
         }
         if (url != null && !url.toString().matches("https?://[^?#]+")) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--url '" + url + "' is not the address of a site: write one such as https://example.org/orrery");
+                    "--url '" + url + "' is not a valid site URL; use a URL such as https://example.org/orrery");
         }
     }
 
@@ -184,7 +185,7 @@ final class PlayCommand implements Callable<Integer> {
         stdout.println(TextLayout.field("page", page.toString()));
         stdout.flush();
         if (out == null && !Browser.open(page)) {
-            spec.commandLine().getErr().println("orrery: found no browser; open the page in one of yours");
+            spec.commandLine().getErr().println("orrery: no browser found; open the page manually");
             spec.commandLine().getErr().flush();
         }
     }

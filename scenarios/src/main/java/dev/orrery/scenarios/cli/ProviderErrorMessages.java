@@ -21,8 +21,8 @@ final class ProviderErrorMessages {
     static @Nullable String explain(Throwable error, ClassLoader classes) {
         if (error instanceof UnsupportedClassVersionError later) {
             return later.getMessage() + "; compile it for Java "
-                    + Runtime.version().feature() + " (javac --release), or start"
-                    + " Orrery with a later Java (JAVA_HOME)";
+                    + Runtime.version().feature() + " (javac --release), or start Orrery with a newer Java"
+                    + " (JAVA_HOME)";
         }
         if (!(error instanceof ServiceConfigurationError) || error.getMessage() == null) {
             return null;
@@ -44,7 +44,7 @@ final class ProviderErrorMessages {
                 for (String line : text.split("\\R", -1)) {
                     String name = line.replaceFirst("#.*", "").strip();
                     if (!name.isEmpty() && (message + " ").contains(" " + name + " ")) {
-                        return path(file) + " names the class " + name + ", which ";
+                        return path(file) + " lists the class " + name + ", which ";
                     }
                 }
             }
@@ -71,13 +71,13 @@ final class ProviderErrorMessages {
             root = root.getCause();
         }
         if (root instanceof NoSuchMethodException) {
-            return "has no public constructor without parameters";
+            return "has no public no-argument constructor";
         }
         if (root instanceof NoClassDefFoundError || root instanceof ClassNotFoundException) {
             return "needs the class " + String.valueOf(root.getMessage()).replace('/', '.')
                     + ", which is not on the class path";
         }
         String where = root == null || root.getStackTrace().length == 0 ? "" : " at " + root.getStackTrace()[0];
-        return "cannot be created: " + (root == null ? message : root + where);
+        return "cannot be instantiated: " + (root == null ? message : root + where);
     }
 }

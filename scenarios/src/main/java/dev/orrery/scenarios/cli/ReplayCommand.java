@@ -44,23 +44,23 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "replay",
         description = {
-            "Repeats a recorded run, and compares it event by event.",
+            "Replays a recorded run or saved cases, and compares the result.",
             "",
             "The scenario and the seed come from the run directory or the trace. Everything that the run stored is"
-                    + " compared: the digest, the trace, the history and the result. Only a trace has the contents of"
-                    + " messages, and a passing run stores one only with `run --trace`.",
-            "For saved cases, which shrink and sweep write, it reports whether each of them still fails, is fixed, or no"
-                    + " longer applies because an event that the case names did not occur."
+                    + " compared: the digest, the trace, the history and the result. Only a trace has the message"
+                    + " contents, and a passing run stores a trace only with `run --trace`.",
+            "For saved cases, which shrink and sweep write, reports whether each case still fails, is fixed, or no"
+                    + " longer applies because an event that it refers to did not occur."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            " 0:the run is the same; all cases are fixed",
+            " 0:the run is identical, or all cases are fixed",
             " 1:a case still fails",
             " 2:the run does not exist or cannot be read",
-            " 3:the trace is truncated, and identical up to there; no case fails, but some no longer apply",
+            " 3:the trace is truncated but identical so far, or no case fails but some no longer apply",
             " 4:the run differs"
         },
         footer = {
@@ -75,7 +75,8 @@ final class ReplayCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "RUN|CASES", description = "A run's folder, a trace, a saved case, or a folder of these.")
+    @Parameters(paramLabel = "RUN|CASES", description = "A run directory, a trace, a saved case, or a directory of"
+            + " these.")
     private Path run = Path.of("");
 
     @Option(
@@ -84,7 +85,7 @@ final class ReplayCommand implements Callable<Integer> {
             description = "Also write a JUnit report, with a test case for the run or for each saved case.")
     private @Nullable Path junit;
 
-    @Option(names = "--json", description = "Print the result as JSON, and nothing else.")
+    @Option(names = "--json", description = "Print the result as JSON instead of text.")
     private boolean json;
 
     @Mixin
@@ -209,7 +210,7 @@ final class ReplayCommand implements Callable<Integer> {
     private void compareOrigin(String writtenBy, String sha256, Subject subject) throws IOException {
         String version = Version.current().stamp();
         if (!writtenBy.equals(version)) {
-            notes.add("it was written by orrery " + writtenBy + "; this is " + version);
+            notes.add("the run was recorded by orrery " + writtenBy + "; this is " + version);
         }
         if (!sha256.equals(subject.sha256())) {
             notes.add("the scenario was changed after the run: its hash does not match");

@@ -33,10 +33,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "report",
         description = {
-            "Writes the HTML report and the charts of a run or a recorded history.",
+            "Writes an HTML report with latency charts for a run or history.",
             "",
-            "For a history with timestamps, in a format of `orrery check`, prints the latency percentiles and draws the"
-                    + " latency and throughput charts.",
+            "For a history with timestamps, in any format that `orrery check` reads, prints the latency percentiles"
+                    + " and draws the latency and throughput charts.",
             "For a directory with many runs, sweeps and studies, writes index.html, which lists and compares them."
         },
         mixinStandardHelpOptions = true,
@@ -62,17 +62,17 @@ final class ReportCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "RUN|HISTORY",
             arity = "1..*",
-            description = "The directory of a run or of many runs, or a history: a file, one file for each client, a"
-                    + " store of Jepsen or Maelstrom, or - for standard input.")
+            description = "A run directory, a directory of runs, or a history: a file, one file per client, a Jepsen"
+                    + " or Maelstrom store, or - for standard input.")
     private List<String> words = List.of();
 
-    @Option(names = "--open", description = "Show the report in the desktop's browser.")
+    @Option(names = "--open", description = "Open the HTML report in your browser.")
     private boolean open;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "For a history: the directory for the report. By default runs/history/NAME.")
+            description = "For a history: the directory for the report. Default: runs/history/NAME.")
     private @Nullable Path directory;
 
     @Option(
@@ -84,7 +84,7 @@ final class ReportCommand implements Callable<Integer> {
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            description = "For a history: its format, instead of the detected one. See `orrery check --help`.")
+            description = "For a history: its format. Default: detected from the content. See `orrery check --help`.")
     private @Nullable String format;
 
     @Override
@@ -96,7 +96,7 @@ final class ReportCommand implements Callable<Integer> {
         Path page = Files.isDirectory(first) && !HistoryArgument.isStore(first) ? reportRuns(first) : reportHistory();
         spec.commandLine().getOut().flush();
         if (open && !Browser.open(page)) {
-            spec.commandLine().getErr().println("orrery: found no browser");
+            spec.commandLine().getErr().println("orrery: no browser found");
             spec.commandLine().getErr().flush();
         }
         return ExitCode.OK;
@@ -125,7 +125,7 @@ final class ReportCommand implements Callable<Integer> {
                 Reproduction.anywhere(spec.root().commandLine().getParseResult().originalArgs()));
         PrintWriter out = spec.commandLine().getOut();
         report.summary().forEach(out::println);
-        out.println(TextLayout.field("page", page.toString()));
+        out.println(TextLayout.field("report", page.toString()));
         out.println(TextLayout.field("charts", target.resolve(Report.CHARTS).toString()));
         return page;
     }
@@ -141,18 +141,18 @@ final class ReportCommand implements Callable<Integer> {
         if (words.size() > 1) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "expected one directory: to list several runs, give the directory that contains them");
+                    "expected one directory: to list several runs, specify the directory that contains them");
         }
         if (directory != null || timeUnit != null || format != null) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--out, --time-unit and --format are only for a history, and " + run + " is a directory of runs");
+                    "--out, --time-unit and --format apply only to a history, but " + run + " is a directory of runs");
         }
         PrintWriter out = spec.commandLine().getOut();
         try {
             boolean one = Files.exists(run.resolve(RunFolder.RESULT));
             Path page = one ? Report.write(run) : Report.writeIndex(run);
-            out.println(TextLayout.field("page", page.toString()));
+            out.println(TextLayout.field("report", page.toString()));
             if (one) {
                 out.println(
                         TextLayout.field("charts", run.resolve(Report.CHARTS).toString()));

@@ -13,10 +13,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "schema",
         description = {
-            "Prints the JSON Schema of scenarios, for editors.",
+            "Prints the JSON Schema for scenario files, for use in editors.",
             "",
-            "It follows draft 7, and contains the systems and workloads on the class path. An editor that uses it"
-                    + " completes and explains keys, and marks errors while you type."
+            "The schema follows draft 7, and includes the systems and workloads on the class path. With it, your"
+                    + " editor can complete and describe keys, and mark errors as you type."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
             "  orrery schema > orrery-scenario.schema.json",
             "  orrery schema --markdown > REFERENCE.md",
             "",
-            "A scenario names its schema in its first line, for editors with the YAML language server:",
+            "With the YAML language server, specify the schema in the scenario's first line:",
             "  # yaml-language-server: $schema=orrery-scenario.schema.json"
         })
 final class SchemaCommand implements Runnable {
@@ -34,7 +34,7 @@ final class SchemaCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Option(names = "--markdown", description = "Print the reference page of all keys instead.")
+    @Option(names = "--markdown", description = "Print the reference for all keys as Markdown instead.")
     private boolean markdown;
 
     @Override

@@ -44,10 +44,11 @@ import picocli.CommandLine.Spec;
         description = {
             "Shrinks a failing run to a minimal case.",
             "",
-            "Reduces time, servers, clients, operations, faults and their targets, randomness of the network, keys"
+            "Reduces the duration, servers, clients, operations, faults and their targets, network randomness, keys"
                     + " and options, as long as the same check fails in the same way.",
-            "Writes a scenario that fails with a fixed seed and an explicit fault plan. If the failure depends on"
-                    + " very many random choices, shorter runs with other seeds are tried. The result is determined by scenario, seed and the budget of runs; shrinking it again changes nothing."
+            "Writes a scenario that fails with a fixed seed and an explicit fault plan. If the failure depends on a"
+                    + " large number of random choices, shorter runs with other seeds are tried. The result depends"
+                    + " only on the scenario, the seed and the run budget. Shrinking it again changes nothing."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
@@ -55,7 +56,7 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:shrunk, or already minimal",
-            " 2:the command line or the scenario is wrong, or a file cannot be written",
+            " 2:the command line or the scenario is invalid, or a file cannot be written",
             " 3:the run does not fail, so there is nothing to shrink",
             "130:interrupted; the smallest case so far is written"
         },
@@ -72,14 +73,14 @@ final class ShrinkCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "RUN|SCENARIO",
-            description = "A run's folder, the name of a bundled scenario, or a scenario's file.")
+            description = "A run directory, a scenario file, or the name of a bundled scenario.")
     private String word = "";
 
     @Option(
             names = "--seed",
             paramLabel = "N",
             converter = Converters.ToSeed.class,
-            description = "The seed of the run. By default that of the folder or the scenario.")
+            description = "The seed of the run. Default: the seed in the run directory or the scenario.")
     private @Nullable Seed seed;
 
     @Option(
@@ -87,17 +88,17 @@ final class ShrinkCommand implements Callable<Integer> {
             paramLabel = "RUNS|TIME",
             converter = ShrinkBudget.Converter.class,
             description =
-                    "The budget: a number of runs, such as 500, or a time, such as 60s, whose result depends on the"
-                            + " machine. By default 5000 runs; most failures take a few hundred.")
+                    "The budget: a number of runs, such as 500, or a time, such as 60s. With a time, the result"
+                            + " depends on the machine. Default: 5000 runs. Most failures need a few hundred.")
     private ShrinkBudget budget = ShrinkBudget.USUAL;
 
     @Option(
             names = "--out",
             paramLabel = "FILE|DIR",
-            description = "The output file. By default shrunk.yaml in the run's folder.")
+            description = "The output file. Default: shrunk.yaml in the run directory.")
     private @Nullable Path out;
 
-    @Option(names = "--json", description = "Print the result as JSON, and nothing else.")
+    @Option(names = "--json", description = "Print the result as JSON instead of text.")
     private boolean json;
 
     @Mixin
@@ -156,7 +157,8 @@ final class ShrinkCommand implements Callable<Integer> {
                     json ? List.of(summary.json()) : summary.lines(argument.seed(), output.symbols(), output.quiet()));
             if (keepsEarlier) {
                 output.report(
-                        "this search was cut short, so " + file + " still contains the smaller case of an earlier one");
+                        "this search stopped early, so " + file + " still contains the smaller case from an earlier"
+                                + " search");
             }
             return ExitCode.of(Verdict.PASS, interruption.isRequested());
         }
@@ -180,7 +182,7 @@ final class ShrinkCommand implements Callable<Integer> {
 
     private int reportPassed(RunArgument argument) {
         PrintWriter err = spec.commandLine().getErr();
-        err.println("nothing to shrink: " + argument.subject().scenario().name() + " with the seed "
+        err.println("nothing to shrink: " + argument.subject().scenario().name() + " with seed "
                 + argument.seed().brief() + " does not fail");
         err.flush();
         return ExitCode.INCONCLUSIVE;

@@ -57,13 +57,13 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "sweep",
         description = {
-            "Runs a scenario with very many seeds, and summarizes the results.",
+            "Runs a scenario with many seeds, and groups the failures.",
             "",
             "Failures are grouped by signature, with the smallest seed and the shortest run of each group. The"
                     + " summary also reports whether the goals were reached, and estimates what is left to find.",
             "",
-            "The same seeds give the same summary, however many threads there are and however often the sweep was"
-                    + " interrupted and resumed."
+            "The same seeds always give the same summary, regardless of the number of threads and of any"
+                    + " interruptions."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
@@ -74,10 +74,10 @@ import picocli.CommandLine.Spec;
         exitCodeList = {
             " 0:all runs passed and all goals were reached, or only the expected check failed",
             " 1:a run failed, a goal was not reached, or an expected failure did not occur",
-            " 2:the command line or the scenario is wrong, or a file cannot be written",
+            " 2:the command line or the scenario is invalid, or a file cannot be written",
             " 3:inconclusive: no run failed, but some had no verdict",
-            " 4:not deterministic: a failure did not occur again with the same seed",
-            "70:internal error of orrery",
+            " 4:not deterministic: a failure did not reproduce with the same seed",
+            "70:internal error in Orrery",
             "130:interrupted; the summary covers the seeds that were run"
         },
         footer = {
@@ -104,7 +104,7 @@ final class SweepCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "SCENARIO",
             arity = "0..1",
-            description = "The name of a bundled scenario, a file, or - for standard input.")
+            description = "A scenario file, the name of a bundled scenario, or - for standard input.")
     private @Nullable String scenario;
 
     @Option(
@@ -112,14 +112,14 @@ final class SweepCommand implements Callable<Integer> {
             paramLabel = "SEEDS",
             defaultValue = "1000",
             converter = Converters.ToSeedRange.class,
-            description = "The number of seeds, such as 10000 for 0 to 9999, or a range, such as 0x0..0xFFFF. By"
-                    + " default ${DEFAULT-VALUE}.")
+            description = "The number of seeds, such as 10000 for 0 to 9999, or a range, such as 0x0..0xFFFF."
+                    + " Default: ${DEFAULT-VALUE}.")
     private SeedRange seeds = SeedRange.parse("1000");
 
-    @Option(names = "--jobs", paramLabel = "N", description = "The number of threads. By default one for each core.")
+    @Option(names = "--jobs", paramLabel = "N", description = "The number of threads. Default: one per core.")
     private int jobs = Runtime.getRuntime().availableProcessors();
 
-    @Option(names = "--fail-fast", description = "Stop at the first failure: at the smallest seed that fails.")
+    @Option(names = "--fail-fast", description = "Stop at the first failure, which is the smallest failing seed.")
     private boolean failFast;
 
     @Option(names = "--keep-going", description = "Run all seeds, even after failures. This is the default.")
@@ -135,45 +135,46 @@ final class SweepCommand implements Callable<Integer> {
     @Option(
             names = "--junit",
             paramLabel = "FILE",
-            description = "Also write the summary as a JUnit report, the XML that build servers read.")
+            description = "Also write the summary as a JUnit XML report for CI.")
     private @Nullable Path junit;
 
-    @Option(names = "--json", description = "Print the summary as JSON, and nothing else.")
+    @Option(names = "--json", description = "Print the summary as JSON instead of text.")
     private boolean json;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "runs",
-            description = "The folder for the summary and the failed runs. By default ${DEFAULT-VALUE}.")
+            description = "The output directory for the summary and the failed runs. Default: ${DEFAULT-VALUE}.")
     private Path out = Path.of("runs");
 
     @Option(
             names = "--save-failures",
             paramLabel = "DIR",
-            description = "Shrink one failure of each kind, and save it where `orrery replay DIR` finds it.")
+            description = "Shrink one failure of each kind and save it in DIR, for `orrery replay DIR`.")
     private @Nullable Path corpus;
 
     @Option(
             names = "--coverage",
-            description = "Also print what no run has tried, with lines for the scenario that try it.")
+            description = "Also list the faults and events that no run exercised, with YAML lines that you can add"
+                    + " to the scenario.")
     private boolean coverage;
 
     @Option(
             names = "--hunt",
             description =
-                    "Draw a variation of the scenario for each seed: other faults, load, network and options. One failure of each"
-                            + " kind is shrunk and saved as a scenario, by default in the folder of the runs.")
+                    "Randomly vary the faults, load, network and options for each seed. One failure of each kind is"
+                            + " shrunk and saved as a scenario, by default in the output directory.")
     private boolean hunt;
 
-    @Option(names = "--resume", description = "Resume the same sweep from the state in its folder.")
+    @Option(names = "--resume", description = "Resume an interrupted sweep from the state in its directory.")
     private boolean resume;
 
     @Option(
             names = "--shard",
             paramLabel = "I/N",
             converter = Shard.Converter.class,
-            description = "Run only one of N parts, to be merged later.")
+            description = "Run only part I of N. Combine the parts with `orrery sweep merge`.")
     private Shard shard = Shard.WHOLE;
 
     @Mixin
@@ -206,8 +207,8 @@ final class SweepCommand implements Callable<Integer> {
         SweepOutput output = new SweepOutput(outputOptions.of(spec.commandLine(), json));
         output.begin(argument.subject(), plan);
         if (!resume && folder.earlier() > 0 && folder.earlier() < plan.range().count()) {
-            output.printNote("an earlier sweep has run " + Numbers.count(folder.earlier()) + " of these "
-                    + Numbers.count(plan.range().count(), "seed") + "; --resume continues it");
+            output.printNote("an earlier sweep already ran " + Numbers.count(folder.earlier()) + " of these "
+                    + Numbers.count(plan.range().count(), "seed") + "; use --resume to continue it");
         }
         if (argument.subject().scenario().schedule() instanceof Schedule.Pct pct) {
             long chains = firstRun(argument.subject()).result().scheduler().chains();
@@ -237,8 +238,8 @@ final class SweepCommand implements Callable<Integer> {
         if (kept) {
             output.printPath("summary", folder.summary());
         } else {
-            output.printNote("fewer seeds than before, so " + folder.summary() + " still covers the first "
-                    + Numbers.count(folder.earlier(), "seed") + "; --resume continues there");
+            output.printNote("this sweep ran fewer seeds than an earlier one, so " + folder.summary() + " still covers the first "
+                    + Numbers.count(folder.earlier(), "seed") + "; use --resume to continue from there");
         }
         writeJUnit(summary, reproduction, pace);
         if (summary.ending() != Ending.INTERRUPTED) {

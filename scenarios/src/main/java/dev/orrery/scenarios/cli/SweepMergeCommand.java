@@ -28,10 +28,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "merge",
         description = {
-            "Merges the parts of a sweep that were run with --shard, on one or many machines.",
+            "Merges the parts of a sweep that was run with --shard.",
             "",
-            "The summary is identical to that of the undivided sweep. A part that is given twice counts once; missing"
-                    + " seeds are reported."
+            "The parts may come from different machines. The summary is the same as for an unsharded sweep."
+                    + " Duplicate parts count once, and missing seeds are reported."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
@@ -54,22 +54,23 @@ final class SweepMergeCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "PART",
             arity = "1..*",
-            description = "The files of the parts: runs/<scenario>/sweep/<seeds>/part-<i>-of-<n>.json.")
+            description = "The part files: runs/<scenario>/sweep/<seeds>/part-<i>-of-<n>.json.")
     private List<Path> files = new ArrayList<>();
 
-    @Option(names = "--json", description = "Print the summary as JSON, and nothing else.")
+    @Option(names = "--json", description = "Print the summary as JSON instead of text.")
     private boolean json;
 
     @Option(
             names = "--coverage",
-            description = "Also print what no run has tried, with lines for the scenario that try it.")
+            description = "Also list the faults and events that no run exercised, with YAML lines that you can add"
+                    + " to the scenario.")
     private boolean coverage;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
             defaultValue = "runs",
-            description = "The folder for the summary. By default ${DEFAULT-VALUE}.")
+            description = "The output directory for the summary. Default: ${DEFAULT-VALUE}.")
     private Path out = Path.of("runs");
 
     @Mixin

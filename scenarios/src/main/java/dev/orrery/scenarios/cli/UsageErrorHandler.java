@@ -19,11 +19,13 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** Reports an error in the command line in two lines: the error, with a suggestion, and the command for help. */
 final class UsageErrorHandler implements IParameterExceptionHandler {
     private static final String SERVE =
-            "there is no server for results: each run writes a page, which 'orrery view runs/latest' opens";
+            "there is no results server: each run writes an HTML report, which you can open with 'orrery view"
+                    + " runs/latest'";
 
     /** The answers to Maelstrom's own commands. */
     private static final Map<String, String> MAELSTROM = Map.of(
-            "test", "unknown command 'test'; for a line of Maelstrom, write 'orrery maelstrom test' and its options",
+            "test", "unknown command 'test'; to run a Maelstrom command line, use 'orrery maelstrom test' with the"
+                    + " same options",
             "serve", SERVE,
             "maelstrom serve", SERVE);
 

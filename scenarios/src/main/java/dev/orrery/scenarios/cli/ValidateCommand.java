@@ -33,9 +33,9 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "validate",
         description = {
-            "Reports all errors in a scenario, each with its place.",
+            "Checks scenario files for errors without running them.",
             "",
-            "Does not run the scenario. Warnings are shown too; they do not prevent a run."
+            "Reports every error with its line and column. Warnings are also shown, but do not prevent a run."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
@@ -56,13 +56,13 @@ final class ValidateCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "FILE",
             arity = "1..*",
-            description = "A file, the name of a bundled scenario, or - for standard input.")
+            description = "A scenario file, the name of a bundled scenario, or - for standard input.")
     private List<String> files = List.of();
 
     @Option(
             names = "--json",
             description =
-                    "Print the problems as JSON: [{file, line, column, code, message, suggestion}], and nothing else.")
+                    "Print the problems as JSON instead of text: [{file, line, column, code, message, suggestion}].")
     private boolean json;
 
     @Mixin

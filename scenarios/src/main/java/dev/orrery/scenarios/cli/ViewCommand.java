@@ -26,19 +26,19 @@ import picocli.CommandLine.Spec;
 /** {@code orrery view RUN}: shows the page of a run in the browser. */
 @Command(
         name = "view",
-        description = {"Shows the page of a run in the browser.", "", "It opens at the moment of the first violation."},
+        description = {"Opens a run's HTML report in the browser.", "", "The report opens at the first violation."},
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            " 0:shown; without a browser, the path of the page is printed",
+            " 0:the report was opened, or its path was printed if there is no browser",
             " 2:the run does not exist, or the port is in use"
         },
         footer = {
             "%nExamples:%n",
             "  orrery view runs/latest",
-            "  orrery view runs/latest --port 8000   serves the page, for example through a tunnel"
+            "  orrery view runs/latest --port 8000   serves the report, e.g. for a tunnel"
         })
 final class ViewCommand implements Callable<Integer> {
     private static final int HIGHEST_PORT = 65_535;
@@ -46,19 +46,19 @@ final class ViewCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "RUN", description = "A run's folder.")
+    @Parameters(paramLabel = "RUN", description = "A run directory.")
     private Path run = Path.of("");
 
     @Option(
             names = "--port",
             paramLabel = "N",
-            description = "Serve the page to browsers on this machine until Ctrl-C; 0 takes any free port.")
+            description = "Serve the report on localhost until you press Ctrl-C. Use 0 for any free port.")
     private @Nullable Integer port;
 
     @Override
     public Integer call() throws FolderException, InterruptedException {
         if (!Files.isDirectory(run)) {
-            throw new ParameterException(spec.commandLine(), "the folder " + run + " does not exist");
+            throw new ParameterException(spec.commandLine(), "the directory " + run + " does not exist");
         }
         if (port != null && (port < 0 || port > HIGHEST_PORT)) {
             throw new ParameterException(
@@ -72,10 +72,10 @@ final class ViewCommand implements Callable<Integer> {
         } catch (BindException taken) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "port " + port + " is in use: choose another one, or 0 for any free port",
+                    "port " + port + " is in use: choose another port, or 0 for any free port",
                     taken);
         } catch (IOException failed) {
-            throw FolderException.of("show the page of", run, failed);
+            throw FolderException.of("show the report of", run, failed);
         }
     }
 
@@ -97,7 +97,7 @@ final class ViewCommand implements Callable<Integer> {
 
     private int open(Path page) {
         if (!Browser.open(page)) {
-            report("found no browser; the page is " + page + ", and --port N serves it");
+            report("no browser found; open " + page + " manually, or serve it with --port N");
         }
         return ExitCode.OK;
     }
@@ -107,7 +107,7 @@ final class ViewCommand implements Callable<Integer> {
             PrintWriter out = spec.commandLine().getOut();
             out.println(server.address());
             out.flush();
-            report("serving until Ctrl-C");
+            report("serving the report; press Ctrl-C to stop");
             new CountDownLatch(1).await();
         }
         return ExitCode.OK;

@@ -47,7 +47,7 @@ final class WordExplanation {
         parts.put("options", "An option of ");
         parts.put("events", "An event of ");
         parts.put("errors", "An error of ");
-        parts.put("roles", "A role of the nodes of ");
+        parts.put("roles", "A node role in ");
         return parts;
     }
 
@@ -124,14 +124,14 @@ final class WordExplanation {
 
     private static String check(Catalog.Origin origin) {
         String owner = origin.owner().isEmpty()
-                ? "Runs only if a scenario names it."
-                : "A check of " + origin.owner() + ", which runs by default unless the scenario names others.";
+                ? "Runs only if a scenario lists it."
+                : "A check of " + origin.owner() + ". It runs by default, unless the scenario lists other checks.";
         return origin.check().name() + ": " + origin.check().description() + "\n\n" + owner + "\n";
     }
 
     private static String plantedBug(Mutant<?> mutant) {
         return mutant.code() + ", a planted bug: " + mutant.description() + "\n\nBreaks: " + mutant.breaks()
-                + "\nSource: " + mutant.source() + "\n\nTo see it: --set system.options.mutant=" + mutant.code()
+                + "\nSource: " + mutant.source() + "\n\nTo plant it: --set system.options.mutant=" + mutant.code()
                 + "\nTo test whether the checks find it: orrery mutants --mutant " + mutant.code() + "\n";
     }
 

@@ -299,7 +299,7 @@ public record Comparison(
                         "latency",
                         "Latency of all operations",
                         Axis.logarithmic("latency (ms)"),
-                        Axis.percent("share of operations (%)"),
+                        Axis.percent("operations (%)"),
                         lines(variants, (i, name) -> curves.get(i).latency(name))),
                 plot(
                         "throughput",
@@ -309,18 +309,18 @@ public record Comparison(
                         lines(variants, (i, name) -> curves.get(i).throughput(name))),
                 plot(
                         "late",
-                        "99th percentile of the latency, by seed",
+                        "p99 latency by seed",
                         Axis.logarithmic("latency (ms)"),
-                        Axis.percent("share of seeds (%)"),
+                        Axis.percent("seeds (%)"),
                         lines(
                                 variants,
                                 (i, name) -> distribution(
                                         name, values(bySeed, i, new ComparedMeasure(Kind.LATENCY, "op-latency.p99"))))),
                 plot(
                         "unavailable",
-                        "Longest outage, by seed",
+                        "Longest outage by seed",
                         Axis.linear("longest outage (ms)"),
-                        Axis.percent("share of seeds (%)"),
+                        Axis.percent("seeds (%)"),
                         lines(
                                 variants,
                                 (i, name) ->
@@ -386,14 +386,15 @@ public record Comparison(
         }
         if (results().stream().anyMatch(Result::isOneRun)) {
             notes.add(
-                    "all seeds gave the same run, since nothing in it is random: other runs may differ by more or less");
+                    "all seeds gave the same run, because nothing in it is random; the difference may be larger or"
+                            + " smaller in other runs");
         }
         return notes;
     }
 
     private String fewSeeds() {
         return done + (done == 1 ? " seed is" : " seeds are")
-                + " too few to find any difference, or for reliable intervals:" + " use at least " + minSeeds();
+                + " too few to detect a difference or to give reliable intervals: use at least " + minSeeds();
     }
 
     private static boolean isCertain(Certainty certainty) {

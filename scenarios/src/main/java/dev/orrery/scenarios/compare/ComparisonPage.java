@@ -57,7 +57,7 @@ public final class ComparisonPage {
         page.endTable();
         page.note("Each variant ran with the same " + Format.count(comparison.done()) + " of the seeds "
                 + comparison.seeds()
-                + (comparison.done() < comparison.seeds().count() ? "; the comparison ended early." : "."));
+                + (comparison.done() < comparison.seeds().count() ? ". The comparison stopped early." : "."));
         comparison.notes().forEach(page::note);
         page.endSection();
     }
@@ -65,7 +65,7 @@ public final class ComparisonPage {
     private void addFailures(Function<Comparison.Failure, String> reproduce) {
         if (!comparison.failures().isEmpty()) {
             page.section("failures", "Failures");
-            page.table("Variant", "Seeds#", "First one");
+            page.table("Variant", "Seeds#", "First seed");
             for (Comparison.Failure failure : comparison.failures()) {
                 page.row()
                         .open("td")
@@ -97,7 +97,7 @@ public final class ComparisonPage {
 
     private void addMeasures(Variant variant) {
         page.section("variant-" + comparison.variants().indexOf(variant), variant.name());
-        page.table("Measure", "Result", "Baseline#", "Variant#", "Difference#", "95 % interval#");
+        page.table("Metric", "Result", "Baseline#", "Variant#", "Difference#", "95% interval#");
         for (Difference difference : comparison.of(variant)) {
             page.row().open("td").element("code", difference.measure().name()).close();
             page.cell(difference.words());
@@ -114,18 +114,18 @@ public final class ComparisonPage {
     private void addMethod(String reproduce) {
         page.section("method", "Method");
         for (String line : List.of(
-                "Each figure is measured in each run, and the table shows its mean over the seeds. The difference is the"
-                        + " mean of the differences in each seed. Those of latencies, throughput and messages are in"
-                        + " percent of " + comparison.baseline().name()
-                        + ", those of percentages in percentage points (pp).",
-                "The interval contains the true difference with a confidence of 95 % (bootstrap over the seeds, "
+                "Each metric is measured in every run, and the table shows its mean over the seeds. The difference"
+                        + " is the mean of the per-seed differences. Differences in latency, throughput and messages"
+                        + " are in percent of " + comparison.baseline().name()
+                        + ". Differences between percentages are in percentage points (pp).",
+                "The interval contains the true difference with 95% confidence (bootstrap over the seeds, "
                         + Format.count(PairedDifference.SAMPLES) + " samples).",
-                "A difference is found if chance hardly ever leads to one of its size: with a probability of at most 5 %"
-                        + " for all measures and variants of this page together (randomization test on paired seeds,"
-                        + " corrected by Holm's method). It is only possible (“perhaps”) if this holds for the measure"
-                        + " alone: of 20 such tests without any effect, one finds a difference.",
-                "“No difference found” does not prove that there is none: the interval shows how large it may be, and"
-                        + " more seeds make the interval narrower.")) {
+                "A difference is reported if it is statistically significant at the 5% level across all metrics and"
+                        + " variants in this report (paired randomization test with Holm's correction). It is marked"
+                        + " “perhaps” if it is significant only for that metric alone. About 1 in 20 such tests"
+                        + " finds a difference where there is none.",
+                "“No difference found” does not prove that there is none. The interval shows how large it could be,"
+                        + " and more seeds narrow the interval.")) {
             page.markup().element("p", line).line();
         }
         page.markup().element("pre", reproduce).line();

@@ -137,7 +137,7 @@ public final class ComparisonState {
 
     private static void require(String key, Object there, Object now) {
         if (!there.equals(now)) {
-            throw new IllegalArgumentException("'" + key + "' is " + there + " there, and " + now + " now");
+            throw new IllegalArgumentException("'" + key + "' was " + there + " before, but is " + now + " now");
         }
     }
 }

@@ -71,7 +71,7 @@ final class MeasureCurves {
             String curve = detail.find() ? detail.group().substring(1) : "mean over the seeds";
             List<Reach> reaches = reaches(differences);
             lines.add(new Line(curve, Stroke.MEASURED, points(differences)));
-            bands.add(new Band(measures.size() == 1 ? "95 % interval" : curve + ", 95 % interval", reaches));
+            bands.add(new Band(measures.size() == 1 ? "95% interval" : curve + ", 95% interval", reaches));
         });
         Unit unit = measures.keySet().iterator().next().kind().measure().unit();
         String y = name + (unit == Unit.NANOSECONDS ? " (ms)" : unit == Unit.PERCENT ? " (%)" : "");

@@ -73,7 +73,7 @@ public record ExportedRun(
         long digest = run.result().extent().digest();
         if (digest != result.extent().digest()) {
             throw new NotDeterministicException(
-                    "the repeated run has digest " + Codec.hexadecimal(digest) + ", but its folder records "
+                    "the replayed run has digest " + Codec.hexadecimal(digest) + ", but its directory records "
                             + Codec.hexadecimal(result.extent().digest()) + ": the run is from orrery "
                             + result.source().version()
                             + ", or its scenario was changed");

@@ -136,7 +136,7 @@ public record BalancerSettings(
      */
     public Placement place(ServerList servers, @Nullable Integer size) {
         if (size != null && product != Algorithm.ENVOY) {
-            throw new IllegalArgumentException(product + " has no size");
+            throw new IllegalArgumentException(product + " does not accept a size");
         }
         return switch (method) {
             case "ring-hash" -> Envoy.ringHash(servers, size == null ? Envoy.RING_SIZE : size);

@@ -105,8 +105,8 @@ final class HaproxyConfig {
                 throw line.error("conditional blocks are not evaluated: keep only the lines that apply");
             default -> {
                 if (OVERRIDING.matcher(line.text()).matches()) {
-                    group.warnings.add("'" + words.get(0) + "' in line " + line.number()
-                            + " is not modelled; it can send requests to other servers than shown here");
+                    group.warnings.add("'" + words.get(0) + "' on line " + line.number()
+                            + " is not modelled; it can send requests to different servers than shown here");
                 }
             }
         }
@@ -120,7 +120,7 @@ final class HaproxyConfig {
         for (int number = first; number <= last; number++) {
             server(line, line.word(1) + number, 4);
         }
-        group.warnings.add("all servers of the template in line " + line.number()
+        group.warnings.add("all servers of the template on line " + line.number()
                 + " are assumed to be up; HAProxy uses only the servers that have an address");
     }
 

@@ -85,7 +85,7 @@ public final class NodeFile {
         if (hashing.size() != 1) {
             throw new IllegalArgumentException("choose the servers with --upstream NAME, since this file has " + names);
         }
-        hashing.get(0).remarks.add("chosen from " + groups.size() + " because no other hashes its requests");
+        hashing.get(0).remarks.add("chosen from " + groups.size() + " because it is the only one that hashes requests");
         return hashing.get(0);
     }
 }

@@ -82,7 +82,7 @@ public final class NodeGroup {
         }
         Integer before = lineOf.putIfAbsent(node, line.number());
         if (before != null) {
-            throw line.error(node + " is already in line " + before);
+            throw line.error(node + " is already defined on line " + before);
         }
     }
 

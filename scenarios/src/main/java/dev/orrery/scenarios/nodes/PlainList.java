@@ -93,7 +93,7 @@ public final class PlainList {
                 }
                 if (group.ambiguities.isEmpty()
                         && INVISIBLE.matcher(member.name()).find()) {
-                    group.ambiguities.add("the name in line " + line.number()
+                    group.ambiguities.add("the name on line " + line.number()
                             + " contains an invisible character, which changes its hash. Delete that character, or list the"
                             + " nodes as in --nodes a,b,c");
                 }

@@ -84,7 +84,7 @@ public final class Merge {
         List<String> differences = new ArrayList<>();
         compare("scenario", one.scenario(), other.scenario(), differences);
         if (differences.isEmpty() && !one.sha256().equals(other.sha256())) {
-            differences.add("the text of " + one.scenario() + " has changed");
+            differences.add("the scenario file of " + one.scenario() + " has changed");
         }
         compare("version", one.version(), other.version(), differences);
         compare("seeds", one.seeds().toString(), other.seeds().toString(), differences);

@@ -10,10 +10,9 @@ import java.util.List;
 public final class Outlook {
     /** The assumptions of the estimates. */
     public static final String ASSUMPTION =
-            "Further seeds are drawn like these: one seed's run says nothing about another's,"
-                    + " and scenario and version stay as they are. It says nothing about faults, workloads and"
-                    + " situations that this"
-                    + " scenario cannot make.";
+            "This assumes that further seeds are sampled like these: runs are independent, and the scenario and the"
+                    + " version stay the same. It says nothing about faults, workloads and states that this scenario"
+                    + " cannot produce.";
 
     private static final MathContext DIGITS = new MathContext(2, RoundingMode.UP);
 
@@ -25,13 +24,13 @@ public final class Outlook {
         if (summary.seeds() == 0) {
             return sentences;
         }
-        sentences.add("about " + percent(summary.newShare()) + " of further seeds would show a new situation: "
+        sentences.add("about " + percent(summary.newShare()) + " of further seeds would reach a new state: "
                 + summary.situationsOnce() + " of " + summary.situations() + (summary.isSample() ? " sampled" : "")
-                + " situations occurred with only one seed");
+                + " states occurred in only one seed");
         if (summary.failed() == 0 && summary.failureBound().compareTo(BigDecimal.ONE) < 0) {
             String condition = summary.inconclusive() == 0 ? "" : " with a verdict";
             sentences.add("none of " + summary.passed() + " seeds" + condition + " failed, so at most "
-                    + percent(summary.failureBound()) + " of all fail, at a confidence of 95%");
+                    + percent(summary.failureBound()) + " of all seeds fail, with 95% confidence");
         }
         return sentences;
     }

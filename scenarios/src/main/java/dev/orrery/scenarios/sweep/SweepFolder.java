@@ -37,7 +37,7 @@ public final class SweepFolder {
         try {
             Files.createDirectories(path);
         } catch (IOException failed) {
-            throw FolderException.of("create the folder", path, failed);
+            throw FolderException.of("create the directory", path, failed);
         }
         return new SweepFolder(path, plan);
     }

@@ -1,5 +1,5 @@
-# Settings that `orrery assess` tries for a product, as its own configuration writes them. configurations.yaml says which options follow from them.
-# Only what the product allows stands here: Patroni takes no ttl below 20, and needs loop_wait + 2 * retry_timeout <= ttl.
+# Settings that `orrery assess` tries for each product, in the product's own configuration syntax. configurations.yaml maps them to options.
+# List only values that the product accepts. For example, Patroni rejects a ttl below 20, and requires loop_wait + 2 * retry_timeout <= ttl.
 
 etcd-3.5: ["election-timeout: 500, heartbeat-interval: 50"]
 consul-1.20: ["raft_multiplier = 1"]

@@ -1,12 +1,12 @@
-# What `orrery assess` does to a cluster: faults or load, and values that may help. $begin is the time at which it happens, and $while
-# how long it lasts: 10 s, or longer for clusters that are slow to begin. $leader is the leader or the primary, or any server if there is neither, and
-# $zone each zone. A load is a factor, for the rest of the run or for some time.
+# The failure modes that `orrery assess` tests: faults or extra load, and settings that may mitigate them. $begin is the start time, and $while
+# is the duration: 10 s, or longer for clusters that start slowly. $leader is the leader or the primary, or any server if there is neither.
+# $zone is each zone in turn. A load is a factor that applies for the rest of the run or for the specified time.
 
 "the leader loses power":
   faults: "[{kill: {target: $leader, restart-after: $while}, at: $begin}]"
   helps: ["system.options.election-timeout=500ms..1s", "system.options.failover-after=5s..6s", "system.options.confirm=majority --set system.options.fencing=true", "workload.driver.attempt-timeout=100ms"]
 
-"the leader is cut off":
+"the leader is partitioned":
   faults: "[{partition: {target: $leader}, at: $begin, for: $while}]"
   helps: ["system.options.election-timeout=500ms..1s", "system.options.confirm=majority --set system.options.fencing=true", "workload.driver.attempt-timeout=100ms"]
 
@@ -22,15 +22,15 @@
   faults: "[{disk-full: {target: $leader}, at: $begin, for: $while}]"
   helps: []
 
-"clocks are wrong by up to 10 s":
+"clocks are skewed by up to 10 s":
   faults: "[{clock-skew: {target: {mode: minority}, by: 10s}, at: $begin, for: $while}]"
   helps: ["system.options.conflicts=client-clock"]
 
-"the clock of a client is 10 s ahead":
+"a client's clock is 10 s ahead":
   faults: "[{clock-skew: {target: {nodes: [c1]}, by: 10s}, at: $begin, for: $while}]"
   helps: ["system.options.conflicts=server-clock"]
 
-"a clock runs 10 % slow":
+"a clock runs 10% slow":
   faults: "[{clock-drift: {target: $leader, by: -100000ppm}, at: $begin, for: $while}]"
   helps: ["system.options.reads=read-index"]
 
@@ -38,11 +38,11 @@
   faults: "[{rolling: {down: 2s, pause: 1s}, at: $begin}]"
   helps: ["system.options.election-timeout=500ms..1s", "system.options.hand-over=stop", "workload.driver.attempt-timeout=100ms"]
 
-"twice the load":
+"the load doubles":
   load: 2
   helps: ["workload.driver.retry={budget: 10%}"]
 
-"five times the load for 5 s":
+"the load rises fivefold for 5 s":
   load: 5
   for: 5s
   helps: ["workload.driver.retry={budget: 10%}"]

@@ -64,7 +64,7 @@ public final class MaelstromOptions {
     @Parameters(
             paramLabel = "[test] [-- ARGUMENT...]",
             arity = "0..*",
-            description = "The word 'test' as for Maelstrom, which may be left out, and the arguments of the program.")
+            description = "The optional word 'test', as in Maelstrom, and the arguments for your program.")
     private List<String> words = List.of();
 
     @Option(
@@ -72,7 +72,8 @@ public final class MaelstromOptions {
             paramLabel = "NAME",
             defaultValue = "lin-kv",
             description =
-                    "One of echo, unique-ids, broadcast, g-set, g-counter, pn-counter, kafka, lin-kv, txn-list-append, txn-rw-register. By default ${DEFAULT-VALUE}.")
+                    "One of echo, unique-ids, broadcast, g-set, g-counter, pn-counter, kafka, lin-kv,"
+                            + " txn-list-append, txn-rw-register. Default: ${DEFAULT-VALUE}.")
     private String workload = "";
 
     @Option(names = "--bin", paramLabel = "FILE", required = true, description = "The program that each server runs.")
@@ -81,42 +82,42 @@ public final class MaelstromOptions {
     @Option(
             names = "--node-count",
             paramLabel = "N",
-            description = "The number of servers, n0 and so on. By default 5, from n1 on.")
+            description = "The number of servers, named n0, n1 and so on. Default: 5 servers, starting at n1.")
     private @Nullable Integer nodeCount;
 
     @Option(
             names = "--nodes",
             paramLabel = "NAME",
             split = ",",
-            description = "The names of the servers, unless --node-count is given.")
+            description = "The server names. Ignored if you specify --node-count.")
     private List<String> nodes = List.of();
 
     @Option(
             names = "--time-limit",
             paramLabel = "SECONDS",
             defaultValue = "60",
-            description = "The virtual time for which clients send requests. By default ${DEFAULT-VALUE}.")
+            description = "The duration of the workload, in virtual time. Default: ${DEFAULT-VALUE}.")
     int timeLimit = 60;
 
     @Option(
             names = "--rate",
             paramLabel = "N",
             defaultValue = "5",
-            description = "The number of requests per second, of all clients. By default ${DEFAULT-VALUE}.")
+            description = "The number of requests per second, across all clients. Default: ${DEFAULT-VALUE}.")
     BigDecimal rate = BigDecimal.valueOf(5);
 
     @Option(
             names = "--concurrency",
             paramLabel = "N",
             defaultValue = "1n",
-            description = "The number of clients; 2n stands for two for each server. By default ${DEFAULT-VALUE}.")
+            description = "The number of clients. 2n means two per server. Default: ${DEFAULT-VALUE}.")
     private String concurrency = "1n";
 
     @Option(
             names = "--latency",
             paramLabel = "MS",
             defaultValue = "0",
-            description = "The mean latency of messages in milliseconds. By default ${DEFAULT-VALUE}.")
+            description = "The mean message latency in milliseconds. Default: ${DEFAULT-VALUE}.")
     BigDecimal latency = BigDecimal.ZERO;
 
     @Option(
@@ -124,13 +125,13 @@ public final class MaelstromOptions {
             paramLabel = "NAME",
             defaultValue = "constant",
             description =
-                    "The distribution of latencies: constant, uniform or exponential. By default ${DEFAULT-VALUE}.")
+                    "The latency distribution: constant, uniform or exponential. Default: ${DEFAULT-VALUE}.")
     Latencies latencies = Latencies.CONSTANT;
 
     @Option(
             names = "--nemesis",
             paramLabel = "partition",
-            description = "Cut the network now and then, in another shape each time.")
+            description = "Partition the network periodically, in a different shape each time.")
     @Nullable
     String nemesis;
 
@@ -138,7 +139,7 @@ public final class MaelstromOptions {
             names = "--nemesis-interval",
             paramLabel = "SECONDS",
             defaultValue = "10",
-            description = "The time between the beginning and the end of a partition. By default ${DEFAULT-VALUE}.")
+            description = "The duration of each partition. Default: ${DEFAULT-VALUE}.")
     BigDecimal nemesisInterval = BigDecimal.TEN;
 
     @Option(
@@ -146,35 +147,35 @@ public final class MaelstromOptions {
             paramLabel = "NAME",
             defaultValue = "grid",
             description =
-                    "The neighbours that servers are told for broadcast: grid, line, tree, tree2, tree3, tree4 or total. By default"
-                            + " ${DEFAULT-VALUE}.")
+                    "The topology that servers receive in the broadcast workload: grid, line, tree, tree2, tree3,"
+                            + " tree4 or total. Default: ${DEFAULT-VALUE}.")
     String topology = "grid";
 
     @Option(
             names = "--availability",
             paramLabel = "SHARE",
-            description = "The share of requests that must succeed: total, or a number such as 0.9.")
+            description = "The fraction of requests that must succeed: total, or a number such as 0.9.")
     private @Nullable String availability;
 
     @Option(
             names = "--consistency-models",
             paramLabel = "NAME",
             defaultValue = "strict-serializable",
-            description = "The isolation level of transactions. By default ${DEFAULT-VALUE}.")
+            description = "The isolation level of transactions. Default: ${DEFAULT-VALUE}.")
     String isolation = "strict-serializable";
 
     @Option(
             names = "--key-count",
             paramLabel = "N",
             defaultValue = "4",
-            description = "The number of keys. By default ${DEFAULT-VALUE}.")
+            description = "The number of keys. Default: ${DEFAULT-VALUE}.")
     int keys = 4;
 
     @Option(
             names = "--max-txn-length",
             paramLabel = "N",
             defaultValue = "4",
-            description = "The maximum number of steps of a transaction. By default ${DEFAULT-VALUE}.")
+            description = "The maximum number of steps in a transaction. Default: ${DEFAULT-VALUE}.")
     int maxSteps = 4;
 
     @Option(
@@ -182,28 +183,32 @@ public final class MaelstromOptions {
             paramLabel = "N",
             defaultValue = "16",
             description =
-                    "The number of appends after which txn-list-append turns to a new key. By default ${DEFAULT-VALUE}.")
+                    "The number of appends after which txn-list-append switches to a new key. Default:"
+                            + " ${DEFAULT-VALUE}.")
     int maxWrites = 16;
 
     @SuppressWarnings("UnusedVariable") // A line for Maelstrom must work.
     @Option(
             names = {"--log-stderr", "--log-net-send", "--log-net-recv"},
             description =
-                    "Accepted as for Maelstrom: the page of a run always shows all messages and the standard error of the servers.")
+                    "Accepted for compatibility with Maelstrom. The HTML report always shows all messages and the"
+                            + " servers' standard error.")
     private boolean[] logs = {};
 
     @Option(
             names = "--threshold",
             paramLabel = "LIMIT",
             description =
-                    "A limit for a measure, such as 'messages/op < 30' or 'stable-latency.p50 < 400ms'. May be repeated.")
+                    "A limit on a metric, such as 'messages/op < 30' or 'stable-latency.p50 < 400ms'. Can be"
+                            + " repeated.")
     private List<String> thresholds = List.of();
 
     @Option(
             names = "--readable",
             paramLabel = "DIR",
             description =
-                    "A folder or file that a script may read, beside its own folder and installed software. May be repeated.")
+                    "A directory or file that a script may read, in addition to its own directory and installed"
+                            + " software. Can be repeated.")
     List<Path> readable = List.of();
 
     MaelstromWorkload workload() {
@@ -231,22 +236,22 @@ public final class MaelstromOptions {
         }
         if (nemesis != null && !nemesis.equals("partition")) {
             throw wrong("--nemesis can only be partition, not " + nemesis
-                    + "; the scenario that this command writes takes any other fault");
+                    + "; for other faults, edit the scenario that this command writes");
         }
         if (!readable.isEmpty() && !isScript()) {
-            throw wrong("--readable is for scripts; a program in WebAssembly has only the disk of its node");
+            throw wrong("--readable applies only to scripts; a WebAssembly program can access only its node's disk");
         }
         for (Path path : readable) {
             if (Files.notExists(path)) {
-                throw wrong("--readable names " + path + ", which does not exist");
+                throw wrong("--readable specifies " + path + ", which does not exist");
             }
         }
         if (arguments().stream().anyMatch(argument -> argument.isEmpty() || argument.contains(" "))) {
             throw wrong(
-                    "an argument of the program must not be empty or contain a space; write each as a word of its own");
+                    "a program argument must not be empty or contain a space; pass each argument separately");
         }
         if (!Files.isRegularFile(program)) {
-            throw wrong("--bin names " + program + ", which "
+            throw wrong("--bin specifies " + program + ", which "
                     + (Files.exists(program) ? "is not a file" : "does not exist"));
         }
         SystemProvider system =
@@ -286,7 +291,7 @@ public final class MaelstromOptions {
             Matcher parts = THRESHOLD.matcher(threshold);
             if (!parts.matches()) {
                 throw wrong("--threshold '" + threshold
-                        + "' is not a measure with a limit: write it in quotes, such as 'messages/op < 30'");
+                        + "' is not a metric with a limit; put it in quotes, such as 'messages/op < 30'");
             }
             limits.computeIfAbsent(parts.group(1), first -> new ArrayList<>()).add(parts.group(2));
         }

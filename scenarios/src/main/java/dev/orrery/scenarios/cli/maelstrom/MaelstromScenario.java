@@ -112,7 +112,7 @@ public final class MaelstromScenario {
         long interval = Math.min(options.nemesisInterval.movePointRight(3).longValue(), end / 2);
         if (interval * 2 * MAX_PARTITIONS < end) {
             throw options.wrong(
-                    "--nemesis-interval gives more than " + MAX_PARTITIONS + " partitions; choose a longer one");
+                    "--nemesis-interval gives more than " + MAX_PARTITIONS + " partitions; use a longer interval");
         }
         List<String> shapes = servers < MIN_SERVERS_OF_ALL_SHAPES ? SHAPES.subList(0, 1) : SHAPES;
         List<String> faults = new ArrayList<>();

@@ -32,73 +32,73 @@ public final class ExhaustiveOptions {
     private CommandSpec spec = CommandSpec.create();
 
     /** Explains the scheduler here and not with the others, since only {@code orrery run} has it. */
-    private static final String HEADING = "%nWith --scheduler exhaustive, all orders of events within these bounds are"
-            + "%nsearched, with crashes and timeouts in place of the scenario's faults. --depth"
-            + "%nis the maximum number of steps on a path; by default it is unlimited.%n";
+    private static final String HEADING = "%nWith --scheduler exhaustive, Orrery explores all event orders within"
+            + " these%nbounds, with crashes and timeouts instead of the scenario's faults. --depth is%nthe maximum"
+            + " number of steps on a path, and is unlimited by default.%n";
 
     /** The options with a heading of their own in the help. */
     private static final class Chosen {
         @Option(
                 names = "--search",
                 paramLabel = "FIRST",
-                description = "The order of the search: breadth, the default, finds a shortest counterexample;"
-                        + " depth needs less memory.")
+                description = "The search order: breadth (the default) finds a shortest counterexample, and depth"
+                        + " needs less memory.")
         private @Nullable SearchOrder order;
 
         @Option(
                 names = "--crashes",
                 paramLabel = "N",
-                description = "The maximum number of server crashes on a path. By default 1.")
+                description = "The maximum number of server crashes on a path. Default: 1.")
         private @Nullable Integer crashes;
 
         @Option(
                 names = "--timers",
                 paramLabel = "N",
-                description = "The maximum number of timeouts of each server. By default 1; clients never time out.")
+                description = "The maximum number of timeouts per server. Default: 1. Clients never time out.")
         private @Nullable Integer timers;
 
         @Option(
                 names = "--drops",
                 paramLabel = "N",
                 description =
-                        "The maximum number of lost messages. By default 0, since any message may be delayed forever.")
+                        "The maximum number of lost messages. Default: 0, since any message may be delayed forever.")
         private @Nullable Integer drops;
 
         @Option(
                 names = "--duplicates",
                 paramLabel = "N",
-                description = "The maximum number of duplicated messages. By default 0.")
+                description = "The maximum number of duplicated messages. Default: 0.")
         private @Nullable Integer duplicates;
 
         @Option(
                 names = "--clients",
                 paramLabel = "N",
-                description = "The number of the scenario's clients that send requests. By default 2.")
+                description = "The number of the scenario's clients that send requests. Default: 2.")
         private @Nullable Integer clients;
 
         @Option(
                 names = "--operations",
                 paramLabel = "N",
-                description = "The number of operations of each client. By default 1.")
+                description = "The number of operations per client. Default: 1.")
         private @Nullable Integer operations;
 
         @Option(
                 names = "--bound",
                 paramLabel = "STATE=N",
-                description = "The maximum of a number that servers report, such as term=2. Steps beyond it are not"
-                        + " taken. Can be given several times.")
+                description = "An upper bound on a number that servers report, such as term=2. Steps that exceed it"
+                        + " are not taken. Can be repeated.")
         private Map<String, Long> highest = new LinkedHashMap<>();
 
         @Option(
                 names = "--states",
                 paramLabel = "N",
                 description = "The maximum number of states. A state takes about 30 bytes, and more until it is"
-                        + " expanded. By default 10000000.")
+                        + " expanded. Default: 10000000.")
         private @Nullable Integer states;
 
         @Option(
                 names = "--no-symmetry",
-                description = "Visit all states, even if the system says that some nodes are interchangeable.")
+                description = "Visit all states, even if the system declares some nodes interchangeable.")
         private boolean withoutSymmetry;
     }
 

@@ -39,14 +39,14 @@ public final class HistoryArgument {
             paramLabel = "HISTORY",
             arity = "1..*",
             description =
-                    "A file, the folder of a run, a store of Maelstrom, or - for standard input. Several files, one for each client, are"
-                            + " joined by the times of their events.")
+                    "A file, a run directory, a Maelstrom store, or - for standard input. Several files, one per"
+                            + " client, are merged by timestamp.")
     private List<String> words = List.of();
 
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            description = "The format, instead of the detected one; see below.")
+            description = "The input format (see below). Default: detected from the content.")
     private @Nullable String format;
 
     private HistorySize size = HistorySize.UNKNOWN;
@@ -116,7 +116,7 @@ public final class HistoryArgument {
                             text.text(),
                             1,
                             1,
-                            "this is not in one of the formats " + String.join(", ", HistoryFormat.names())));
+                            "unrecognized format; the supported formats are " + String.join(", ", HistoryFormat.names())));
         } catch (UnreadableHistoryException wrong) {
             HistoryText.File file = text.files().get(wrong.file());
             throw new UnreadableFileException(
@@ -168,11 +168,11 @@ public final class HistoryArgument {
                         "",
                         1,
                         1,
-                        "this is Jepsen's binary store of a test; check the " + IN_A_RUN + " beside it");
+                        "this is a binary Jepsen test store; check the " + IN_A_RUN + " in the same directory");
             }
             return TextFile.decode(bytes);
         } catch (CharacterCodingException binary) {
-            throw new UnreadableFileException(name, "", 1, 1, "this is not text in UTF-8 or UTF-16; save it as UTF-8");
+            throw new UnreadableFileException(name, "", 1, 1, "this is not UTF-8 or UTF-16 text; save it as UTF-8");
         } catch (IOException failed) {
             throw FolderException.of("read", path, failed);
         }
@@ -195,7 +195,7 @@ public final class HistoryArgument {
                     command,
                     file.equals(path)
                             ? "the file " + path + " does not exist"
-                            : path + " is not the folder of a run: it has no " + IN_A_RUN);
+                            : path + " is not a run directory: it has no " + IN_A_RUN);
         }
         size = HistorySize.of(file);
         long heap = Runtime.getRuntime().maxMemory();

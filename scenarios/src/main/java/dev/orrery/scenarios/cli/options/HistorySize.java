@@ -55,9 +55,9 @@ public record HistorySize(long operations, long neededBytes) {
         long least = Math.max(neededBytes + neededBytes / 4, heapBytes + heapBytes / 2);
         String what = operations == 0
                 ? "this history needs"
-                : "some " + Numbers.count(rounded(operations)) + " operations need";
-        return what + " about " + gigabytes(least) + " of memory, but Java is limited to " + gigabytes(heapBytes)
-                + "; give it more, for example with JAVA_TOOL_OPTIONS=-Xmx" + (long) Math.ceil(least / GIGA)
+                : "roughly " + Numbers.count(rounded(operations)) + " operations need";
+        return what + " about " + gigabytes(least) + " of memory, but the JVM heap is limited to " + gigabytes(heapBytes)
+                + "; increase it, for example with JAVA_TOOL_OPTIONS=-Xmx" + (long) Math.ceil(least / GIGA)
                 + "g, or check only some of the keys";
     }
 

@@ -28,7 +28,8 @@ public final class KeyOptions {
             names = {"-k", "--keys"},
             paramLabel = "FILE",
             description =
-                    "The key file: a list, a CSV or TSV table, or an access log, with or without gzip. - is standard input.")
+                    "The key file: a list, a CSV or TSV table, or an access log, optionally gzipped. Use - for"
+                            + " standard input.")
     private @Nullable String file;
 
     @Option(
@@ -43,12 +44,13 @@ public final class KeyOptions {
             names = {"-r", "--replicas"},
             paramLabel = "R",
             defaultValue = "1",
-            description = "The number of nodes for each key, the preferred one first. By default ${DEFAULT-VALUE}.")
+            description = "The number of nodes per key. The preferred node is listed first. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private int replicas = 1;
 
     @Option(
             names = "--across-zones",
-            description = "Put the replicas of a key into different zones, as far as possible.")
+            description = "Place a key's replicas in different zones where possible.")
     private boolean acrossZones;
 
     /** Returns whether a key file was specified. */
@@ -91,7 +93,7 @@ public final class KeyOptions {
         if (replicas > 1 && !(chosen.placement() instanceof ReplicatedPlacement)) {
             throw new ParameterException(
                     spec.commandLine(),
-                    chosen.algorithm() + " supports only one node for each key; for replicas use " + replicating());
+                    chosen.algorithm() + " supports only one node per key; for replicas, use " + replicating());
         }
         return replicas;
     }
@@ -126,7 +128,7 @@ public final class KeyOptions {
     /** Returns the error for an invalid key file, with the option that resolves an ambiguity. */
     public UnreadableFileException invalid(KeyFileException cause) {
         String fix = cause.needsField()
-                ? "\n  Choose the key with --field NAME or --field NUMBER, or take whole lines with --field line."
+                ? "\n  Choose the key with --field NAME or --field NUMBER, or use whole lines with --field line."
                 : "";
         return new UnreadableFileException(
                 name(), "", (int) Math.min(Integer.MAX_VALUE, cause.line()), 1, cause.getMessage() + fix);

@@ -28,13 +28,14 @@ public final class OutputOptions {
             paramLabel = "WHEN",
             defaultValue = "auto",
             description = {
-                "When to print in colour: ${COMPLETION-CANDIDATES}. By default on a terminal, unless NO_COLOR is set."
+                "When to use colour: ${COMPLETION-CANDIDATES}. By default, output to a terminal is coloured unless"
+                        + " NO_COLOR is set."
             })
     private Colour colour = Colour.AUTO;
 
     @Option(
             names = {"-q", "--quiet"},
-            description = "Print the verdict only, and no progress.")
+            description = "Print only the verdict, without progress.")
     private boolean quiet;
 
     @Option(

@@ -20,16 +20,17 @@ public final class OverrideOption {
             names = Overrides.OPTION,
             paramLabel = "KEY=VALUE",
             description =
-                    "Set a value of the scenario, such as system.nodes=3 or faults.0.for=2s. The value is YAML; null"
-                            + " removes the key. Can be repeated.")
+                    "Override a scenario value, such as system.nodes=3 or faults.0.for=2s. The value is YAML, and"
+                            + " null removes the key. Can be repeated.")
     private List<String> arguments = List.of();
 
     @Option(
             names = "--config",
             paramLabel = "FILE",
             description =
-                    "Take the product and its options from its own configuration, such as etcd.conf.yml, consul.hcl, cassandra.yaml,"
-                            + " sentinel.conf or patroni.yml, or from the command that starts it. What is not simulated is named. Can be repeated.")
+                    "Read the product and its options from its configuration file, such as etcd.conf.yml,"
+                            + " consul.hcl, cassandra.yaml, sentinel.conf or patroni.yml, or from its start command."
+                            + " Settings that are not simulated are listed. Can be repeated.")
     private List<Path> configurations = List.of();
 
     /**

@@ -166,12 +166,12 @@ final class PlacementChooser {
         require(order == null || algorithm.ordersByName(), "--order", "jump, jumpback or modulo");
         require(hashTag == null || algorithm == Algorithm.TWEMPROXY, "--hash-tag", "twemproxy");
         if (size != null && algorithm.size().isEmpty()) {
-            throw new IllegalArgumentException(algorithm + " has no size");
+            throw new IllegalArgumentException(algorithm + " does not accept a size");
         }
         if (hash != null
                 && List.of(Algorithm.REDIS, Algorithm.NGINX, Algorithm.ENVOY).contains(algorithm)) {
             throw new IllegalArgumentException(
-                    algorithm + " prescribes the hash function, so it does not work with --hash");
+                    algorithm + " has a fixed hash function, so it does not work with --hash");
         }
         BalancerSettings configured = group.settings();
         String field = configured == null ? null : configured.key().field();

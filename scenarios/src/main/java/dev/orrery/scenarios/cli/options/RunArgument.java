@@ -46,7 +46,7 @@ public record RunArgument(
         if (folder != null && !overrides.isEmpty()) {
             throw new ParameterException(
                     command,
-                    Overrides.OPTION + " changes a scenario, but " + word + " is a run: name "
+                    Overrides.OPTION + " changes a scenario, but " + word + " is a run: specify "
                             + folder.resolve(RunFolder.SCENARIO) + " and --seed N instead");
         }
         return folder == null ? ofScenario(command, word, seed, overrides) : ofFolder(command, folder, seed);
@@ -61,7 +61,7 @@ public record RunArgument(
         Seed seed = Optional.ofNullable(chosen)
                 .or(argument.subject().scenario()::seed)
                 .orElseThrow(() -> new ParameterException(
-                        command, "missing seed for " + word + ": add --seed N, or name the folder of a run"));
+                        command, "missing seed for " + word + ": add --seed N, or specify a run directory"));
         return new RunArgument(argument.subject(), seed, null, argument.folder());
     }
 

@@ -43,7 +43,7 @@ public final class ScenarioSource {
             return Library.open(word);
         }
         if (isFolder(word)) {
-            throw new ParameterException(command, "'" + word + "' is a folder, not a scenario");
+            throw new ParameterException(command, "'" + word + "' is a directory, not a scenario");
         }
         List<String> known = new ArrayList<>(Library.names());
         known.addAll(Library.studies());

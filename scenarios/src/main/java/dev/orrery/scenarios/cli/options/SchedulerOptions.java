@@ -37,7 +37,7 @@ public final class SchedulerOptions {
             names = "--scheduler",
             paramLabel = "WHICH",
             description = {
-                "The order of events. By default that of the scenario, otherwise time: the order of virtual time.",
+                "The event order. Default: the scenario's scheduler, or else time (in order of virtual time).",
                 "pct: delays events by up to --window, by random priority (probabilistic concurrency testing)."
             })
     private @Nullable Scheduler scheduler;
@@ -45,21 +45,21 @@ public final class SchedulerOptions {
     @Option(
             names = "--depth",
             paramLabel = "D",
-            description = "With pct: the depth of the bugs to find, which is the number of events that must happen in a"
-                    + " certain order. By default " + Pct.DEPTH + ".")
+            description = "With pct: the bug depth, which is the number of events that must happen in a specific"
+                    + " order. Default: " + Pct.DEPTH + ".")
     private @Nullable Integer depth;
 
     @Option(
             names = "--events",
             paramLabel = "K",
-            description = "With pct: the estimated number of events in a run. By default it is counted in a first run"
-                    + " in the order of time.")
+            description = "With pct: the estimated number of events in a run. By default, a first run in time order"
+                    + " counts them.")
     private @Nullable Long events;
 
     @Option(
             names = "--window",
             paramLabel = "TIME",
-            description = "With pct: the maximum delay of an event, such as 50ms. By default 100ms.")
+            description = "With pct: the maximum delay of an event, such as 50ms. Default: 100ms.")
     private @Nullable String window;
 
     /**

@@ -24,7 +24,7 @@ public record Shard(int part, int of) {
             Matcher matcher = FORM.matcher(text);
             if (!matcher.matches()) {
                 throw new TypeConversionException(
-                        "'" + text + "' is not a part: write its number and the number of parts, such as 2/4");
+                        "'" + text + "' is not a valid shard: specify the part and the number of parts, such as 2/4");
             }
             Shard shard = new Shard(Integer.parseInt(matcher.group(1)), Integer.parseInt(matcher.group(2)));
             if (shard.part < 1 || shard.part > shard.of) {

@@ -16,8 +16,8 @@ public final class SweepEngineOptions {
             paramLabel = "NAME",
             defaultValue = SweepEngine.LOCAL,
             description = {
-                "The engine: local, on the threads of this machine; or spark, as a job of Apache Spark, in a program"
-                        + " that is built with -Pspark. By default ${DEFAULT-VALUE}."
+                "The engine: local (threads on this machine) or spark (an Apache Spark job, which requires a build"
+                        + " with -Pspark). Default: ${DEFAULT-VALUE}."
             })
     private String name = SweepEngine.LOCAL;
 
@@ -25,8 +25,8 @@ public final class SweepEngineOptions {
             names = "--master",
             paramLabel = "URL",
             description =
-                    "The master of Spark, such as local[4] or spark://host:7077. By default that of spark-submit, otherwise"
-                            + " this machine.")
+                    "The Spark master, such as local[4] or spark://host:7077. Default: the master of spark-submit,"
+                            + " or else this machine.")
     private @Nullable String master;
 
     @Option(
@@ -34,7 +34,7 @@ public final class SweepEngineOptions {
             paramLabel = "N",
             defaultValue = "10000",
             description =
-                    "The number of seeds in a task of Spark. By default ${DEFAULT-VALUE}; use fewer for long runs.")
+                    "The number of seeds per Spark task. Default: ${DEFAULT-VALUE}. Use fewer for long runs.")
     private long seedsPerTask = 10_000;
 
     /** Returns whether the sweep runs on the threads of this machine. */
@@ -69,7 +69,7 @@ public final class SweepEngineOptions {
         }
         throw new ParameterException(
                 command,
-                "this program does not contain the engine '" + name + "'"
-                        + (name.equals("spark") ? ": build it with mvn -Pspark, see docs/sweeps.md" : ""));
+                "this build does not include the engine '" + name + "'"
+                        + (name.equals("spark") ? ": build with mvn -Pspark (see docs/sweeps.md)" : ""));
     }
 }

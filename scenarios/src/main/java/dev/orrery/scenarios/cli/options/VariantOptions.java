@@ -23,15 +23,15 @@ public final class VariantOptions {
             names = Overrides.OPTION,
             paramLabel = "KEY=VALUE[,VALUE]",
             description =
-                    "Set a value of the scenario, such as system.nodes=3. Each of several values makes a variant, and"
-                            + " each combination with those of another --set. A value that contains a comma is written in quotes"
+                    "Override a scenario value, such as system.nodes=3. Each value creates a variant, and several"
+                            + " --set options create every combination. Put a value that contains a comma in quotes"
                             + " or brackets. null removes the key.")
     private List<String> arguments = List.of();
 
     @Option(
             names = BASE,
             paramLabel = "KEY=VALUE",
-            description = "Set a value of the scenario in all variants, such as duration=2m. Can be repeated.")
+            description = "Override a scenario value in all variants, such as duration=2m. Can be repeated.")
     private List<String> base = List.of();
 
     @Option(

@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * @param reproduction returns the command that shows a broken promise
  */
 public record AssessmentSummary(Assessment assessment, Function<Breach, String> reproduction, StatusSymbols symbols) {
-    private static final List<String> FINDINGS = List.of("if", "without an answer for", "at worst", "p99", "errors");
-    private static final List<String> HELPS = List.of("if", "this helps", "without an answer for", "p99");
-    private static final String PROMISES = "promises";
+    private static final List<String> FINDINGS = List.of("failure mode", "mean outage", "worst outage", "p99", "errors");
+    private static final List<String> HELPS = List.of("failure mode", "mitigation", "mean outage", "p99");
+    private static final String PROMISES = "guarantees";
     private static final double NANOS_PER_SECOND = 1e9;
     private static final String TO = " → ";
 
@@ -50,10 +50,10 @@ public record AssessmentSummary(Assessment assessment, Function<Breach, String> 
                 .collect(Collectors.groupingBy(Help::remedy, LinkedHashMap::new, Collectors.toList()));
         helps.forEach((remedy, all) -> {
             lines.add("");
-            lines.add(TextLayout.field("helps", remedy.words()));
+            lines.add(TextLayout.field("mitigation", remedy.words()));
             all.forEach(help -> lines.add(TextLayout.field("", sentence(help))));
             if (!remedy.setting().isEmpty()) {
-                lines.add(TextLayout.field("", "to try it here: " + Overrides.OPTION + " " + remedy.set()));
+                lines.add(TextLayout.field("", "to try it: " + Overrides.OPTION + " " + remedy.set()));
             }
         });
         return lines;
@@ -62,7 +62,7 @@ public record AssessmentSummary(Assessment assessment, Function<Breach, String> 
     private String when(Breach breach) {
         boolean isUsual =
                 breach.failure().variant().equals(assessment.findings().get(0).variant());
-        return (isUsual ? "" : "if ") + breach.situation();
+        return (isUsual ? "in the " : "if ") + breach.situation();
     }
 
     private String share(Breach breach) {
@@ -86,11 +86,11 @@ public record AssessmentSummary(Assessment assessment, Function<Breach, String> 
         Finding worst = situations.stream()
                 .max(Comparator.comparingDouble(Finding::longest))
                 .orElseThrow();
-        String outage = "; at worst " + duration(worst.longest()) + " without an answer, if "
+        String outage = "; worst outage " + duration(worst.longest()) + ", if "
                 + worst.variant().name();
-        String count = Numbers.count(situations.size(), "situation");
+        String count = Numbers.count(situations.size(), "failure mode");
         return switch (verdict) {
-                    case PASS -> "no promise broken in " + count;
+                    case PASS -> "all guarantees held in " + count;
                     case FAIL -> broken();
                     case INCONCLUSIVE -> "no run failed, but some had no verdict";
                 }
@@ -100,14 +100,14 @@ public record AssessmentSummary(Assessment assessment, Function<Breach, String> 
     /** Returns the first situation in which promises were broken, which may be the usual state. */
     private String broken() {
         int others = assessment.breaches().size() - 1;
-        return "promises broken " + when(assessment.breaches().get(0))
-                + (others == 0 ? "" : ", and in " + Numbers.count(others, "more situation"));
+        return "guarantees violated " + when(assessment.breaches().get(0))
+                + (others == 0 ? "" : ", and in " + Numbers.count(others, "more failure mode"));
     }
 
     private static String sentence(Help help) {
         List<String> row = row(help);
-        return row.get(0) + ": " + (help.keepsPromises() ? "no promise is broken; " : "") + row.get(2)
-                + " without an answer, p99 " + row.get(3);
+        return row.get(0) + ": " + (help.keepsPromises() ? "all guarantees hold; " : "") + row.get(2)
+                + " mean outage, p99 " + row.get(3);
     }
 
     private List<List<String>> rows() {
@@ -151,7 +151,7 @@ public record AssessmentSummary(Assessment assessment, Function<Breach, String> 
         List<Table> tables = new ArrayList<>();
         tables.add(new Table(
                 "situations",
-                "What clients notice if something happens",
+                "Client impact by failure mode",
                 with(FINDINGS, PROMISES),
                 assessment.findings().stream()
                         .map(finding -> with(row(finding), promises(finding)))
@@ -160,7 +160,7 @@ public record AssessmentSummary(Assessment assessment, Function<Breach, String> 
             List<List<String>> helps = assessment.helps().stream()
                     .map(help -> with(row(help), promises(help.without()) + TO + promises(help.with())))
                     .toList();
-            tables.add(new Table("helps", "What helps", with(HELPS, PROMISES), helps));
+            tables.add(new Table("helps", "Mitigations", with(HELPS, PROMISES), helps));
         }
         if (!assessment.breaches().isEmpty()) {
             List<List<String>> rows = assessment.breaches().stream()
@@ -171,7 +171,7 @@ public record AssessmentSummary(Assessment assessment, Function<Breach, String> 
                             reproduction.apply(breach)))
                     .toList();
             tables.add(
-                    new Table("broken", "Broken promises", List.of("if", "seeds", "for example", "to see it"), rows));
+                    new Table("broken", "Violated guarantees", List.of("failure mode", "seeds", "example", "reproduce"), rows));
         }
         String words = words(verdict);
         String answer = words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1) + ". ";
@@ -183,19 +183,19 @@ public record AssessmentSummary(Assessment assessment, Function<Breach, String> 
     }
 
     private static String promises(Finding finding) {
-        return finding.broken().isEmpty() ? "kept" : "broken";
+        return finding.broken().isEmpty() ? "held" : "violated";
     }
 
     private Plot outages() {
         List<Finding> findings = assessment.findings();
         return new BarPlot(
                 "outages",
-                "Longest time without an answer",
+                "Longest outage",
                 Axis.linear("seconds"),
                 findings.stream().map(finding -> finding.variant().name()).toList(),
                 List.of(
-                        group("on average", findings.stream().map(Finding::unavailable)),
-                        group("at worst", findings.stream().map(Finding::longest))),
+                        group("mean", findings.stream().map(Finding::unavailable)),
+                        group("worst", findings.stream().map(Finding::longest))),
                 null);
     }
 

@@ -59,11 +59,11 @@ public final class BrowserScreenshot {
                 .start();
         try {
             if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException(browser.get() + " did not end within " + TIMEOUT_SECONDS + " seconds");
+                throw new IOException(browser.get() + " did not exit within " + TIMEOUT_SECONDS + " seconds");
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while " + browser.get() + " took a picture", stopped);
+            throw new IOException("interrupted while " + browser.get() + " took a screenshot", stopped);
         } finally {
             process.destroyForcibly();
         }

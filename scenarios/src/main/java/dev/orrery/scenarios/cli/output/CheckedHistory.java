@@ -63,7 +63,7 @@ public record CheckedHistory(
         History history = file.history();
         List<String> lines = new ArrayList<>();
         lines.add(symbols.strong(ControlCharacters.escape(name)) + "  "
-                + file.format().text() + ", " + Numbers.count(history.size(), "operation") + " of " + processes()
+                + file.format().text() + ", " + Numbers.count(history.size(), "operation") + " from " + processes()
                 + keys());
         lines.add(TextLayout.field("model", model + (origin.isEmpty() ? "" : ", " + origin)));
         if (history.reading() != null) {
@@ -71,7 +71,8 @@ public record CheckedHistory(
                     "read", ControlCharacters.escape(history.reading().text())));
         }
         usual.ifPresent(level -> lines.add(TextLayout.field(
-                "level", level.name() + ", since " + level.reason() + "; --level linearizable asks for more")));
+                "level", level.name() + ", because " + level.reason() + "; use --level linearizable for a stricter"
+                        + " check")));
         for (CheckResult result : results) {
             switch (result.outcome()) {
                 case PASS ->
@@ -125,7 +126,7 @@ public record CheckedHistory(
                 symbols.success("PASSED") + "  " + checks
                         + (untested == 0 ? "" : " (" + untested + " more not exercised)") + ", in " + time;
             case FAIL -> symbols.failure("FAILED") + "  " + checks + are + "violated, found in " + time;
-            case INCONCLUSIVE -> symbols.uncertain("INCONCLUSIVE") + "  " + checks + are + "not decided, after " + time;
+            case INCONCLUSIVE -> symbols.uncertain("INCONCLUSIVE") + "  " + checks + are + "undecided after " + time;
         };
     }
 

@@ -55,7 +55,7 @@ public final class ComparisonSummary {
         List<String> lines = new ArrayList<>();
         for (Variant variant :
                 comparison.variants().subList(1, comparison.variants().size())) {
-            List<String> heading = List.of("measure", "result", "baseline", "variant", "difference", "95 % interval");
+            List<String> heading = List.of("metric", "result", "baseline", "variant", "difference", "95% interval");
             List<List<String>> rows = comparison.of(variant).stream()
                     .filter(difference -> all || isShown(difference))
                     .map(ComparisonSummary::row)

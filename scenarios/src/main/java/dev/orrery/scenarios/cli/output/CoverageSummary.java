@@ -21,10 +21,10 @@ final class CoverageSummary {
      */
     static List<String> lines(String runs, List<Hole> holes) {
         if (holes.isEmpty()) {
-            return List.of("Never tried: nothing that is known");
+            return List.of("Coverage gaps: none known");
         }
         List<String> lines = new ArrayList<>();
-        lines.add("Never tried by " + runs + ", each with a line that tries the first");
+        lines.add("Coverage gaps in " + runs + " (the YAML line below a gap covers its first item)");
         for (Hole hole : holes.subList(0, Math.min(MAX_SHOWN, holes.size()))) {
             lines.add(TextLayout.INDENT + TextLayout.padded(hole.what(), COLUMN) + names(hole));
             if (!hole.remedy().isEmpty()) {
@@ -33,7 +33,7 @@ final class CoverageSummary {
         }
         if (holes.size() > MAX_SHOWN) {
             lines.add(TextLayout.INDENT + Numbers.count(holes.size() - MAX_SHOWN, "more group")
-                    + " in the summary, under holes");
+                    + " in the summary file, under \"holes\"");
         }
         return lines;
     }

@@ -80,7 +80,7 @@ public final class ExhaustiveSummary {
                 .map(Check::name)
                 .toList();
         if (!onHistories.isEmpty()) {
-            add("not checked", String.join(", ", onHistories) + ": an exhaustive search checks no histories");
+            add("not checked", String.join(", ", onHistories) + ": an exhaustive search does not check histories");
         }
     }
 
@@ -94,7 +94,7 @@ public final class ExhaustiveSummary {
     }
 
     private void addCounterexample(PathTrace trace) {
-        lines.add(INDENT + "counterexample, with 1ms for each step:");
+        lines.add(INDENT + "counterexample, with 1ms per step:");
         long first = trace.replay().trace().first();
         for (long id = first; id <= trace.replay().trace().last(); id++) {
             lines.add(INDENT.repeat(2)
@@ -164,7 +164,7 @@ public final class ExhaustiveSummary {
             case DEPTH -> "all paths of up to " + bounds.depth() + " steps were searched; some are longer";
             case FULL ->
                 searched + "there are more than " + Numbers.count(bounds.maxStates())
-                        + " states: use smaller bounds, such as --timers 0, or a higher number of --states";
+                        + " states: use smaller bounds, such as --timers 0, or increase --states";
             case INTERRUPTED -> searched + "interrupted before the end";
             case VIOLATED -> throw new IllegalStateException("a violation without a counterexample");
         };

@@ -87,12 +87,14 @@ public final class ExplanationSummary {
             if (explanation.verdict() != null && result.extent().events() > MANY_EVENTS && explanation.runs() > 0) {
                 lines.add("");
                 lines.add("This run has " + Numbers.count(result.extent().events())
-                        + " events. A smaller one is easier to understand: orrery shrink, then orrery explain again.");
+                        + " events. A smaller run is easier to understand: run orrery shrink, then orrery explain"
+                        + " again.");
             }
             lines.add("");
             lines.add(symbols.faint(
                     explanation.runs() == 0
-                            ? "a counterexample of an exhaustive search: without planned faults and random choices"
+                            ? "a counterexample from an exhaustive search, which has no planned faults or random"
+                                    + " choices"
                             : "based on " + Numbers.count(explanation.runs(), "run")));
             return lines;
         }
@@ -122,8 +124,8 @@ public final class ExplanationSummary {
             Outage outage = slow == null ? null : slow.outage();
             String unavailable = outage == null
                     ? ""
-                    : "no operation succeeded for " + Durations.brief(outage.length()) + " from "
-                            + Durations.brief(outage.from()) + " on"
+                    : "no operation succeeded for " + Durations.brief(outage.length()) + " starting at "
+                            + Durations.brief(outage.from())
                             + (outage.isTotal() ? "" : " (" + outage.scope() + ")")
                             + (outage.reason().isEmpty() ? "" : ":\n" + outage.reason())
                             + (outage.end().isEmpty() ? "" : "\nended " + outage.end());
@@ -137,7 +139,7 @@ public final class ExplanationSummary {
         }
 
         private void addSlow(SlowOperations slow) {
-            addHeading(explanation.signature().check().equals(Refusals.NAME) ? "Who was refused" : "Who waited");
+            addHeading(explanation.signature().check().equals(Refusals.NAME) ? "Rejected operations" : "Waiting operations");
             for (Waiting waiting : slow.operations()) {
                 Operation operation = waiting.operation();
                 String key = operation.key() == null ? "" : " on key " + operation.key();
@@ -177,10 +179,10 @@ public final class ExplanationSummary {
         private static String outcome(Operation operation) {
             return switch (operation.outcome()) {
                 case OK ->
-                    operation.output() instanceof Keyword code ? "then refused: " + code.name() : "then answered";
+                    operation.output() instanceof Keyword code ? "then rejected: " + code.name() : "then completed";
                 case FAIL -> "then failed: " + operation.error();
-                case INFO -> "then given up: " + operation.error();
-                case OPEN -> "never answered";
+                case INFO -> "then abandoned: " + operation.error();
+                case OPEN -> "no response";
             };
         }
 
@@ -201,10 +203,10 @@ public final class ExplanationSummary {
                 String line = String.format(Locale.ROOT, "%9s  %s", Durations.brief(event.at()), text(event));
                 lines.add(INDENT + (chain.contains(id) ? symbols.cause() + symbols.strong(line) : " " + line));
             });
-            lines.add(INDENT + symbols.faint("each event with " + symbols.cause() + " caused the next one with it"));
+            lines.add(INDENT + symbols.faint("each event marked " + symbols.cause() + " caused the next marked event"));
             lines.add(INDENT
                     + symbols.faint(Numbers.count(past.influences()) + " of "
-                            + Numbers.count(past.events(), "traced event") + " may have had an influence, on "
+                            + Numbers.count(past.events(), "traced event") + " may have contributed, on "
                             + Numbers.count(past.nodes(), "node")
                             + (past.messages().isEmpty() ? "" : ", with " + messages(past.messages()))));
         }
@@ -242,7 +244,7 @@ public final class ExplanationSummary {
             }
             ablation.pairs()
                     .forEach(pair -> lines.add(INDENT + pair.one() + " or " + pair.other()
-                            + " is necessary: the run passes only without both"));
+                            + " is necessary: the run passes only if both are removed"));
             if (!ablation.pairsTried()) {
                 lines.add(INDENT + symbols.faint("there are too many faults to try all pairs"));
             }
@@ -262,12 +264,12 @@ public final class ExplanationSummary {
         }
 
         private void addProbability(FailureProbability probability) {
-            addHeading("Probability of the failure");
+            addHeading("Failure probability");
             lines.addAll(TextLayout.wrapAll(
-                            INDENT + "the share of failures (until " + Durations.brief(probability.horizon())
-                                    + ") among "
+                            INDENT + "the percentage that fail (by " + Durations.brief(probability.horizon())
+                                    + ") of "
                                     + Numbers.count(probability.tries(), "run")
-                                    + " with the same events up to a moment, and other random choices after it:",
+                                    + " with the same events up to each point, and different random choices after it:",
                             width)
                     .lines()
                     .toList());
@@ -287,7 +289,7 @@ public final class ExplanationSummary {
                         probability.points().stream().allMatch(point -> point.failing() == probability.tries());
                 lines.add(INDENT
                         + (always
-                                ? "the failure was inevitable from the beginning"
+                                ? "the failure was inevitable from the start"
                                 : "no event made the failure inevitable"));
             } else {
                 lines.add(INDENT

@@ -104,8 +104,8 @@ public final class KeyPlacementOutput {
                     : Long.parseUnsignedLong(number);
         } catch (NumberFormatException noNumber) {
             throw new IllegalArgumentException(
-                    "'" + number + "' is not a hash: write a whole number from 0 to 2^64-1, or 0x and hexadecimal"
-                            + " digits",
+                    "'" + number + "' is not a hash: use an integer from 0 to 2^64-1, in decimal or with 0x in"
+                            + " hexadecimal",
                     noNumber);
         }
     }

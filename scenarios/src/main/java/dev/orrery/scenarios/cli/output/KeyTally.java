@@ -70,7 +70,7 @@ final class KeyTally {
             String counts = ofMoves
                     ? moved + " of " + keys + " " + noun + "s move; then "
                     : Format.count(keys, noun) + (total == keys ? "" : ", " + Format.count(total, "replica")) + "; ";
-            return counts + "most on " + share(most, total) + ", and least on " + share(least, total);
+            return counts + "most on " + share(most, total) + ", and fewest on " + share(least, total);
         }
 
         private String share(int node, long total) {

@@ -55,7 +55,8 @@ final class LockSummary {
                 .map(longest -> describe(longest) + (count > 1 ? " (the longest of " + count + ")" : ""))
                 .orElse(
                         serversElect
-                                ? "not measured: no elected client failed. Its role is holder, and the role leader is a Raft server"
+                                ? "not measured: no elected client failed. To target that client, use the role"
+                                        + " holder (leader is a Raft server)"
                                 : "not measured: no leader failed");
     }
 
@@ -70,10 +71,10 @@ final class LockSummary {
 
     private static String losses(List<LockTerm> losses) {
         if (losses.isEmpty()) {
-            return "no needless loss";
+            return "no unnecessary loss";
         }
         LockTerm first = losses.get(0);
-        return losses.size() + (losses.size() == 1 ? " needless loss: " : " needless losses, the first: ")
+        return losses.size() + (losses.size() == 1 ? " unnecessary loss: " : " unnecessary losses, the first: ")
                 + first.client() + " was healthy when it lost the lock at " + Durations.brief(first.until());
     }
 }

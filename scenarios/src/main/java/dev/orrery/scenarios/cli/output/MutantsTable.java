@@ -154,11 +154,11 @@ public final class MutantsTable {
         List<Hole> holes = output.verbose() ? all : ChosenHoles.withoutReason(family, all);
         rows.get(rows.size() - 1).put("holes", holes.stream().map(Hole::json).toList());
         if (!output.json()) {
-            output.print(CoverageSummary.lines("the campaign of " + family, holes));
+            output.print(CoverageSummary.lines("the campaign for " + family, holes));
             long chosen = names(all) - names(holes);
             if (chosen > 0) {
                 output.print(
-                        List.of("Left out for a reason: " + Numbers.count(chosen, "case") + ", which --verbose names"));
+                        List.of("Intentional gaps: " + Numbers.count(chosen, "case") + " (--verbose lists them)"));
             }
         }
     }

@@ -19,7 +19,7 @@ public final class PctGuarantee {
     public static String sentence(Pct pct, long chains) {
         BigInteger runs = BigInteger.valueOf(Math.max(1, chains))
                 .multiply(BigInteger.valueOf(pct.events()).pow(pct.depth() - 1));
-        return "pct finds a bug of depth " + pct.depth() + " in at least one of " + brief(runs)
+        return "pct finds a bug of depth " + pct.depth() + " in at least 1 of " + brief(runs)
                 + " runs on average: n·k^"
                 + (pct.depth() - 1) + ", n = " + Numbers.count(chains, "chain") + ", k = "
                 + Numbers.count(pct.events(), "event");

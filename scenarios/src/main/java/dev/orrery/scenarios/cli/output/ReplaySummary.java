@@ -71,7 +71,7 @@ public final class ReplaySummary {
                     + " of the counterexample");
         }
         if (replay instanceof Replay.Truncated truncated) {
-            return List.of(symbols.uncertain("TRUNCATED") + "  the trace has no end; its "
+            return List.of(symbols.uncertain("TRUNCATED") + "  the trace is incomplete; its "
                     + Numbers.count(truncated.events(), "event") + " are identical");
         }
         if (replay instanceof Replay.Different different) {

@@ -29,13 +29,13 @@ public record ShrinkSummary(String scenario, ShrinkResult shrunk, Path file) {
         String verdict = symbols.success("SHRUNK") + "  "
                 + Numbers.count(shrunk.before().decisions(), "decision") + " to "
                 + Numbers.count(shrunk.after().decisions()) + ", in " + Numbers.count(shrunk.runs(), "run")
-                + (shrunk.atFixedPoint() ? "" : "; the budget was used up, so a smaller case may exist");
+                + (shrunk.atFixedPoint() ? "" : "; the budget was exhausted, so a smaller case may exist");
         if (quiet) {
             return List.of(verdict);
         }
         List<String> lines = new ArrayList<>();
         lines.add(symbols.strong(scenario) + "  seed " + seed.brief()
-                + (seed.equals(shrunk.seed()) ? "" : "; the smallest case has another seed"));
+                + (seed.equals(shrunk.seed()) ? "" : "; the smallest case has a different seed"));
         lines.add("  " + symbols.fail() + " " + shrunk.signature());
         lines.addAll(table(symbols));
         lines.add(verdict);
@@ -69,7 +69,7 @@ public record ShrinkSummary(String scenario, ShrinkResult shrunk, Path file) {
                 row("time with faults", Durations.brief(before.faultNanos()), Durations.brief(after.faultNanos())),
                 row("messages with random delivery", before.randomDeliveries(), after.randomDeliveries()),
                 row("messages with fixed delivery", before.explicitDeliveries(), after.explicitDeliveries()),
-                row("options other than default", before.options(), after.options()));
+                row("non-default options", before.options(), after.options()));
     }
 
     private static List<String> row(String name, long before, long after) {

@@ -90,7 +90,7 @@ public final class SweepOutput {
                 .forEach(seed -> output.printField(
                         "reproduce", reproduction.apply(new Seed(seed)).typed()));
         if (summary.ending() == Ending.INTERRUPTED || summary.ending() == Ending.TIME_LIMIT) {
-            output.printField("to resume", "the same command with --resume");
+            output.printField("to resume", "run the same command with --resume");
         }
     }
 

@@ -82,7 +82,7 @@ public final class SweepSummary {
                 "seeds",
                 Numbers.count(summary.seeds()) + " run: " + Numbers.count(summary.passed()) + " passed, "
                         + Numbers.count(summary.failed()) + " failed, " + Numbers.count(summary.inconclusive())
-                        + " without verdict");
+                        + " inconclusive");
         if (summary.expectsFailure()) {
             addField("expected", summary.expect() + " failed in " + shown(summary));
         }
@@ -177,7 +177,7 @@ public final class SweepSummary {
     }
 
     private void addOutlook() {
-        Outlook.sentences(summary).forEach(sentence -> addField("outlook", sentence));
+        Outlook.sentences(summary).forEach(sentence -> addField("estimate", sentence));
     }
 
     private void addField(String name, String value) {

@@ -64,8 +64,8 @@ public record SystemComparison(Scenario scenario, Seed seed, List<SystemResult> 
                         reproduce,
                         List.of(
                                 "The scenario and the seed are the same: clients send the same requests at the same"
-                                        + " times, and faults that target a role hit the node that has it.",
-                                "messages/op counts the messages between servers for each completed operation, with"
+                                        + " times, and faults that target a role hit the node that has the role.",
+                                "messages/op counts the messages between servers per completed operation, including"
                                         + " heartbeats and elections."),
                         List.of(new Table("systems", "Comparison", HEADING, rows())),
                         plots())
@@ -83,9 +83,9 @@ public record SystemComparison(Scenario scenario, Seed seed, List<SystemResult> 
                         results.stream().map(SystemResult::faults).toList()),
                 new LinePlot(
                         "latency",
-                        "Latency of operations",
+                        "Operation latency",
                         Axis.logarithmic("latency (ms)"),
-                        Axis.percent("share of completed operations (%)"),
+                        Axis.percent("completed operations (%)"),
                         results.stream().map(SystemResult::latencies).toList(),
                         List.of()));
     }
