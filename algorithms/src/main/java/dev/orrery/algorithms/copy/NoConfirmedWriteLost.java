@@ -34,7 +34,7 @@ final class NoConfirmedWriteLost implements Invariant {
 
     @Override
     public String evidence() {
-        return discarded == 0 ? "no write was discarded" : "no discarded write had been confirmed";
+        return discarded == 0 ? "no write was discarded" : "no discarded write had been acknowledged";
     }
 
     @Override

@@ -84,13 +84,14 @@ final class Primaries implements Observer, StallReason {
         if (longest != null) {
             String stopped = conditions.stopped(List.of(longest.primary), from, to);
             return stopped.isEmpty()
-                    ? longest.primary + " was the primary, and clients did not reach it, or it waited for copies"
+                    ? longest.primary + " was the primary, but clients could not reach it or it was waiting for"
+                            + " replicas"
                             + because
                     : "the primary " + stopped;
         }
         return before == null
-                ? "no primary since the beginning" + because
-                : "no primary since " + Durations.brief(Math.min(before.to, to)) + ", when it had been "
+                ? "no primary since the start" + because
+                : "no primary since " + Durations.brief(Math.min(before.to, to)) + ", when the primary was "
                         + before.primary + because;
     }
 }

@@ -19,42 +19,45 @@ public final class PrimaryCopy implements SystemProvider {
             "confirm",
             "alone",
             List.of("alone", "one", "majority", "all", "in-sync"),
-            "The servers that must have a write before it is confirmed: the primary alone, one copy as well, a majority, or all. MongoDB calls"
-                    + " it the write concern, MySQL and PostgreSQL speak of synchronous replication. With in-sync, a majority and all others that"
-                    + " keep up, as in Kafka: a copy that is silent for failover-after is left out until it has caught up.");
+            "Servers that must have a write before it is acknowledged: the primary alone, the primary and one"
+                    + " replica, a majority, or all. MongoDB calls this the write concern, and MySQL and PostgreSQL"
+                    + " call it synchronous replication. in-sync requires a majority and all other replicas that"
+                    + " keep up, as in Kafka. A replica that is unresponsive for failover-after is excluded until it"
+                    + " has caught up.");
     private static final Option<String> PROMOTE = Option.choice(
             "promote",
             "latest",
             List.of("latest", "any"),
-            "The copy that becomes the primary: only one that has all that the servers which agree have, or any.");
+            "Replica to promote: latest requires it to have every write that its voters have, and any does not.");
     private static final Option<Boolean> FENCING = Option.flag(
             "fencing",
             false,
-            "Whether a primary stops when it hears from no majority. Otherwise there are two after a partition, and one of them confirms writes"
-                    + " in vain.");
+            "Whether a primary stops when it loses contact with a majority. Otherwise a partition leaves two"
+                    + " primaries, and one of them acknowledges writes that are later lost.");
     private static final Option<String> HAND_OVER = Option.choice(
             "hand-over",
             "never",
             List.of("never", "stop"),
-            "When a primary that ends names a copy that replaces it at once: never, or if it is stopped cleanly, as in Kafka.");
+            "When an exiting primary hands over to a replica immediately: never, or on a clean stop, as in Kafka.");
     private static final Option<String> READS = Option.choice(
             "reads",
             "primary",
             List.of("primary", "any"),
-            "Who answers reads: the primary, or any server from its own state, which may be old. Clients choose one with driver.load-balancing, such"
-                    + " as nearest.");
+            "Servers that serve reads: the primary, or any server from its local state, which may be stale. Clients"
+                    + " choose a server with driver.load-balancing, such as nearest.");
     private static final Option<Boolean> DURABLE =
-            Option.flag("durable", true, "Whether a server syncs a write to its disk before it counts as having it.");
+            Option.flag("durable", true, "Whether a server syncs a write to disk before the write counts as stored"
+                    + " there.");
     private static final Option<DurationRange> FAILOVER_AFTER = Option.range(
             "failover-after",
             "5s..6s",
-            "The time without a primary after which a copy is promoted, if a majority agrees that it is gone.");
+            "Time without a primary before a replica is promoted, if a majority agrees that the primary is gone.");
     private static final Option<Long> HEARTBEAT =
-            Option.duration("heartbeat", "500ms", "The interval at which the primary says that it is there.");
+            Option.duration("heartbeat", "500ms", "Time between the primary's heartbeats.");
     private static final Option<Long> CLIENT_RETRY = Option.duration(
             "client-retry",
             "500ms",
-            "The time after which a client without an answer sends its request to another server.");
+            "Time that a client waits for a response before it retries on another server.");
 
     @Override
     public String name() {
@@ -63,9 +66,10 @@ public final class PrimaryCopy implements SystemProvider {
 
     @Override
     public String description() {
-        return "A key-value store with a primary and copies that may lag, as MySQL, PostgreSQL, Redis and MongoDB have: if the primary is gone, a"
-                + " copy is promoted, and writes that it lacks are lost. With confirm: majority, fencing: true, promote: latest and durable:"
-                + " true, none is. Elections are those of Raft, not a product's own failover protocol.";
+        return "A key-value store with primary-replica replication, like MySQL, PostgreSQL, Redis and MongoDB."
+                + " Replicas may lag. If the primary fails, a replica is promoted, and any writes that it lacks are"
+                + " lost. With confirm: majority, fencing: true, promote: latest and durable: true, no write is"
+                + " lost. Elections use Raft, not a product's own failover protocol.";
     }
 
     @Override
@@ -91,26 +95,30 @@ public final class PrimaryCopy implements SystemProvider {
     @Override
     public List<EventType> events() {
         return List.of(
-                new EventType("leader-elected", "term", "A copy is promoted, and begins this term."),
-                new EventType("leader-changed", "term", "The promoted copy had followed another primary before."),
-                new EventType("primary-stopped", "term", "A primary stops, since it hears from no majority."),
+                new EventType("leader-elected", "term", "A replica is promoted and starts this term."),
+                new EventType("leader-changed", "term", "The promoted replica previously followed another primary."),
+                new EventType("primary-stopped", "term", "A primary stops because it has lost contact with a"
+                        + " majority."),
                 new EventType(
-                        "writes-discarded", "count", "A server discards writes that the present primary never had."),
-                new EventType("log-damaged", "", "A server stays silent for good: synced records are missing."));
+                        "writes-discarded", "count", "A server discards writes that the current primary never"
+                                + " received."),
+                new EventType("log-damaged", "", "A server halts permanently because synced records are missing."));
     }
 
     @Override
     public List<Check> checks() {
         return List.of(new Check.OnNodes(
                 "no-confirmed-write-lost",
-                "No server discards a write that a client was told to be done. A violation means that a copy without it was promoted.",
+                "No server discards a write that was acknowledged to a client. A violation means that a replica"
+                        + " without the write was promoted.",
                 NoConfirmedWriteLost::new));
     }
 
     @Override
     public @Nullable String objection(int servers, Options options) {
         return options.get(HEARTBEAT) * 4 > options.get(FAILOVER_AFTER).min()
-                ? "failover-after must be at least four times the heartbeat, or copies give up a primary that is there"
+                ? "failover-after must be at least four times the heartbeat, or replicas will abandon a healthy"
+                        + " primary"
                 : null;
     }
 

@@ -58,7 +58,7 @@ public final class DynamoMutants {
                             DoesNotCount::new),
                     mutant(
                             "S07",
-                            "a new owner answers before it has received the keys",
+                            "a new owner serves requests before it has received the keys",
                             "Cassandra: CASSANDRA-833",
                             LOST,
                             ServesAtOnce::new),
@@ -70,7 +70,7 @@ public final class DynamoMutants {
                             CountsVirtualNodes::new),
                     mutant(
                             "S09",
-                            "replicas answer servers with another view of the ring",
+                            "replicas respond to servers that have a different view of the ring",
                             "Cassandra: CEP-21",
                             LOST,
                             AnswersOtherViews::new)));

@@ -26,7 +26,7 @@ public final class BlockStore {
     static final String FILE = "blocks";
 
     /** The reason for removing a copy that is of no use any more. */
-    public static final String DAMAGED = "the block was damaged";
+    public static final String DAMAGED = "the block was corrupt";
 
     private static final long RETRY_NANOS = 50_000_000;
 
@@ -119,7 +119,7 @@ public final class BlockStore {
         isOpen = true;
         List.copyOf(blocks.keySet()).forEach(listener::added);
         if (damaged > 0 && !rules.keepsOthersOfDamaged()) {
-            List.copyOf(blocks.keySet()).forEach(id -> remove(id, "another block was damaged"));
+            List.copyOf(blocks.keySet()).forEach(id -> remove(id, "another block was corrupt"));
         }
         host.note("recovered", "blocks", blocks.size());
     }

@@ -234,7 +234,7 @@ final class CopyKeeper {
             if (confirmed != null) {
                 confirmed.add(owner);
                 if (confirmed.size() >= options.copies()) {
-                    store.remove(id, "all owners had confirmed their copies");
+                    store.remove(id, "all owners had acknowledged their replicas");
                 }
             }
         }

@@ -331,11 +331,11 @@ final class DirectoryTrees {
         for (Node directory : nodes.values()) {
             for (Map.Entry<String, Long> entry : directory.entries.entrySet()) {
                 if (!nodes.containsKey(entry.getValue())) {
-                    return "the name " + entry.getKey() + " leads to nothing";
+                    return "the entry " + entry.getKey() + " points to nothing";
                 }
                 String other = names.put(entry.getValue(), entry.getKey());
                 if (other != null) {
-                    return "the names " + other + " and " + entry.getKey() + " lead to the same file or directory";
+                    return "the entries " + other + " and " + entry.getKey() + " point to the same file or directory";
                 }
             }
         }
@@ -344,7 +344,7 @@ final class DirectoryTrees {
         return reached[0] == size()
                 ? null
                 : (size() - reached[0]) + " files and directories cannot be reached from the root"
-                        + (names.size() == size() ? ", since a directory is below itself" : "");
+                        + (names.size() == size() ? " because a directory is its own ancestor" : "");
     }
 
     void write(ByteWriter out) {

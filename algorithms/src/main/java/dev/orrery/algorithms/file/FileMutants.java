@@ -30,7 +30,8 @@ public final class FileMutants {
                             }),
                     new Mutant<>(
                             "F02",
-                            "The collector takes the first part of the list of used blocks for the whole list.",
+                            "The garbage collector treats the first page of the list of used blocks as the whole"
+                                    + " list.",
                             "JuiceFS #6479",
                             NO_LOST_FILE,
                             () -> new FileRules() {
@@ -46,7 +47,7 @@ public final class FileMutants {
                             }),
                     new Mutant<>(
                             "F04",
-                            "A rename is two entries of the log: one adds the new name, and one removes the old name.",
+                            "A rename is two log entries: one adds the new name, and the other removes the old name.",
                             "GlusterFS #2568",
                             LINEARIZABLE,
                             () -> new FileRules() {
@@ -57,7 +58,7 @@ public final class FileMutants {
                             }),
                     new Mutant<>(
                             "F05",
-                            "A change of the names takes effect again if its client repeats it.",
+                            "A namespace change is applied again if its client retries it.",
                             "CubeFS #2256",
                             LINEARIZABLE,
                             () -> new FileRules() {
@@ -68,7 +69,7 @@ public final class FileMutants {
                             }),
                     new Mutant<>(
                             "F06",
-                            "A client reports a create without an answer as failed, although the file may exist.",
+                            "A client reports a create that got no response as failed, although the file may exist.",
                             "CubeFS #402",
                             LINEARIZABLE,
                             () -> new FileRules() {
@@ -79,7 +80,7 @@ public final class FileMutants {
                             }),
                     new Mutant<>(
                             "F07",
-                            "A directory can be moved below itself.",
+                            "A directory can be moved into its own subtree.",
                             "POSIX, rename",
                             "tree-shape",
                             () -> new FileRules() {
@@ -90,8 +91,8 @@ public final class FileMutants {
                             }),
                     new Mutant<>(
                             "F09",
-                            "A writer whose lease was revoked can still change the file: its token is compared as greater or"
-                                    + " equal.",
+                            "A writer whose lease was revoked can still change the file, because tokens are compared"
+                                    + " with greater-or-equal.",
                             "HDFS-17850",
                             LINEARIZABLE,
                             () -> new FileRules() {
@@ -102,8 +103,8 @@ public final class FileMutants {
                             }),
                     new Mutant<>(
                             "F10",
-                            "A server frees a surplus copy, although other servers own the block since its owners have"
-                                    + " confirmed theirs.",
+                            "A server frees a surplus replica although the block's owners have changed since they"
+                                    + " acknowledged their replicas.",
                             "GlusterFS #4148",
                             NO_LOST_FILE,
                             () -> new FileRules() {
@@ -114,7 +115,8 @@ public final class FileMutants {
                             }),
                     new Mutant<>(
                             "F11",
-                            "A server frees a surplus copy, although an owner has lost its own since it was confirmed.",
+                            "A server frees a surplus replica although an owner has lost its replica since"
+                                    + " acknowledging it.",
                             "HDFS-17218",
                             NO_LOST_FILE,
                             () -> new FileRules() {
@@ -125,7 +127,7 @@ public final class FileMutants {
                             }),
                     new Mutant<>(
                             "F13",
-                            "A server forgets a block that it cannot read at the moment.",
+                            "A server forgets a block that is temporarily unreadable.",
                             "HDFS-16985",
                             NO_LOST_FILE,
                             () -> new FileRules() {
@@ -136,7 +138,7 @@ public final class FileMutants {
                             }),
                     new Mutant<>(
                             "F15",
-                            "A server that finds a damaged block after a restart clears its disk.",
+                            "A server that finds a corrupt block after a restart wipes its disk.",
                             "MooseFS #207",
                             NO_LOST_FILE,
                             () -> new FileRules() {
@@ -147,7 +149,7 @@ public final class FileMutants {
                             }),
                     new Mutant<>(
                             "F18",
-                            "A damaged block is sent with a new checksum.",
+                            "A corrupt block is sent with a new checksum.",
                             "Ghemawat et al., 2003, §5.2",
                             LINEARIZABLE,
                             () -> new FileRules() {
@@ -158,7 +160,7 @@ public final class FileMutants {
                             }),
                     new Mutant<>(
                             "F20",
-                            "An fsync makes data durable, but the length of the file only changes with the close.",
+                            "An fsync makes data durable, but the file length only changes on close.",
                             "Mohan et al., 2018",
                             "fsynced-lasts",
                             () -> new FileRules() {
@@ -180,7 +182,7 @@ public final class FileMutants {
                             }),
                     new Mutant<>(
                             "F23",
-                            "A file that was cut and made longer again shows its old bytes, and not a hole.",
+                            "A file that was truncated and then extended shows its old bytes instead of a hole.",
                             "fsx",
                             LINEARIZABLE,
                             () -> new FileRules() {
@@ -191,8 +193,7 @@ public final class FileMutants {
                             }),
                     new Mutant<>(
                             "F24",
-                            "The collector frees the blocks of an append that takes long, and the append still"
-                                    + " succeeds.",
+                            "The garbage collector frees the blocks of a slow append, and the append still succeeds.",
                             "TiKV #7364",
                             NO_LOST_FILE,
                             () -> new FileRules() {

@@ -101,7 +101,7 @@ public final class MetadataServer implements Process {
         }
         return hasLeft(subject) || namespace.view().members().size() > options.copies()
                 ? null
-                : "the other block servers are too few for " + options.copies() + " copies";
+                : "too few block servers would remain for " + options.copies() + " replicas";
     }
 
     private boolean hasLeft(NodeId server) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 /** The hashing algorithms, by name. Some have a size: the one number that can be chosen. */
 public enum Algorithm {
     /** {@link Ring}. */
-    RING("The hash ring with virtual nodes (Karger 1997).", "points per member of weight 1; default 100"),
+    RING("The hash ring with virtual nodes (Karger 1997).", "vnodes per node of weight 1; default 100"),
     /** {@link Ketama}. */
     KETAMA("Ketama: the hash ring of memcached clients (2007)."),
     /** {@link Partitions}. */
@@ -17,37 +17,37 @@ public enum Algorithm {
     /** {@link RedisSlots}. */
     REDIS("The hash slots of Redis Cluster, with hash tags."),
     /** {@link Rendezvous}. */
-    RENDEZVOUS("Rendezvous hashing: the member with the highest random weight for the key (1998)."),
+    RENDEZVOUS("Rendezvous hashing: the node with the highest random weight for the key (1998)."),
     /** {@link Jump}. */
-    JUMP("Jump consistent hash: no memory, and members come and go only at the end (2014)."),
+    JUMP("Jump consistent hash: uses no memory, but nodes can only be added or removed at the end (2014)."),
     /** {@link JumpBackHash}. */
     JUMPBACK("JumpBackHash: like jump, in constant time (2024)."),
     /** {@link MultiProbe}. */
     MULTIPROBE(
-            "Multi-probe consistent hashing: one point per member, and several hashes per key (2015).",
+            "Multi-probe consistent hashing: one point per node, and several hashes per key (2015).",
             "hashes per key; default 21"),
     /** {@link Maglev}. */
     MAGLEV(
             "Maglev: the lookup table of Google's load balancer (2016).",
-            "table entries, a prime; default 100 per member, and at least 65537"),
+            "table entries, a prime; default 100 per node, and at least 65537"),
     /** {@link AnchorHash}. */
     ANCHOR(
             "AnchorHash: a fixed number of buckets, any of which may be empty (2020).",
-            "buckets; default twice the number of members"),
+            "buckets; default twice the number of nodes"),
     /** {@link DxHash}. */
     DX(
             "DxHash: the first non-empty bucket of a random sequence (2021).",
-            "buckets; default twice the number of members"),
+            "buckets; default twice the number of nodes"),
     /** {@link MementoHash}. */
     MEMENTO("MementoHash: jump with a record of removed buckets (2023)."),
     /** {@link ChooseK}. */
     CHOOSE_K("Consistent choose-k: all sets of k replicas are equally likely (2025)."),
     /** {@link BoundedLoads}. */
     BOUNDED(
-            "The hash ring with bounded loads: keys skip full members (2018).",
-            "load limit of a member, in per cent above the mean; default 25"),
+            "The hash ring with bounded loads: keys skip full nodes (2018).",
+            "load limit of a node, in per cent above the mean; default 25"),
     /** {@link Modulo}. */
-    MODULO("The hash modulo the number of members, for comparison: most keys move when one joins or leaves."),
+    MODULO("The hash modulo the number of nodes, for comparison: most keys move when a node joins or leaves."),
     /** {@link Nginx}. */
     NGINX("An nginx upstream with hash ... consistent; also plain hash and ip_hash."),
     /** {@link Haproxy}. */
@@ -55,7 +55,7 @@ public enum Algorithm {
     /** {@link Twemproxy}. */
     TWEMPROXY("A twemproxy (nutcracker) pool with the ketama distribution; also modula."),
     /** {@link Kafka}. */
-    KAFKA("The partitioner of a Kafka producer: the members are the partitions, in the given order."),
+    KAFKA("The partitioner of a Kafka producer: the nodes are the partitions, in the given order."),
     /** {@link Envoy}. */
     ENVOY(
             "Envoy's ring hash load balancer; also its Maglev.",

@@ -64,7 +64,7 @@ public final class AnchorHash implements Buckets {
 
     private static IllegalArgumentException full(int capacity) {
         return new IllegalArgumentException("this placement has room for at most " + capacity
-                + " members; create one with a higher capacity, which moves nearly all keys");
+                + " nodes; create one with a higher capacity, which moves nearly all keys");
     }
 
     @Override

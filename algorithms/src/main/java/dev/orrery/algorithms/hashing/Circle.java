@@ -59,7 +59,7 @@ final class Circle {
      */
     static void checkOwners(int owners) {
         if (owners > MAX_OWNERS) {
-            throw new IllegalArgumentException("a ring can have at most " + MAX_OWNERS + " members, not " + owners);
+            throw new IllegalArgumentException("a ring can have at most " + MAX_OWNERS + " nodes, not " + owners);
         }
     }
 

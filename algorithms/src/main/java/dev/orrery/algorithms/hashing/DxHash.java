@@ -42,7 +42,7 @@ public final class DxHash implements Buckets {
     private DxHash checked() {
         if (working.length() > capacity) {
             throw new IllegalArgumentException("this placement has room for at most " + capacity
-                    + " members; create one with a higher capacity, which moves nearly all keys");
+                    + " nodes; create one with a higher capacity, which moves nearly all keys");
         }
         return this;
     }

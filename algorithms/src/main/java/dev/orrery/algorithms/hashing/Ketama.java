@@ -58,7 +58,7 @@ public final class Ketama extends CirclePlacement {
         }
         if (size == 0) {
             throw new IllegalArgumentException("the sum of the weights, " + total
-                    + ", is out of range: ketama computes in single precision, and no member would have a point");
+                    + ", is out of range: ketama computes in single precision, so no node would have a point");
         }
         return new Ketama(members, client, Circle.of(points.build().toArray()));
     }

@@ -52,7 +52,7 @@ public final class Maglev implements ReplicatedPlacement {
         }
         if (tableSize < members.size()) {
             throw new IllegalArgumentException("a Maglev table of " + tableSize + " entries is too small for "
-                    + members.size() + " members; use a larger prime");
+                    + members.size() + " nodes; use a larger prime");
         }
         return new Maglev(members, populate(members, tableSize));
     }

@@ -16,11 +16,11 @@ public record Member(String name, double weight, String zone) {
      */
     public Member {
         if (name.isEmpty()) {
-            throw new IllegalArgumentException("a member must have a name");
+            throw new IllegalArgumentException("a node must have a name");
         }
         if (!(weight > 0) || Double.isInfinite(weight)) {
             throw new IllegalArgumentException("the weight of " + name + " must be greater than 0, not " + weight
-                    + "; leave out a member that should own no keys");
+                    + "; omit a node that should own no keys");
         }
     }
 

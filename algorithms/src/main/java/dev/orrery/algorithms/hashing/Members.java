@@ -24,7 +24,7 @@ public final class Members implements Iterable<Member> {
     private Members(long epoch, Member[] sorted, Member[] given) {
         for (int i = 1; i < sorted.length; i++) {
             if (sorted[i].name().equals(sorted[i - 1].name())) {
-                throw new IllegalArgumentException("two members are named " + sorted[i].name());
+                throw new IllegalArgumentException("two nodes are named " + sorted[i].name());
             }
         }
         this.epoch = epoch;
@@ -41,7 +41,7 @@ public final class Members implements Iterable<Member> {
      */
     public static Members of(long epoch, Collection<Member> members) {
         if (members.isEmpty()) {
-            throw new IllegalArgumentException("at least one member is required");
+            throw new IllegalArgumentException("at least one node is required");
         }
         Member[] given = members.toArray(Member[]::new);
         Member[] sorted = given.clone();
@@ -109,7 +109,7 @@ public final class Members implements Iterable<Member> {
     public Members join(Member joiner) {
         int place = indexOf(joiner.name());
         if (place >= 0) {
-            throw new IllegalArgumentException(joiner.name() + " is already a member");
+            throw new IllegalArgumentException(joiner.name() + " is already in the placement");
         }
         Member[] next = new Member[sorted.length + 1];
         System.arraycopy(sorted, 0, next, 0, -place - 1);
@@ -128,7 +128,7 @@ public final class Members implements Iterable<Member> {
     public Members leave(String name) {
         int place = indexOfMember(name);
         if (sorted.length == 1) {
-            throw new IllegalArgumentException("cannot remove " + name + ", the last member");
+            throw new IllegalArgumentException("cannot remove " + name + ", the last node");
         }
         return new Members(epoch + 1, without(sorted, place), without(given, position(name)));
     }
@@ -179,7 +179,7 @@ public final class Members implements Iterable<Member> {
     private int indexOfMember(String name) {
         int place = indexOf(name);
         if (place < 0) {
-            throw new IllegalArgumentException(name + " is not a member");
+            throw new IllegalArgumentException(name + " is not in the placement");
         }
         return place;
     }

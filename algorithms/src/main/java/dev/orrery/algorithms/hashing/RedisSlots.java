@@ -58,7 +58,7 @@ public final class RedisSlots implements Placement {
      */
     public static RedisSlots of(Members members, int[] owners) {
         if (owners.length != SLOTS || Arrays.stream(owners).anyMatch(owner -> owner < 0 || owner >= members.size())) {
-            throw new IllegalArgumentException("each of the " + SLOTS + " slots must belong to a member");
+            throw new IllegalArgumentException("each of the " + SLOTS + " slots must belong to a node");
         }
         return new RedisSlots(SlotTable.of(members, owners.clone()));
     }

@@ -38,7 +38,7 @@ public final class Ring extends CirclePlacement {
      */
     public static Ring of(Members members, int vnodes) {
         if (vnodes < 1) {
-            throw new IllegalArgumentException("the number of points per member must be at least 1, not " + vnodes);
+            throw new IllegalArgumentException("the number of vnodes per node must be at least 1, not " + vnodes);
         }
         long[] points = new long[size(members, vnodes)];
         int size = 0;
@@ -58,7 +58,7 @@ public final class Ring extends CirclePlacement {
         }
         if (size > MAX_POINTS) {
             throw new IllegalArgumentException(
-                    "a ring can have at most " + MAX_POINTS + " points; use fewer points per member, or lower weights");
+                    "a ring can have at most " + MAX_POINTS + " vnodes; use fewer vnodes per node, or lower weights");
         }
         return (int) size;
     }

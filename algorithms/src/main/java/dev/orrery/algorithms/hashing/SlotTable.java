@@ -31,7 +31,7 @@ final class SlotTable {
 
     static void check(Members members, int slots) {
         if (members.size() > slots) {
-            throw new IllegalArgumentException(slots + " slots are too few for " + members.size() + " members");
+            throw new IllegalArgumentException(slots + " slots are too few for " + members.size() + " nodes");
         }
     }
 

@@ -52,7 +52,7 @@ public final class LockMutants {
                             ComparesNoFences::new),
                     new Mutant<>(
                             "L12",
-                            "in Ricart and Agrawala's lock, ties of requests are broken by the timestamp only",
+                            "Ricart and Agrawala's lock orders requests by timestamp only, with no tie-breaker",
                             "Ricart and Agrawala 1981, §2",
                             "exclusion",
                             TimestampsOnly::new),
@@ -70,7 +70,7 @@ public final class LockMutants {
                             RegeneratesAtOnce::new),
                     new Mutant<>(
                             "L15",
-                            "a client of the lease lock whose lease expired while it waited takes the lock",
+                            "a client of the lease lock takes the lock although its lease expired while it waited",
                             "Jepsen: etcd 3.4.3, 2020; etcd #11456",
                             "exclusion",
                             TakesWhatItWaitedFor::new),

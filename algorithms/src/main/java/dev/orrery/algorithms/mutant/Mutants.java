@@ -43,7 +43,7 @@ public final class Mutants<R> {
 
     /** Returns the option {@code mutant} of a system, which selects one of these bugs. */
     public Option<String> option() {
-        return Option.choice("mutant", NONE, codes(), "The code of a planted bug, to see which check finds it.");
+        return Option.choice("mutant", NONE, codes(), "Code of a planted bug to enable, to see which check finds it.");
     }
 
     /** Returns the bug with a code; empty if there is none. */

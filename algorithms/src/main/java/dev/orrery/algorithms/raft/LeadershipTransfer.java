@@ -63,7 +63,7 @@ final class LeadershipTransfer {
     /** Returns the reason why the latest request was refused, or null. */
     @Nullable
     String refusal(NodeId wanted) {
-        return wanted.equals(refused) ? "it has no vote" : null;
+        return wanted.equals(refused) ? "it is not a voter" : null;
     }
 
     /** Requests that the target start its election, if it has all entries. */

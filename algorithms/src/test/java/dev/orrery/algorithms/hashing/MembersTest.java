@@ -31,17 +31,17 @@ final class MembersTest {
 
     @Test
     void invalidMembersAndChangesAreRefused() {
-        assertRefused("two members are named a", () -> Members.named("a", "b", "a"));
-        assertRefused("at least one member is required", () -> Members.of(0, List.of()));
-        assertRefused("a is already a member", () -> members.join(new Member("a", 2)));
-        assertRefused("d is not a member", () -> members.leave("d"));
-        assertRefused("d is not a member", () -> members.change(new Member("d")));
+        assertRefused("two nodes are named a", () -> Members.named("a", "b", "a"));
+        assertRefused("at least one node is required", () -> Members.of(0, List.of()));
+        assertRefused("a is already in the placement", () -> members.join(new Member("a", 2)));
+        assertRefused("d is not in the placement", () -> members.leave("d"));
+        assertRefused("d is not in the placement", () -> members.change(new Member("d")));
         assertRefused(
-                "cannot remove a, the last member", () -> Members.named("a").leave("a"));
+                "cannot remove a, the last node", () -> Members.named("a").leave("a"));
         for (double weight : new double[] {0, -1, Double.NaN, Double.POSITIVE_INFINITY}) {
             assertRefused(
                     "the weight of a must be greater than 0, not " + weight
-                            + "; leave out a member that should own no keys",
+                            + "; omit a node that should own no keys",
                     () -> new Member("a", weight));
         }
     }

@@ -85,7 +85,7 @@ final class BalancedRing implements Invariant {
             if (partitions > balance.high(CHANCE) + 1 || partitions < balance.low(CHANCE) - 1) {
                 return String.format(
                         Locale.ROOT,
-                        "%s owns %s under the view of epoch %d, where from %.1f to %.1f are likely and %.1f the mean",
+                        "%s owns %s in the view of epoch %d, but the expected range is %.1f to %.1f (mean %.1f)",
                         node,
                         Counted.of(partitions, "partition"),
                         checkedEpoch,

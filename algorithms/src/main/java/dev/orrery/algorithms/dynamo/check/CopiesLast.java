@@ -88,7 +88,7 @@ final class CopiesLast implements Invariant {
                     recounts++;
                     String message = count(each.getKey(), dot);
                     if (message != null) {
-                        return "since " + node + " has come back, " + message;
+                        return "after " + node + " restarted, " + message;
                     }
                 }
             }
@@ -134,7 +134,7 @@ final class CopiesLast implements Invariant {
         int needed = servers.values().iterator().next().options().writeQuorum();
         return holders.size() >= needed
                 ? null
-                : "an acknowledged write of key " + key + " is on " + holders.keySet() + " only, and not on "
+                : "an acknowledged write of key " + key + " is only on " + holders.keySet() + ", but should be on "
                         + Counted.of(needed, "server");
     }
 
@@ -153,7 +153,7 @@ final class CopiesLast implements Invariant {
 
     @Override
     public String evidence() {
-        return Counted.of(writes, "acknowledged write") + "; copies counted again after restarts "
+        return Counted.of(writes, "acknowledged write") + "; replicas recounted after restarts "
                 + Counted.times(recounts);
     }
 

@@ -40,7 +40,7 @@ public final class Differences {
         for (Map.Entry<NodeId, DynamoServer> each : servers.entrySet()) {
             PartitionOwnership ownership = ownership(each.getValue());
             if (ownership.epoch() < latest) {
-                add(each.getKey() + " has the view of epoch " + ownership.epoch() + ", and others that of " + latest);
+                add(each.getKey() + " has the view of epoch " + ownership.epoch() + ", but others have epoch " + latest);
             } else if (!ownership.missing().isEmpty()) {
                 add(each.getKey() + " has not yet fetched the keys of "
                         + Counted.of(ownership.missing().size(), "partition"));
@@ -81,7 +81,7 @@ public final class Differences {
             List<Object> others = keyspace(other).get(key).values();
             if (!ones.equals(others)) {
                 found.add(new Disagreement(
-                        key, "of key " + key + ", " + one + " has " + ones + " and " + other + " has " + others));
+                        key, "for key " + key + ", " + one + " has " + ones + " and " + other + " has " + others));
             }
         }
     }

@@ -36,8 +36,8 @@ final class NoLostWrites extends ClientInvariant {
             if (!Ledger.isFound(entry, read.found())) {
                 stale++;
                 return quorumsOverlap()
-                        ? client + " read " + read.found() + " of key " + read.key() + ", and missed " + entry.value
-                                + ", which had been acknowledged before and was replaced by nothing of this"
+                        ? client + " read " + read.found() + " from key " + read.key() + " but missed " + entry.value
+                                + ", which had already been acknowledged and which none of these values replaced"
                         : null;
             }
         }
@@ -55,7 +55,7 @@ final class NoLostWrites extends ClientInvariant {
         }
         String kept = values.isEmpty() ? "an older deletion" : values.get(0) + ", an older write";
         return client + " wrote " + write.value() + " to key " + write.key()
-                + ", which was acknowledged, but the servers keep " + kept + " with a later time by a wrong clock";
+                + ", which was acknowledged, but the servers keep " + kept + " because an incorrect clock gave it a later timestamp";
     }
 
     @Override

@@ -27,8 +27,8 @@ final class NoResurrection extends ClientInvariant {
             if (ledger.replacedAt(value) < begun.begunAt()) {
                 reappeared++;
                 return quorumsOverlap()
-                        ? client + " read " + value + " of key " + read.key()
-                                + ", though an acknowledged write or deletion had replaced it before"
+                        ? client + " read " + value + " from key " + read.key()
+                                + ", although an acknowledged write or deletion had already replaced it"
                         : null;
             }
         }

@@ -53,7 +53,7 @@ final class Staleness {
             theory.add(percent(StrictMath.pow(expected(options), k)));
         }
         return "of " + Counted.of(reads, "read") + ", " + String.join(", ", measured)
-                + " missed the latest 1, 2, 3 writes; if a write reached W replicas and no others, "
+                + " missed the latest 1, 2, 3 writes; if each write reached exactly W replicas, "
                 + String.join(", ", theory) + " would";
     }
 

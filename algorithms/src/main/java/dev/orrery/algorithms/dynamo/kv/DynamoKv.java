@@ -22,66 +22,69 @@ import org.jspecify.annotations.Nullable;
 /** The system {@code dynamo-kv}: an always-writable key-value store on consistent hashing. */
 public final class DynamoKv implements SystemProvider {
     private static final Option<Long> REPLICAS =
-            Option.count("replicas", 3, 1, 100, "N: the number of owners of a key.");
+            Option.count("replicas", 3, 1, 100, "N: the number of replicas (owners) of each key.");
     private static final Option<Long> READ_QUORUM =
-            Option.count("read-quorum", 2, 1, 100, "R: the number of owners that must answer a read.");
+            Option.count("read-quorum", 2, 1, 100, "R: the number of owners that must respond to a read.");
     private static final Option<Long> WRITE_QUORUM = Option.count(
             "write-quorum", 2, 1, 100, "W: the number of owners that must store a write before it is acknowledged.");
     private static final Option<Boolean> SLOPPY = Option.flag(
             "sloppy",
             false,
-            "Whether the next servers on the ring replace owners that do not answer, and deliver the writes to them later"
-                    + " (hinted handoff). Then a read may miss an acknowledged write, even with R + W > N.");
+            "Whether the next servers on the ring stand in for unresponsive owners and deliver the writes to them"
+                    + " later (hinted handoff). A read may then miss an acknowledged write, even with R + W > N.");
     private static final Option<String> ASK = Option.choice(
                     "ask",
                     "all",
                     List.of("all", "quorum"),
-                    "The owners to which a coordinator sends a request: all, or only a random quorum.")
+                    "Owners that a coordinator sends each request to: all of them, or only a random quorum.")
             .varied("quorum");
     private static final Option<String> CONFLICTS = Option.choice(
             "conflicts",
             "siblings",
             List.of("siblings", "server-clock", "client-clock"),
-            "The writes of a key that stay if several clients write at the same time: all, as siblings that clients reconcile, or the one with the"
-                    + " latest time, by the clock of the server that coordinates it or by that of its client. If clocks decide, as in Cassandra, a"
-                    + " wrong one loses acknowledged writes.");
+            "Resolution of concurrent writes to a key: keep all as siblings that clients reconcile, or keep the"
+                    + " latest according to the clock of the coordinating server or of the client. With"
+                    + " last-write-wins, as in Cassandra, an incorrect clock loses acknowledged writes.");
     private static final Option<Boolean> HINTS = Option.flag(
                     "hints",
                     false,
-                    "Whether a coordinator keeps a write for each owner that does not answer, and delivers it later, as Cassandra does. Unlike the hints of"
-                            + " sloppy quorums, these do not count towards W.")
+                    "Whether a coordinator stores a write for each unresponsive owner and delivers it later, as"
+                            + " Cassandra does. Unlike the hints of sloppy quorums, these hints do not count towards"
+                            + " W.")
             .varied("true");
     private static final Option<Boolean> DURABLE = Option.flag(
             "durable",
             true,
-            "Whether a server syncs a write to its disk before it counts as having it. Otherwise it syncs all of them every 10 s, as Cassandra"
-                    + " does, and loses the latest ones without power.");
+            "Whether a server syncs a write to disk before the write counts as stored there. Otherwise it syncs"
+                    + " every 10 s, as Cassandra does, and a power failure loses the latest writes.");
     private static final Option<Boolean> BOOTSTRAP = Option.flag(
             "bootstrap",
             true,
-            "Whether a new server receives its keys before it answers for them. Otherwise it answers as if they had never been written, as Cassandra"
-                    + " does with auto_bootstrap: false.");
+            "Whether a new server receives its keys before it serves them. Otherwise it responds as if they had"
+                    + " never been written, as Cassandra does with auto_bootstrap: false.");
     private static final Option<Boolean> READ_REPAIR = Option.flag(
-                    "read-repair", true, "Whether a read updates owners with outdated data.")
+                    "read-repair", true, "Whether a read updates owners that have stale data.")
             .varied("false");
     private static final Option<Boolean> ANTI_ENTROPY =
             Option.flag("anti-entropy", true, "Whether owners compare their Merkle trees and exchange differences.");
     private static final Option<Long> ANTI_ENTROPY_EVERY = Option.duration(
             "anti-entropy-every",
             "500ms",
-            "The interval at which a server compares its Merkle trees with those of another owner.");
+            "Interval at which a server compares its Merkle trees with another owner's.");
     private static final Option<Long> GOSSIP_EVERY = Option.duration(
             "gossip-every",
             "200ms",
-            "The interval at which a server gossips its view of the ring to a random other one.");
+            "Interval at which a server gossips its view of the ring to a random peer.");
     private static final Option<Long> HANDOFF_EVERY =
-            Option.duration("handoff-every", "200ms", "The interval between attempts to deliver hinted writes.");
+            Option.duration("handoff-every", "200ms", "Time between attempts to deliver hinted writes.");
     private static final Option<Long> REPLICA_TIMEOUT =
-            Option.duration("replica-timeout", "100ms", "The time after which a silent replica is considered down.");
+            Option.duration("replica-timeout", "100ms", "Time after which an unresponsive replica is considered"
+                    + " down.");
     private static final Option<Long> TOMBSTONE_GRACE = Option.duration(
                     "tombstone-grace",
                     "5m",
-                    "The minimum lifetime of tombstones and the maximum lifetime of hints. Longer than the latency of any message.")
+                    "Minimum lifetime of tombstones and maximum lifetime of hints. Must exceed the latency of any"
+                            + " message.")
             .varied("200ms", "500ms");
     private static final Option<Boolean> ACROSS_ZONES = Option.flag(
             "across-zones",
@@ -89,37 +92,40 @@ public final class DynamoKv implements SystemProvider {
             "Whether the owners of a key are spread over as many zones as possible, so that a whole zone may fail. Without zones,"
                     + " this has no effect.");
     private static final Option<Long> VNODES = Option.count(
-                    "vnodes", 64, 1, 10_000, "The number of points of each server on the ring.")
+                    "vnodes", 64, 1, 10_000, "Number of virtual nodes per server on the ring.")
             .varied("8");
     private static final Option<Long> PARTITIONS = Option.count(
                     "partitions",
                     256,
                     1,
                     100_000,
-                    "The number of equal partitions of the ring. Each is owned by the first N servers from its end on.")
+                    "Number of equal partitions of the ring. Each is owned by the first N servers that follow its"
+                            + " end.")
             .varied("32");
     private static final Option<Long> BATCH = Option.count(
-                    "batch", 100, 1, 100_000, "The maximum number of objects in one message when a partition moves.")
+                    "batch", 100, 1, 100_000, "Maximum number of objects in one message when a partition moves.")
             .varied("10");
     private static final Option<Long> COMPACT_AFTER = Option.count(
                     "compact-after",
                     1 << 20,
                     1,
                     1 << 30,
-                    "The number of bytes after which a server compacts its journal, if it has also grown to four times its size.")
+                    "Size in bytes at which a server compacts its journal, provided that the journal has also grown"
+                            + " fourfold.")
             .varied("2000");
     private static final Option<Long> CLIENT_RETRY = Option.duration(
             "client-retry",
             "500ms",
-            "The time after which a client without an answer sends its request to another server.");
+            "Time that a client waits for a response before it retries on another server.");
     private static final Option<Long> CLIENT_REST = Option.duration(
             "client-rest",
             "2s",
-            "The time for which a client avoids a silent server, like a load balancer with health checks.");
+            "Time for which a client avoids an unresponsive server, like a load balancer with health checks.");
     private static final Option<Boolean> READ_FIRST = Option.flag(
             "read-first",
             true,
-            "Whether a client reads a key before it writes, and so reconciles siblings; otherwise it replaces the versions read last.");
+            "Whether a client reads a key before it writes, which reconciles siblings. Otherwise the write replaces"
+                    + " the versions that the client last read.");
     private static final Option<String> MUTANT = DynamoMutants.ALL.option();
 
     /** A grace period that outlasts the faults of a hunt. */
@@ -135,9 +141,10 @@ public final class DynamoKv implements SystemProvider {
 
     @Override
     public String description() {
-        return "A key-value store on consistent hashing (DeCandia et al., Dynamo, 2007): quorums of N, R and W, siblings that"
-                + " clients reconcile, read repair, Merkle trees. Quorums are strict by default; sloppy: true gives the paper's sloppy"
-                + " quorums and hinted handoff. Not linearizable, whatever the quorums.";
+        return "A key-value store based on consistent hashing (DeCandia et al., Dynamo, 2007), with N, R and W"
+                + " quorums, siblings that clients reconcile, read repair and Merkle trees. Quorums are strict by"
+                + " default. Set sloppy: true for the paper's sloppy quorums and hinted handoff. The store is not"
+                + " linearizable with any quorums.";
     }
 
     @Override
@@ -186,11 +193,12 @@ public final class DynamoKv implements SystemProvider {
                 new EventType(
                         "all-keys-fetched",
                         "epoch",
-                        "A server has all keys that it owns under the view of this epoch, and answers for them."),
+                        "A server has all the keys that it owns in this epoch's view, and serves them."),
                 new EventType("disk-lost", "", "A server has lost its disk, and fetches its keys from others."),
                 new EventType("disk-failed", "", "A read or sync failed; the server retries."),
                 new EventType(
-                        "log-damaged", "record", "A server halts: synced records are missing, from this one on."));
+                        "log-damaged", "record", "A server halts because synced records are missing, starting with"
+                                + " this one."));
     }
 
     @Override
@@ -229,13 +237,13 @@ public final class DynamoKv implements SystemProvider {
     public @Nullable String objection(int servers, Options options) {
         long replicas = options.get(REPLICAS);
         if (replicas > servers) {
-            return "replicas: " + replicas + " is more than there are servers";
+            return "replicas: " + replicas + " exceeds the number of servers";
         }
         if (options.get(READ_QUORUM) > replicas) {
-            return "read-quorum: " + options.get(READ_QUORUM) + " is more than the " + replicas + " replicas of a key";
+            return "read-quorum: " + options.get(READ_QUORUM) + " exceeds the " + replicas + " replicas of a key";
         }
         if (options.get(WRITE_QUORUM) > replicas) {
-            return "write-quorum: " + options.get(WRITE_QUORUM) + " is more than the " + replicas
+            return "write-quorum: " + options.get(WRITE_QUORUM) + " exceeds the " + replicas
                     + " replicas of a key";
         }
         return null;
@@ -252,8 +260,8 @@ public final class DynamoKv implements SystemProvider {
     @Override
     public @Nullable String contradiction(String check) {
         return check.equals("linearizable")
-                ? "dynamo-kv returns all concurrent values of a key, which 'linearizable' takes for an error even without faults: use the"
-                        + " workload mv-register"
+                ? "dynamo-kv returns all concurrent values of a key, which 'linearizable' treats as an error even"
+                        + " without faults: use the workload mv-register"
                 : null;
     }
 

@@ -63,8 +63,8 @@ public final class MultiValueRegister implements WorkloadProvider {
     public List<Check> checks(Options options) {
         return List.of(new Check.OnHistory(
                 OnlyWrittenValues.NAME,
-                "Each value that a client reads was written to that key, by an operation that began before the read ended. A"
-                        + " violation means that the store has invented a value, or mixed up two keys.",
+                "Every value that a client reads was written to that key by an operation that started before the"
+                        + " read ended. A violation means that the store has invented a value or mixed up two keys.",
                 OnlyWrittenValues::new));
     }
 
@@ -114,8 +114,8 @@ public final class MultiValueRegister implements WorkloadProvider {
                     if (write == null || write.invokedAt() > read.completedAt()) {
                         return CheckResult.fail(
                                 NAME,
-                                read.client() + " read " + value + " of key " + read.key()
-                                        + ", which no client had written there",
+                                read.client() + " read " + value + " from key " + read.key()
+                                        + ", but no client had written it to that key",
                                 List.of(read.index()));
                     }
                 }

@@ -64,7 +64,7 @@ final class LoadExhibits {
         }
         exhibits.add(curve("under-replicated", "Under-replicated keys", "keys", Sample::underReplicated));
         exhibits.add(curve(
-                "stale-views", "Messages refused because of another view of the ring", "messages", Sample::stale));
+                "stale-views", "Messages rejected because of a different view of the ring", "messages", Sample::stale));
         return exhibits;
     }
 
@@ -94,7 +94,7 @@ final class LoadExhibits {
         DynamoOptions options = members.values().iterator().next().options();
         Balance balance = Balance.of(size, (double) options.replicas() / zones.size(), options);
         return new Expected(
-                "mean, and the range of at least 99 % of rings",
+                "mean, and range covering at least 99 % of rings",
                 mean, mean * balance.low(CHANCE) / balance.mean(), mean * balance.high(CHANCE) / balance.mean());
     }
 
@@ -153,8 +153,8 @@ final class LoadExhibits {
     private Exhibit moved() {
         return new Bars(
                 "moved-keys",
-                "Copies of keys moved by membership changes, and the minimum for an even placement",
-                "copies of keys",
+                "Key replicas moved by membership changes, and the minimum for an even placement",
+                "key replicas",
                 changes(),
                 List.of(
                         new Group("moved", numbers(change -> change.moved)),

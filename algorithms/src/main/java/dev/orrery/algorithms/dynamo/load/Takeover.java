@@ -26,7 +26,7 @@ final class Takeover {
             after.add(first(owners, up, null));
         }
         circles.add(circle("before " + gone + " crashes at " + Durations.brief(at), before, after));
-        circles.add(circle("after it", after, before));
+        circles.add(circle("after the crash", after, before));
     }
 
     /** Returns the first owner that is up, or that has just crashed; the first of all if none is. */

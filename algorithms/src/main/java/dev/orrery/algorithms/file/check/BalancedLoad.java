@@ -31,7 +31,7 @@ public final class BalancedLoad extends FileInvariant {
 
     private String evidence = "";
     private @Nullable String notCompared =
-            "too few blocks to compare, it needs " + MIN_BLOCKS + " per server on two or more servers";
+            "too few blocks to compare: the check needs " + MIN_BLOCKS + " per server on two or more servers";
 
     @Override
     public String name() {
@@ -92,7 +92,7 @@ public final class BalancedLoad extends FileInvariant {
     String compare(LongSummaryStatistics bytes, Balance balance, Balance possible) {
         evidence = String.format(
                 Locale.ROOT,
-                "from %.1f to %.1f MB on a server; from %.1f to %.1f MB are likely on this ring",
+                "%.1f to %.1f MB per server; the expected range for this ring is %.1f to %.1f MB",
                 bytes.getMin() / MEGABYTE,
                 bytes.getMax() / MEGABYTE,
                 balance.low(LIKELY) / MEGABYTE,

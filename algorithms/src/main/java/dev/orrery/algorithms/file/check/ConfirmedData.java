@@ -179,9 +179,9 @@ public final class ConfirmedData implements HistoryCheck {
         }
         return CheckResult.pass(
                         name,
-                        Counted.of(confirmations, "confirmed " + confirmation) + ", " + Counted.of(reads, "later read")
-                                + " of such data")
-                .notExercisedIf(confirmations == 0, "no " + confirmation + " was confirmed")
+                        Counted.of(confirmations, "acknowledged " + confirmation) + ", " + Counted.of(reads, "later read")
+                                + " of that data")
+                .notExercisedIf(confirmations == 0, "no " + confirmation + " was acknowledged")
                 .notExercisedIf(reads == 0, "no file was read after its " + confirmation);
     }
 
@@ -301,7 +301,7 @@ public final class ConfirmedData implements HistoryCheck {
     private static @Nullable String difference(Operation read, Known expected) {
         if (read.output() instanceof Keyword error) {
             boolean isMissing = expected.contents.range(0, ENDLESS).stream().anyMatch(part -> part.piece() != UNKNOWN);
-            return isMissing ? sentence(read, expected, "was refused with " + error, "The file existed") : null;
+            return isMissing ? sentence(read, expected, "failed with " + error, "The file existed") : null;
         }
         Contents found = contents(read.output());
         long offset = number(read, 1);
@@ -359,6 +359,6 @@ public final class ConfirmedData implements HistoryCheck {
         Operation by = expected.since;
         return read.f() + " #" + read.index() + " by " + read.client() + " " + found + ". " + before + " in "
                 + expected.path + " when " + by.client() + (by.f().equals("close") ? " closed" : " synced")
-                + " it (" + by.f() + " #" + by.index() + "), and no operation has changed that since.";
+                + " it (" + by.f() + " #" + by.index() + "), and no operation has changed it since.";
     }
 }

@@ -72,8 +72,8 @@ final class CopiesKept implements Invariant {
                         .limit(server.options().writeQuorum())
                         .count();
                 if (left < server.options().writeQuorum()) {
-                    return node + " freed its copy of a block of " + path(id, names) + ", since " + reason + "; " + left
-                            + (left == 1 ? " copy is" : " copies are") + " left instead of at least "
+                    return node + " freed its replica of a block of " + path(id, names) + " because " + reason + "; " + left
+                            + (left == 1 ? " replica is" : " replicas are") + " left instead of at least "
                             + server.options().writeQuorum();
                 }
             }
@@ -103,7 +103,7 @@ final class CopiesKept implements Invariant {
 
     @Override
     public String evidence() {
-        return Counted.of(freed, "copy", "copies") + " freed";
+        return Counted.of(freed, "replica") + " freed";
     }
 
     @Override

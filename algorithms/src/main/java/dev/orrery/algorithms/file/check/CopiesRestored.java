@@ -75,7 +75,7 @@ final class CopiesRestored extends FileInvariant {
                 if (any.now() - since > within) {
                     return "the block at byte " + block.offset() + " of " + block.path() + " has had "
                             + count + " instead of "
-                            + any.options().copies() + " copies for longer than "
+                            + any.options().copies() + " replicas for longer than "
                             + Durations.format(within);
                 }
                 now.put(block.id(), since);
@@ -91,8 +91,8 @@ final class CopiesRestored extends FileInvariant {
     @Override
     public String evidence() {
         String times = missing.total() == 0
-                ? "no block lacked a copy for long"
-                : "some blocks lacked a copy for " + Durations.brief(missing.total()) + ", at most "
+                ? "no block was under-replicated for long"
+                : "some blocks were under-replicated for " + Durations.brief(missing.total()) + ", at most "
                         + Durations.brief(missing.longest()) + " at a time";
         return times + "; " + atEnd();
     }
@@ -107,12 +107,12 @@ final class CopiesRestored extends FileInvariant {
         }
         return blocks == 0
                 ? "no file had data after the heal"
-                : "the run ended while blocks still had time to get their copies";
+                : "the run ended while blocks still had time to be re-replicated";
     }
 
     private String atEnd() {
         return incomplete.isEmpty()
-                ? "all " + Counted.of(blocks, "block") + " had their copies at the end"
-                : Counted.of(incomplete.size(), "block") + " of " + blocks + " lacked a copy at the end, none for long";
+                ? "all " + Counted.of(blocks, "block") + " were fully replicated at the end"
+                : Counted.of(incomplete.size(), "block") + " of " + blocks + " lacked a replica at the end, none for long";
     }
 }

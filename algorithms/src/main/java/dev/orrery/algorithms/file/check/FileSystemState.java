@@ -129,7 +129,7 @@ public final class FileSystemState {
             int last = nodes.size() - 1;
             String names =
                     last == 0 ? nodes.get(0) : String.join(", ", nodes.subList(0, last)) + " and " + nodes.get(last);
-            losses.add(names + reason.replace("COPIES", last == 0 ? "its copy" : "their copies"));
+            losses.add(names + reason.replace("COPIES", last == 0 ? "its replica" : "their replicas"));
         });
         return losses;
     }
@@ -140,12 +140,12 @@ public final class FileSystemState {
         for (BlockServer each : incarnations(node)) {
             String reason = each.removalReason(id);
             if (reason != null) {
-                return " freed COPIES, since " + reason;
+                return " freed COPIES because " + reason;
             }
             if (each.store().contains(id)) {
                 return each.equals(latest)
                         ? " went down with COPIES"
-                        : " had a copy, and restarted " + (isEmpty ? "with an empty disk" : "without it");
+                        : " had a replica but restarted " + (isEmpty ? "with an empty disk" : "without it");
             }
             isEmpty = each.store().recovered() == 0;
         }

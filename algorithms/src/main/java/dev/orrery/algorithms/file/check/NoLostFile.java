@@ -56,10 +56,10 @@ final class NoLostFile extends FileInvariant {
         List<String> reasons = state().losses(first.id());
         return first.path() + " has lost its bytes from " + first.offset() + " to "
                 + (first.offset() + first.size() - 1) + ": "
-                + (reasons.isEmpty() ? "no server has ever had them on its disk" : String.join("; ", reasons))
+                + (reasons.isEmpty() ? "no server ever had them on disk" : String.join("; ", reasons))
                 + (lost.size() == 1
                         ? ""
-                        : ". In all, " + Counted.of(files, "file") + " lost " + Counted.of(bytes, "byte"));
+                        : ". In total, " + Counted.of(files, "file") + " lost " + Counted.of(bytes, "byte"));
     }
 
     /** Copies on servers that were not healed do not count, since these may be gone for good. */

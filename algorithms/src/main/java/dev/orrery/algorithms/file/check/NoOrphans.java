@@ -87,7 +87,7 @@ final class NoOrphans extends FileInvariant {
                 if (!used.contains(id)) {
                     long since = before.getOrDefault(id, server.now());
                     if (server.now() - since > allowed) {
-                        return each.getKey() + " still has block " + id + ", which no file has had for longer than "
+                        return each.getKey() + " still has block " + id + ", which has belonged to no file for longer than "
                                 + Durations.format(allowed);
                     }
                     now.put(id, since);
@@ -113,8 +113,8 @@ final class NoOrphans extends FileInvariant {
     public String evidence() {
         long left = orphans.values().stream().mapToLong(Map::size).sum();
         return checked == 0
-                ? "no block was without a file"
-                : Counted.of(left, "block") + " without a file left on servers, none for long";
+                ? "no block was orphaned"
+                : Counted.of(left, "block") + " orphaned on servers, none for long";
     }
 
     @Override

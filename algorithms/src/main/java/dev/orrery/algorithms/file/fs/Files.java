@@ -23,28 +23,29 @@ public final class Files implements WorkloadProvider {
             3,
             1,
             1000,
-            "The number of names in a directory. Each tree has as many directories, with as many files each.");
+            "Number of names per directory. Each tree has this many directories, each with this many files.");
     private static final Option<Long> APPEND_BYTES = Option.count(
             "append-bytes",
             65_536,
             1,
             1L << 40,
-            "The mean size of an append. Each size is drawn from 1 to twice the mean, so that some end just before or"
-                    + " after a block.");
+            "Mean size of an append. Sizes are chosen at random from 1 to twice the mean, so some appends end just"
+                    + " before or after a block boundary.");
     private static final Option<Long> PROGRAMS = Option.count(
             "programs",
             0,
             0,
             100,
-            "The percentage of operations that begin a short program, in place of the mix: a client opens a file, writes at"
-                    + " random offsets, cuts it or makes it longer, syncs and closes it, or reads it back. The checks"
-                    + " closed-lasts and fsynced-lasts judge these.");
+            "Percentage of operations that start a short program instead of following the mix. In a program, a"
+                    + " client opens a file, writes at random offsets, truncates or extends it, syncs and closes it,"
+                    + " or reads it back. The closed-lasts and fsynced-lasts checks verify these programs.");
     private static final Option<Long> STEPS = Option.count(
             "linearizable-steps",
             2_000_000,
             1,
             1_000_000_000_000L,
-            "The maximum number of steps of the search for a legal order; beyond it the verdict is inconclusive.");
+            "Maximum number of steps in the search for a valid order. Beyond this limit, the verdict is"
+                    + " inconclusive.");
 
     @Override
     public String name() {
@@ -110,26 +111,25 @@ public final class Files implements WorkloadProvider {
                 linearizable(options),
                 new Check.OnHistory(
                         "closed-lasts",
-                        "What a client had written to a file when its close was confirmed is what later reads find, as far"
-                                + " as no other operation may have changed it. A violation names the bytes that are lost, or"
-                                + " came back.",
+                        "Once a close is acknowledged, later reads return what the client wrote to the file, unless"
+                                + " another operation may have changed it. A violation reports the bytes that were"
+                                + " lost or reappeared.",
                         () -> new ConfirmedData("closed-lasts", "close")),
                 new Check.OnHistory(
                         "fsynced-lasts",
-                        "What a client had written to a file when its fsync was confirmed is what later reads find, as far"
-                                + " as no other operation may have changed it, even if the client has crashed. That"
-                                + " includes the name and the length of the file.",
+                        "Once an fsync is acknowledged, later reads return what the client wrote to the file, even"
+                                + " if the client has crashed, unless another operation may have changed it. This"
+                                + " includes the file's name and length.",
                         () -> new ConfirmedData("fsynced-lasts", "fsync")));
     }
 
     private static Check linearizable(Options options) {
         return new Check.OnHistory(
                 "linearizable",
-                "For each tree there is one order of all operations that explains every answer, including refusals,"
-                        + " and in which an operation that completed before another one was invoked comes first (Herlihy"
-                        + " and Wing, 1990). The changes of an open file take effect with its fsync or close. A violation"
-                        + " means that a client saw a stale, lost or invented name or piece, or that a rename was seen half"
-                        + " done.",
+                "For each tree, a single order of all operations explains every response, including errors. In that"
+                        + " order, an operation that completed before another was invoked comes first (Herlihy and"
+                        + " Wing, 1990). Changes to an open file take effect on fsync or close. A violation means"
+                        + " that a client saw a stale, lost or invented name or piece, or a half-finished rename.",
                 () -> new LinearizabilityCheck(new CloseToOpenModel(), options.get(STEPS)));
     }
 

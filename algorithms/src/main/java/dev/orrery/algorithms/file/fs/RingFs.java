@@ -28,60 +28,61 @@ public final class RingFs implements SystemProvider {
                     3,
                     1,
                     99,
-                    "The number of servers that keep the names, in one Raft group: the first ones. All others store blocks.")
+                    "Number of servers, starting with n1, that store the namespace in one Raft group. All other"
+                            + " servers store blocks.")
             .varied("5");
     private static final Option<Long> COPIES =
-            Option.count("copies", 3, 1, 100, "The number of servers that store each block.");
+            Option.count("copies", 3, 1, 100, "Number of servers that store each block.");
     private static final Option<Long> WRITE_QUORUM = Option.count(
             "write-quorum",
             2,
             1,
             100,
-            "The number of servers that must have a block on their disks before it becomes part of a file. A file"
-                    + " survives the loss of fewer disks at once.");
+            "Number of servers that must have a block on disk before it becomes part of a file. A file survives the"
+                    + " simultaneous loss of fewer disks than this.");
     private static final Option<Long> BLOCK_SIZE = Option.count(
-                    "block-size", 65_536, 1, 1L << 40, "The maximum size of a block in bytes.")
+                    "block-size", 65_536, 1, 1L << 40, "Maximum size of a block in bytes.")
             .varied("16384", "1048576");
     private static final Option<Long> VNODES = Option.count(
-                    "vnodes", 64, 1, 10_000, "The number of points of each block server on the ring.")
+                    "vnodes", 64, 1, 10_000, "Number of virtual nodes per block server on the ring.")
             .varied("8");
     private static final Option<Boolean> ACROSS_ZONES = Option.flag(
             "across-zones",
             true,
-            "Whether the copies of a block are in as many zones as possible, so that a whole zone may fail. Without"
-                    + " zones, this has no effect.");
+            "Whether the replicas of a block are spread over as many zones as possible, so that a whole zone may"
+                    + " fail. Without zones, this has no effect.");
     private static final Option<Long> BLOCK_TIMEOUT = Option.duration(
             "block-timeout",
             "100ms",
-            "The time after which a client uses the next server on the ring in place of a silent one. Blocks without a"
-                    + " file are kept for 20 times as long, since an append stores them first.");
+            "Time after which a client skips an unresponsive server and uses the next one on the ring. Blocks that"
+                    + " belong to no file are kept for 20 times as long, because an append stores its blocks first.");
     private static final Option<Long> BLOCK_HEARTBEAT = Option.duration(
-            "block-heartbeat", "200ms", "The interval at which block servers report to the metadata servers.");
+            "block-heartbeat", "200ms", "Interval at which block servers report to the metadata servers.");
     private static final Option<Long> DEAD_AFTER = Option.duration(
                     "dead-after",
                     "2s",
-                    "The time without a report after which a block server counts as lost, and its blocks are copied from"
-                            + " others.")
+                    "Time without a heartbeat after which a block server is considered lost and its blocks are"
+                            + " re-replicated.")
             .varied("500ms");
     private static final Option<Long> REPAIR_EVERY = Option.duration(
             "repair-every",
             "500ms",
-            "The interval at which a block server compares its blocks with the other owners, and offers those that"
-                    + " they lack.");
+            "Interval at which a block server compares its blocks with the other owners, and offers those that they"
+                    + " lack.");
     private static final Option<Long> LEASE = Option.duration(
                     "lease",
                     "1s",
-                    "The time without a sign of life after which a client loses the files that it has open for writing, so that"
-                            + " others can write to them.")
+                    "Time without a keep-alive after which a client loses the files that it has open for writing, so"
+                            + " that others can write to them.")
             .varied("60ms", "200ms");
     private static final Option<DurationRange> ELECTION_TIMEOUT = Option.electionTimeout(
-            "150ms..300ms", "The time without a leader after which a metadata server starts an election.");
+            "150ms..300ms", "Time without a leader after which a metadata server starts an election.");
     private static final Option<Long> HEARTBEAT = Option.duration(
-            "heartbeat", "50ms", "The interval between the heartbeats of the metadata servers' leader.");
+            "heartbeat", "50ms", "Time between heartbeats from the metadata leader.");
     private static final Option<Long> CLIENT_RETRY = Option.duration(
             "client-retry",
             "500ms",
-            "The time after which a client without an answer sends its command to another metadata server.");
+            "Time that a client waits for a response before it retries on another metadata server.");
     private static final Option<String> MUTANT = FileMutants.ALL.option();
 
     @Override
@@ -91,9 +92,9 @@ public final class RingFs implements SystemProvider {
 
     @Override
     public String description() {
-        return "A distributed file system. One Raft group keeps the names and the lists of blocks, and a hash ring of"
-                + " the other servers stores the blocks, each written once. All operations are linearizable; the changes of"
-                + " an open file are visible to others after its fsync or close.";
+        return "A distributed file system. One Raft group stores the namespace and the block lists, and the other"
+                + " servers form a hash ring that stores the write-once blocks. All operations are linearizable."
+                + " Changes to an open file become visible to others after fsync or close.";
     }
 
     @Override
@@ -130,11 +131,11 @@ public final class RingFs implements SystemProvider {
             return "no server is left for blocks: all " + servers + " are metadata servers";
         }
         if (copies > blockServers) {
-            return "copies: " + copies + " is more than there are servers for blocks (" + blockServers + "); the first "
-                    + options.get(METADATA_SERVERS) + " keep the names";
+            return "copies: " + copies + " exceeds the number of block servers (" + blockServers + "); the first "
+                    + options.get(METADATA_SERVERS) + " servers store metadata";
         }
         return options.get(WRITE_QUORUM) > copies
-                ? "write-quorum: " + options.get(WRITE_QUORUM) + " is more than the " + copies + " copies of a block"
+                ? "write-quorum: " + options.get(WRITE_QUORUM) + " exceeds the " + copies + " replicas of a block"
                 : null;
     }
 
@@ -159,14 +160,14 @@ public final class RingFs implements SystemProvider {
                 new EventType("leader-elected", "term", "A majority of the metadata servers has voted for this one."),
                 new EventType("election-started", "term", "A metadata server has started a term and requests votes."),
                 new EventType("recovered", "blocks", "A block server has found the blocks on its disk."),
-                new EventType("file-synced", "", "A client's fsync was confirmed."),
+                new EventType("file-synced", "", "A client's fsync was acknowledged."),
                 new EventType(
-                        "file-closed", "", "A client's close of a file that it had open for writing was confirmed."),
+                        "file-closed", "", "A client's close of a file that was open for writing was acknowledged."),
                 new EventType("disk-failed", "", "A read, write or sync failed; the server retries."),
                 new EventType(
                         "log-damaged",
                         "record",
-                        "A metadata server halts: synced records are missing, from this one on."));
+                        "A metadata server halts because synced records are missing, starting with this one."));
     }
 
     @Override

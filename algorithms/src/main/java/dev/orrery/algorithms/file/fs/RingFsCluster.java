@@ -151,7 +151,7 @@ final class RingFsCluster implements Cluster {
             boolean hasQuorum = leadership.conditions().withoutQuorum(group, group.size() / 2 + 1, from, to) == null;
             return stopped.isEmpty() || !hasQuorum
                     ? metadata.between(from, to)
-                    : stopped + ", and had the only reachable copies of some blocks";
+                    : stopped + ", and had the only reachable replicas of some blocks";
         };
     }
 }

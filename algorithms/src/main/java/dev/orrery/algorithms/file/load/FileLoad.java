@@ -197,23 +197,23 @@ public final class FileLoad implements Observer {
                 node -> rate(node, running.get(node))));
         exhibits.add(new Curves(
                 "missing-copies",
-                "Blocks without all their copies on running servers",
+                "Under-replicated blocks, counting running servers only",
                 "blocks",
                 List.of(
                         new Curve(
-                                "too few copies",
+                                "too few replicas",
                                 samples.stream()
                                         .map(sample -> new Point(sample.at(), sample.incomplete()))
                                         .toList()),
                         new Curve(
-                                "no copy",
+                                "no replica",
                                 samples.stream()
                                         .map(sample -> new Point(sample.at(), sample.unreadable()))
                                         .toList()))));
         if (!changes.isEmpty()) {
             exhibits.add(new Bars(
                     "moved",
-                    "Data copied after each change of the servers, and the minimum for an even placement",
+                    "Data copied after each membership change, and the minimum for an even placement",
                     "MB",
                     changes.stream().map(change -> change.name).toList(),
                     List.of(
@@ -254,7 +254,7 @@ public final class FileLoad implements Observer {
         boolean isComparable = balance.mean() > 0 && running.values().stream().noneMatch(BlockServer::isInZone);
         Expected expected = isComparable
                 ? new Expected(
-                        "mean, and the range of at least 99 % of rings",
+                        "mean, and range covering at least 99 % of rings",
                         mean, mean * balance.low(CHANCE) / balance.mean(), mean * balance.high(CHANCE) / balance.mean())
                 : null;
         return new Bars(

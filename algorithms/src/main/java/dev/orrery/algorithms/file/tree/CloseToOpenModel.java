@@ -47,7 +47,7 @@ public final class CloseToOpenModel extends FilesModel {
 
     @Override
     public String description() {
-        return "Files and directories with one writer a file, whose changes others see after its fsync or close.";
+        return "Files and directories with one writer per file, whose changes become visible after fsync or close.";
     }
 
     @Override

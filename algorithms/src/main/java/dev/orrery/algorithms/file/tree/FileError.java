@@ -8,17 +8,18 @@ import java.util.Map;
 /** The reasons for which a file system refuses an operation, with the names of POSIX. */
 public enum FileError {
     ENOENT("There is no such file or directory."),
-    EEXIST("Something has this name already."),
+    EEXIST("The name already exists."),
     ENOTDIR("A directory is needed, but this is a file."),
     EISDIR("A file is needed, but this is a directory."),
     ENOTEMPTY("The directory is not empty."),
-    EINVAL("A directory cannot be moved below itself, '.' cannot be removed, and an offset cannot be negative."),
+    EINVAL("A directory cannot be moved into its own subtree, '.' cannot be removed, and an offset cannot be"
+            + " negative."),
     EBUSY(
-            "Another client has the file open for writing, and keeps it until its lease ends if it was killed. Or the name"
-                    + " is the root, '.' or '..', which cannot be moved or replaced."),
+            "Another client has the file open for writing (a killed client keeps it until its lease expires). Or the"
+                    + " name is the root, '.' or '..', which cannot be moved or replaced."),
     ENAMETOOLONG("A name has more than 255 bytes, or a path more than 4,095."),
     EBADF("The descriptor is not open."),
-    ESTALE("The file was removed, or its writer was silent for longer than its lease and has lost it.");
+    ESTALE("The file was removed, or its writer was unresponsive for longer than its lease and has lost the file.");
 
     private final String text = name().toLowerCase(Locale.ROOT);
     private final String description;

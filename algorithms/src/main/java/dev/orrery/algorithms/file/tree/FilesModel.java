@@ -343,7 +343,7 @@ public class FilesModel implements Model<FileTree>, ModelProvider {
     private static @Nullable Object descriptor(Operation operation) {
         Object answer = operation.outcome() == Outcome.OK ? operation.output() : null;
         if (answer instanceof String || (answer == null && operation.outcome() == Outcome.OK)) {
-            throw new IllegalArgumentException("operation " + operation.index() + ", open, has the answer " + answer
+            throw new IllegalArgumentException("operation " + operation.index() + ", open, has the result " + answer
                     + "; it must be a descriptor, such as 3");
         }
         return answer instanceof Keyword ? null : answer;

@@ -25,8 +25,9 @@ public final class CentralLock extends LockProvider {
 
     @Override
     public String description() {
-        return "One server, n1, grants the lock to one client after the other, for a lease. While it is down, the lock cannot be"
-                + " acquired; after a crash it waits until all earlier leases have expired.";
+        return "A lock server, n1, that grants a lease on the lock to one client at a time. While the server is"
+                + " down, the lock cannot be acquired. After a crash, it waits until all earlier leases have"
+                + " expired.";
     }
 
     @Override

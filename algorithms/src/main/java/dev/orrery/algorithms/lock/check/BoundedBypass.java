@@ -86,9 +86,9 @@ public final class BoundedBypass implements HistoryCheck {
     private CheckResult tooMany(Operation waiting, Operation last) {
         return CheckResult.fail(
                 NAME,
-                waiting.client() + " asked for the lock at " + Durations.format(waiting.invokedAt()) + ", and until "
-                        + Durations.format(last.completedAt()) + " it was passed by " + (bound + 1)
-                        + " entries that were asked for later; " + bound + " allowed",
+                waiting.client() + " requested the lock at " + Durations.format(waiting.invokedAt()) + ", and by "
+                        + Durations.format(last.completedAt()) + " it had been overtaken by " + (bound + 1)
+                        + " later requests; " + bound + " allowed",
                 List.of(waiting.index(), last.index()));
     }
 }

@@ -77,7 +77,7 @@ public final class DeadlockFree implements HistoryCheck {
                 : CheckResult.pass(
                         NAME,
                         Counted.of(entries, "acquisition") + "; clients waited for at most " + Durations.brief(longest)
-                                + " without any");
+                                + " without any acquisition");
     }
 
     /** Whether the bound is exceeded by now. */
@@ -92,10 +92,10 @@ public final class DeadlockFree implements HistoryCheck {
     private CheckResult stall(History history, long at) {
         return CheckResult.fail(
                 NAME,
-                "no client got the lock from " + Durations.format(since) + ", when "
-                        + history.get(waiting).client() + " wanted it, to " + Durations.format(at)
+                "no client acquired the lock from " + Durations.format(since) + ", when "
+                        + history.get(waiting).client() + " requested it, to " + Durations.format(at)
                         + ", which is longer than the " + Durations.format(patience) + " allowed, after "
-                        + Counted.of(entries, "entry", "entries") + lastFault(history),
+                        + Counted.of(entries, "acquisition") + lastFault(history),
                 List.of(waiting));
     }
 
@@ -104,7 +104,7 @@ public final class DeadlockFree implements HistoryCheck {
         return history.faults().stream()
                 .filter(fault -> fault.at() <= since && !fault.f().startsWith("stop-"))
                 .reduce((earlier, later) -> later)
-                .map(fault -> "; the last fault before, at " + Durations.format(fault.at()) + ": " + fault.what())
+                .map(fault -> "; the last fault before that, at " + Durations.format(fault.at()) + ": " + fault.what())
                 .orElse("");
     }
 }

@@ -31,7 +31,7 @@ public final class LeaseKept implements Invariant {
             return null;
         }
         acquisitions = Math.max(acquisitions, holder.entries());
-        return holder.revocations() == 0 ? null : node + " lost its lease, which it had renewed in time";
+        return holder.revocations() == 0 ? null : node + " lost its lease although it had renewed it in time";
     }
 
     @Override

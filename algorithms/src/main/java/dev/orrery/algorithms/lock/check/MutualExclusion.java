@@ -63,22 +63,22 @@ final class MutualExclusion implements Invariant {
         for (Map.Entry<NodeId, Holder> other : holders.entrySet()) {
             if (!other.getKey().equals(node) && other.getValue().holds() && ++others == holder.permits()) {
                 return holder.permits() == 1
-                        ? node + " enters while " + other.getKey() + " holds the lock"
+                        ? node + " acquired the lock while " + other.getKey() + " held it"
                                 + fences(holder, other.getValue())
-                        : node + " enters while " + others + " others hold all permits";
+                        : node + " acquired the lock while " + others + " others held all permits";
             }
         }
         return null;
     }
 
     private static String fences(Holder one, Holder other) {
-        return one.fence() == 0 ? "" : ", with fences " + one.fence() + " and " + other.fence();
+        return one.fence() == 0 ? "" : ", with fencing tokens " + one.fence() + " and " + other.fence();
     }
 
     @Override
     public String evidence() {
         return Counted.of(seen, "acquisition")
-                + ", none while another client held the lock, with a valid lease by its own clock";
+                + ", none while another client held the lock with a lease that was valid by its own clock";
     }
 
     @Override

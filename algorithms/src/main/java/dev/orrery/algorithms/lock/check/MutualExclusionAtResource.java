@@ -48,7 +48,7 @@ final class MutualExclusionAtResource implements Invariant {
 
     @Override
     public String evidence() {
-        return Counted.of(before + now, "write") + ", " + refused + " refused";
+        return Counted.of(before + now, "write") + ", " + refused + " rejected";
     }
 
     @Override

@@ -41,7 +41,7 @@ public final class TotalConserved implements HistoryCheck {
             if (found != total) {
                 return CheckResult.fail(
                         NAME,
-                        operation.client() + " found " + found + " in all accounts together, " + balances + ", not "
+                        operation.client() + " found " + found + " in total across all accounts, " + balances + ", not "
                                 + total,
                         List.of(operation.index()));
             }

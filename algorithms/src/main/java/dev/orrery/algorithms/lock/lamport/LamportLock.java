@@ -19,9 +19,10 @@ public final class LamportLock extends PeerLock {
 
     @Override
     public String description() {
-        return "Lamport 1978: a peer sends its request to all others, enters when it is the first in the queue and has received a"
-                + " later message from each, and sends its release to all. 3(N-1) messages per entry for N peers; a crashed peer"
-                + " blocks all. Clients use the peer with their number.";
+        return "Lamport 1978: a peer sends its request to all others. It enters the critical section when it is"
+                + " first in the queue and has received a later message from every peer, and then sends its release"
+                + " to all. Each entry costs 3(N-1) messages for N peers, and one crashed peer blocks all others."
+                + " Each client uses the peer with the same number.";
     }
 
     @Override

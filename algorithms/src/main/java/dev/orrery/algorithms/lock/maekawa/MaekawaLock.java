@@ -18,9 +18,10 @@ public final class MaekawaLock extends PeerLock {
 
     @Override
     public String description() {
-        return "Maekawa 1985: a peer needs the votes of a quorum of about the square root of N; INQUIRE, FAILED and YIELD resolve"
-                + " deadlocks. 3(K-1) messages per entry for quorums of K, more under contention. A crashed peer blocks the peers"
-                + " with it in their quorum, and these block all others. Clients use the peer with their number.";
+        return "Maekawa 1985: a peer needs votes from a quorum of about the square root of N peers. INQUIRE, FAILED"
+                + " and YIELD messages resolve deadlocks. Each entry costs 3(K-1) messages for quorums of K, and"
+                + " more under contention. A crashed peer blocks every peer whose quorum includes it, and those"
+                + " block all others. Each client uses the peer with the same number.";
     }
 
     @Override

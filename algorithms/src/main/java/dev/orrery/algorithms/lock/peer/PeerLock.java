@@ -22,15 +22,16 @@ public abstract class PeerLock extends LockProvider {
     protected static final Option<Long> RETRANSMIT = Option.duration(
             "retransmit",
             "1s",
-            "The time after which a peer repeats an unacknowledged message; longer than a round trip.");
+            "Time after which a peer resends an unacknowledged message. Should exceed a round trip.");
 
     /** The time after which a silent peer is considered crashed. */
     protected static final Option<Long> LEAVE_OUT = Option.duration(
             "leave-out-after",
             "1h",
-            "The time without an acknowledgement after which a peer is considered crashed. After one more lease, when its client's"
-                    + " has expired too, it is excluded for good. If this is shorter than a run, the others can continue after a"
-                    + " crash; but a peer that is only slow or partitioned then breaks mutual exclusion.");
+            "Time without an acknowledgement after which a peer is considered crashed. One lease later, when its"
+                    + " client's lease has also expired, the peer is permanently excluded. If this is shorter than"
+                    + " the run, the others can continue after a crash, but a peer that is only slow or partitioned"
+                    + " then breaks mutual exclusion.");
 
     /** Returns the silence after which a peer is excluded, in nanoseconds. Its client may hold the lock for a lease after its crash. */
     protected static long leftOutAfter(Options options) {

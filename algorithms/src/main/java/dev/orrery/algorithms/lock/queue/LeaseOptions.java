@@ -10,22 +10,22 @@ public final class LeaseOptions {
     public static final Option<Long> LEASE = Option.duration(
             "lease",
             "10s",
-            "The time for which a client keeps the lock, or its place in the queue, without a keep-alive; by default, it sends three per"
-                    + " lease.");
+            "Time for which a client keeps the lock, or its position in the queue, without a keep-alive. By default,"
+                    + " a client sends three keep-alives per lease.");
     /** The bound on clock drift. */
     public static final Option<Long> DRIFT = Option.count(
             "drift-bound-ppm",
             10_000,
             0,
             500_000,
-            "The maximum drift of a server's clock against a client's, in parts per million. Clients consider their lease shorter"
-                    + " by that.");
+            "Maximum drift of a server's clock relative to a client's, in parts per million. Clients shorten their"
+                    + " lease by this amount.");
 
     /** The time after which a holder gives the lock up. */
     public static final Option<Long> RENEWAL_TIMEOUT = timeOrNone(
             "renewal-timeout",
-            "The time without an answer to a keep-alive after which a holder gives the lock up. With 0s, it tries again until its lease ends, so"
-                    + " that it keeps the lock through short outages.");
+            "Time without a response to a keep-alive after which a holder gives up the lock. With 0s, it retries"
+                    + " until its lease expires, so it keeps the lock through short outages.");
 
     /** The interval between a holder's keep-alives. */
     public static final Option<Long> RENEWAL_INTERVAL = timeOrNone(
@@ -40,8 +40,8 @@ public final class LeaseOptions {
     /** The time for which a lock rests. */
     public static final Option<Long> LOCK_DELAY = timeOrNone(
             "lock-delay",
-            "The time for which the lock is not granted after its holder's session has expired, since that client may still work. Consul waits for"
-                    + " 15s.");
+            "Time for which the lock is not granted after its holder's session expires, because that client may"
+                    + " still be working. Consul waits for 15s.");
 
     private LeaseOptions() {}
 

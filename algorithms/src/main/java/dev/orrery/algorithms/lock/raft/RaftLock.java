@@ -21,8 +21,8 @@ public final class RaftLock extends ReplicatedLock {
             1,
             1,
             1000,
-            "The number of clients that may hold the lock at the same time. More than 1 make it a semaphore, which has no fencing"
-                    + " tokens.");
+            "Number of clients that may hold the lock at the same time. A value above 1 makes it a semaphore, which"
+                    + " has no fencing tokens.");
 
     @Override
     public String name() {

@@ -22,7 +22,7 @@ public abstract class ReplicatedLock extends LockProvider {
 
     /** The interval at which a waiting client polls. */
     protected static final Option<Long> POLL =
-            Option.duration("poll", "20ms", "The interval at which a waiting client checks whether its turn has come.");
+            Option.duration("poll", "20ms", "Interval at which a waiting client checks whether its turn has come.");
 
     @Override
     protected List<EventType> ownEvents() {
@@ -50,8 +50,9 @@ public abstract class ReplicatedLock extends LockProvider {
         List<Check> all = new ArrayList<>(super.checks());
         all.add(new Check.OnNodes(
                 "lease-kept",
-                "A client that renews its lease in time does not lose the lock, also if the servers' leader changes. A violation means that"
-                        + " work is interrupted for no reason; with clocks that drift by more than drift-bound-ppm, nothing is promised.",
+                "A client that renews its lease in time does not lose the lock, even if the leader changes. A"
+                        + " violation means that work is interrupted needlessly. There is no guarantee if clocks"
+                        + " drift by more than drift-bound-ppm.",
                 LeaseKept::new));
         all.addAll(SERVERS.checks());
         return all;

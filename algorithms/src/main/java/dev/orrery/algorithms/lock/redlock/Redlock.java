@@ -21,24 +21,25 @@ public final class Redlock extends LockProvider {
     private static final Option<Long> TTL = Option.duration(
             "ttl",
             "10s",
-            "The time after which a key expires in a store. If it is not longer than a round trip plus the drift, the lock can"
-                    + " never be acquired.");
+            "Time after which a key expires in a store. If it is not longer than a round trip plus the drift, the"
+                    + " lock can never be acquired.");
     private static final Option<Long> QUORUM = Option.count(
             "quorum",
             0,
             0,
             1000,
-            "The number of stores that a client needs: from a majority to all; 0 for a majority.");
+            "Number of stores that a client must lock, from a majority to all. 0 means a majority.");
     private static final Option<Long> STORE_TIMEOUT = Option.duration(
-            "store-timeout", "50ms", "The time for which a client waits for a store; small compared with the ttl.");
+            "store-timeout", "50ms", "Time that a client waits for a store. Should be small compared with the ttl.");
     private static final Option<DurationRange> RETRY_DELAY = Option.range(
-            "retry-delay", "50ms..200ms", "The delay before a client's next attempt, drawn at random each time.");
+            "retry-delay", "50ms..200ms", "Delay before a client's next attempt, chosen at random each time.");
     private static final Option<Boolean> PROLONG =
-            Option.flag("prolong", false, "Whether a holder extends the lock after half of its time.");
+            Option.flag("prolong", false, "Whether a holder extends the lock when half of its time has passed.");
     private static final Option<Long> RENEWAL_INTERVAL = Option.parsed(
             "renewal-interval",
             "0s",
-            "The interval at which a holder extends the lock, like Redisson's watchdog. With 0s, prolong decides whether it does.",
+            "Interval at which a holder extends the lock, like Redisson's watchdog. With 0s, prolong decides whether"
+                    + " it does.",
             Durations::parse);
     private static final Option<Boolean> DURABLE = Option.flag(
             "durable",
@@ -54,8 +55,8 @@ public final class Redlock extends LockProvider {
             "expiry-clock",
             "wall",
             List.of("wall", MONOTONIC),
-            "The clock by which stores expire keys. Redis uses the wall clock, so a forward jump can give the lock to a second client."
-                    + " The monotonic clock never jumps.");
+            "Clock that stores use to expire keys. Redis uses the wall clock, so a forward jump can give the lock to"
+                    + " a second client. The monotonic clock never jumps.");
     private static final List<String> WALL_CLOCK_FAULTS = List.of("clock-jump", "clock-skew", "clock-strobe");
 
     @Override

@@ -19,9 +19,10 @@ public final class RicartAgrawalaLock extends PeerLock {
 
     @Override
     public String description() {
-        return "Ricart and Agrawala 1981: a peer sends its request to all others and waits for their replies; a peer that is inside or"
-                + " has an earlier request replies when it leaves. 2(N-1) messages per entry for N peers; a crashed peer blocks all."
-                + " Clients use the peer with their number.";
+        return "Ricart and Agrawala 1981: a peer sends its request to all others and waits for their replies. A peer"
+                + " that is in the critical section, or has an earlier request, defers its reply until it leaves."
+                + " Each entry costs 2(N-1) messages for N peers, and one crashed peer blocks all others. Each"
+                + " client uses the peer with the same number.";
     }
 
     @Override

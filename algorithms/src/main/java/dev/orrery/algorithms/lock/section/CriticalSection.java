@@ -25,7 +25,7 @@ import java.util.Map;
 /** The workload {@code critical-section}: clients acquire a lock and use the resource that it protects. */
 public final class CriticalSection implements WorkloadProvider {
     private static final Option<DurationRange> LENGTH = Option.range(
-            "length", "10ms", "The time that a client works in its critical section, between reading and writing.");
+            "length", "10ms", "Time that a client works in its critical section, between reading and writing.");
     private static final String BANK = "bank";
     private static final String NOTHING = "nothing";
     private static final Option<String> GUARDS = Option.choice(
@@ -39,30 +39,31 @@ public final class CriticalSection implements WorkloadProvider {
     private static final Option<Boolean> REENTRY = Option.flag(
             "reentry",
             false,
-            "Whether clients acquire the lock a second time before they use it; the lock has to be re-entrant.");
+            "Whether clients acquire the lock a second time before they use it. Requires a re-entrant lock.");
     private static final Option<Long> PERMITS = Option.count(
             "permits",
             1,
             1,
             1000,
-            "The number of clients that may hold the lock at the same time: more than 1 for a semaphore.");
+            "Number of clients that may hold the lock at the same time: more than 1 for a semaphore.");
     private static final Option<Long> PATIENCE = Option.duration(
             "patience",
             "10s",
-            "The time for which clients may wait without any acquisition before the check deadlock-free fails.");
+            "Maximum time that clients may wait without any acquisition before the deadlock-free check fails.");
     private static final Option<Long> MAX_BYPASSES = Option.count(
             "most-bypasses",
             0,
             0,
             1_000_000,
-            "The number of later requests that may overtake a waiting one before the check bounded-bypass fails. 0 disables the"
-                    + " check, since not every lock guarantees it.");
+            "Number of later requests that may overtake a waiting request before the bounded-bypass check fails. 0"
+                    + " disables the check, because not every lock guarantees a bound.");
     private static final Option<Long> STEPS = Option.count(
             "linearizable-steps",
             2_000_000,
             1,
             1_000_000_000_000L,
-            "The number of steps after which the search for a valid order gives up and the verdict is inconclusive.");
+            "Maximum number of steps in the search for a valid order. Beyond this limit, the verdict is"
+                    + " inconclusive.");
 
     @Override
     public String name() {
@@ -71,8 +72,8 @@ public final class CriticalSection implements WorkloadProvider {
 
     @Override
     public String description() {
-        return "Clients acquire a lock, read the protected resource, work, write to it, and release the lock; then they pause. try"
-                + " acquires the lock only if it is free.";
+        return "Clients acquire a lock, read the protected resource, work, write to it, release the lock, and pause."
+                + " The try operation acquires the lock only if it is free.";
     }
 
     @Override
@@ -114,16 +115,16 @@ public final class CriticalSection implements WorkloadProvider {
         if (options.get(MAX_BYPASSES) > 0) {
             checks.add(new Check.OnHistory(
                     "bounded-bypass",
-                    "A waiting request is overtaken by at most most-bypasses later ones, an option of the workload. A violation"
-                            + " means that a client may starve, as with a lock that is granted to any client whose request"
-                            + " arrives at the right moment.",
+                    "A waiting request is overtaken by no more later requests than the workload's most-bypasses"
+                            + " option allows. A violation means that a client may starve, as with a lock that is"
+                            + " granted to any client whose request arrives at the right moment.",
                     () -> new BoundedBypass(options.get(MAX_BYPASSES))));
         }
         if (options.get(GUARDS).equals(BANK)) {
             checks.add(new Check.OnHistory(
                     "total-conserved",
-                    "Transfers under the lock do not change the total balance. A violation is a lost update: a client wrote a"
-                            + " balance after its lock had passed to another one.",
+                    "Transfers under the lock do not change the total balance. A violation is a lost update: a"
+                            + " client wrote a balance after its lock had passed to another client.",
                     () -> new TotalConserved(Transfer.ACCOUNTS * Transfer.OPENING_BALANCE)));
         }
         return checks;

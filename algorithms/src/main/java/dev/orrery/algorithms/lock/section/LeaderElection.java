@@ -24,7 +24,7 @@ public final class LeaderElection implements WorkloadProvider {
     private static final Option<DurationRange> LENGTH = Option.range(
             "length",
             "1s",
-            "The time between the leader's read and its write. The leader repeats this work until it loses the lock.");
+            "Time between the leader's read and its write. The leader repeats this work until it loses the lock.");
 
     /** The timeout of a standby, which waits for as long as the leader is healthy: one year. */
     private static final long STANDBY_NANOS = 365 * 86_400_000_000_000L;

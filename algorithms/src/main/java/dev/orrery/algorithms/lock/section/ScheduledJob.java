@@ -25,19 +25,20 @@ public final class ScheduledJob implements WorkloadProvider {
     private static final Option<Long> PERIOD = Option.duration(
             "period",
             "1m",
-            "The interval of the schedule. Each client starts the job when its own wall clock shows a multiple of it.");
+            "Interval of the schedule. Each client starts the job when its own wall clock shows a multiple of it.");
     private static final Option<DurationRange> LENGTH =
-            Option.range("length", "100ms", "The time that the job takes, between its read and its write.");
+            Option.range("length", "100ms", "Duration of the job, from its read to its write.");
     private static final Option<Long> MIN_HOLD = Option.parsed(
             "min-hold",
             "0s",
-            "The minimum time for which a client keeps the lock, even if its job is shorter, like ShedLock's lockAtLeastFor.",
+            "Minimum time for which a client keeps the lock, even if its job is shorter, like ShedLock's"
+                    + " lockAtLeastFor.",
             Durations::parse);
     private static final Option<Long> MAX_HOLD = Option.parsed(
             "max-hold",
             "0s",
-            "The time after which the lock is released although the job continues, like ShedLock's lockAtMostFor; 0s for no limit. The"
-                    + " lock of a crashed client expires by the system's lease or ttl.",
+            "Time after which the lock is released even if the job is still running, like ShedLock's lockAtMostFor."
+                    + " 0s means no limit. A crashed client's lock expires after the system's lease or ttl.",
             Durations::parse);
     private static final long MIN_PERIOD_NANOS = 10_000_000;
 

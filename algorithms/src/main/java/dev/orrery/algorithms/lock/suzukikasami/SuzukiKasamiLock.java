@@ -16,8 +16,8 @@ public final class SuzukiKasamiLock extends PeerLock {
     private static final Option<Long> TOKEN_TIMEOUT = Option.duration(
             "token-timeout",
             "5s",
-            "The time after which a peer without the token starts an inquiry whether it is lost. It is regenerated when all have"
-                    + " promised to refuse the old one.");
+            "Time after which a peer that is waiting for the token asks the others whether it is lost. The token is"
+                    + " regenerated once all peers have promised to reject the old one.");
 
     @Override
     public String name() {
@@ -26,9 +26,10 @@ public final class SuzukiKasamiLock extends PeerLock {
 
     @Override
     public String description() {
-        return "Suzuki and Kasami 1985: the peer with the token enters; a peer without it requests it from all. 0 or N messages per"
-                + " entry for N peers. As an addition to the paper, a lost token is regenerated when all peers have promised to reject"
-                + " the old token. Clients use the peer with their number.";
+        return "Suzuki and Kasami 1985: the peer that has the token enters the critical section, and a peer without"
+                + " it requests it from all others. Each entry costs 0 or N messages for N peers. In addition to the"
+                + " paper's algorithm, a lost token is regenerated once all peers have promised to reject the old"
+                + " one. Each client uses the peer with the same number.";
     }
 
     @Override
@@ -39,9 +40,9 @@ public final class SuzukiKasamiLock extends PeerLock {
     @Override
     protected List<EventType> ownEvents() {
         List<EventType> events = new ArrayList<>(super.ownEvents());
-        events.add(new EventType("token-missed", "generation", "A peer starts an inquiry whether the token is lost."));
+        events.add(new EventType("token-missed", "generation", "A peer asks the others whether the token is lost."));
         events.add(
-                new EventType("token-refused", "generation", "A peer refuses a token that is older than its promise."));
+                new EventType("token-refused", "generation", "A peer rejects a token that is older than its promise."));
         events.add(new EventType("token-regenerated", "generation", "A peer regenerates the token."));
         return events;
     }

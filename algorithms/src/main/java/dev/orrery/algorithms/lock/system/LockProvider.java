@@ -24,35 +24,36 @@ public abstract class LockProvider implements SystemProvider {
     private static final Option<Boolean> FENCING = Option.flag(
             "fencing",
             false,
-            "Whether the resource refuses writes with a smaller token than one it has seen. For locks without fencing tokens, the"
-                    + " resource issues them.");
+            "Whether the resource rejects writes with a lower token than one it has already seen. For locks without"
+                    + " fencing tokens, the resource issues them.");
     private static final Option<Boolean> REENTRANT =
             Option.flag("reentrant", false, "Whether the holder may acquire the lock again.");
     private static final Option<Boolean> CHECKS_LEASE = Option.flag(
             "checks-lease",
             true,
-            "Whether a holder checks before each step that its lease has not expired. Many programs do not: after a pause or a long request,"
-                    + " they work on while another client holds the lock.");
+            "Whether a holder checks before each step that its lease has not expired. Many applications do not, so"
+                    + " after a pause or a slow request they keep working while another client holds the lock.");
     private static final Option<Long> RETRY = Option.duration(
-            "client-retry", "200ms", "The time after which a client repeats a request to a server or the resource.");
+            "client-retry", "200ms", "Time after which a client retries a request to a server or the resource.");
     private static final Option<String> MUTANT = Option.choice(
             "mutant",
             Mutants.NONE,
             LockMutants.ALL.codes(),
-            "The code of a planted bug, to see which check finds it. A bug only affects the algorithms that make the decision it"
-                    + " changes.");
+            "Code of a planted bug to enable, to see which check finds it. A bug affects only the algorithms that"
+                    + " contain the changed logic.");
 
     /** The events of all locks. */
     private static final List<EventType> COMMON = List.of(
             new EventType(
-                    "lock-acquired", "fence", "A client has acquired the lock, with this fencing token; 0 for none."),
+                    "lock-acquired", "fence", "A client has acquired the lock with this fencing token (0 if there is"
+                            + " none)."),
             new EventType("lock-released", "fence", "A client releases the lock."),
             new EventType("lock-lost", "fence", "A client's lease expired before it released the lock."),
-            new EventType("write-refused", "fence", "The resource refuses a late write."),
+            new EventType("write-refused", "fence", "The resource rejects a late write."),
             new EventType(
                     "lost-update", "fence", "The resource accepts a write over a value that its writer has not read."),
             new EventType("disk-failed", "", "A read or sync failed; the node retries."),
-            new EventType("log-damaged", "", "A node stays silent for good: synced records are missing."));
+            new EventType("log-damaged", "", "A node halts permanently because synced records are missing."));
 
     /** Returns the options of the algorithm, beside those of all locks. */
     protected abstract List<Option<?>> ownOptions();

@@ -134,7 +134,7 @@ final class LockStallReason implements Observer, StallReason {
             reasons.add(stopped);
         }
         if (hasLeaders && terms.stream().noneMatch(term -> term.role.equals(LEADER) && term.isMostOf(from, to))) {
-            reasons.add("the servers of the lock had no leader");
+            reasons.add("the lock servers had no leader");
         }
         failedHolder(from)
                 .or(() -> terms.stream()
@@ -143,7 +143,8 @@ final class LockStallReason implements Observer, StallReason {
                         .map(holder -> describe(holder, from, to)))
                 .ifPresentOrElse(reasons::add, () -> addStoppedClients(from, to, reasons));
         return reasons.isEmpty()
-                ? "no client held the lock: those that requested it waited for each other or for messages that were lost"
+                ? "no client held the lock: the clients that requested it were waiting for each other or for lost"
+                        + " messages"
                 : String.join("; ", reasons);
     }
 
@@ -153,7 +154,7 @@ final class LockStallReason implements Observer, StallReason {
                 .filter(term -> term.workedUntil() == at && term.failed() && term.end() != End.KILLED)
                 .findFirst()
                 .map(term -> term.client() + " " + term.end().phrase() + " at " + Durations.brief(term.until())
-                        + ", while it held the lock" + times.clause());
+                        + " while it held the lock" + times.clause());
     }
 
     /** Adds the clients that were stopped while they waited for the lock, so that others had to wait for them. */
@@ -165,21 +166,21 @@ final class LockStallReason implements Observer, StallReason {
                 .toList();
         String stopped = conditions.stopped(waiting, from, to);
         if (!stopped.isEmpty()) {
-            reasons.add(stopped + ", with a request for the lock"
+            reasons.add(stopped + ", with a pending request for the lock"
                     + (times.lease().isEmpty()
                             ? ""
-                            : " that stays valid until a lease of " + times.lease() + " has ended"));
+                            : " that stays valid until a lease of " + times.lease() + " expires"));
         }
     }
 
     private String describe(Term holder, long from, long to) {
         if (holder.isKilled && holder.killedAt <= to) {
-            return holder.node + " was killed at " + Durations.brief(holder.killedAt) + ", while it held the lock"
+            return holder.node + " was killed at " + Durations.brief(holder.killedAt) + " while it held the lock"
                     + times.clause();
         }
         String stopped = conditions.stopped(List.of(holder.node), from, to);
         return holder.node + " held the lock from " + Durations.brief(holder.from)
-                + (holder.to > to ? " on" : " to " + Durations.brief(holder.to))
+                + (holder.to > to ? " onwards" : " to " + Durations.brief(holder.to))
                 + (stopped.isEmpty()
                         ? ""
                         : ", and" + stopped.substring(holder.node.name().length()));

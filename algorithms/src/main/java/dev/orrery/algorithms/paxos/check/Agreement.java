@@ -45,11 +45,11 @@ public final class Agreement extends PaxosInvariant {
         }
         learned++;
         if (chosen == null) {
-            return node + " has learned that " + value + " was chosen, and nothing was";
+            return node + " has learned that " + value + " was chosen, but no value was chosen";
         }
         return value.equals(chosen.value())
                 ? null
-                : node + " has learned that " + value + " was chosen, and " + chosen.value() + " was";
+                : node + " has learned that " + value + " was chosen, but " + chosen.value() + " was actually chosen";
     }
 
     private @Nullable String vote(NodeId acceptor, Proposal proposal, int quorum) {
@@ -62,7 +62,7 @@ public final class Agreement extends PaxosInvariant {
         }
         return Objects.equals(chosen.value(), proposal.value())
                 ? null
-                : "two values are chosen: " + chosen.value() + " by proposal " + chosen.ballot() + ", and "
+                : "two values were chosen: " + chosen.value() + " by proposal " + chosen.ballot() + ", and "
                         + proposal.value() + " by proposal " + proposal.ballot() + ", which " + votes.acceptors()
                         + " have accepted";
     }

@@ -12,9 +12,10 @@ public final class PaxosChecks {
         return List.of(
                 new Check.OnNodes(
                         "agreement",
-                        "Only a single value is chosen, by a majority of acceptors that has accepted the same proposal, and a"
-                                + " process never learns that a value was chosen unless it was (Lamport, Paxos Made Simple,"
-                                + " 2001, §2.1). A violation means that two majorities chose different values.",
+                        "Only one value is chosen, by a majority of acceptors that have accepted the same proposal,"
+                                + " and a process never learns that a value was chosen unless it was (Lamport, Paxos"
+                                + " Made Simple, 2001, §2.1). A violation means that two majorities chose different"
+                                + " values.",
                         Agreement::new),
                 new Check.OnNodes(
                         "validity",
@@ -22,9 +23,10 @@ public final class PaxosChecks {
                         Validity::new),
                 new Check.OnNodes(
                         "promise-monotonic",
-                        "The ballots of an acceptor's promise and of its accepted proposal never decrease, even across a"
-                                + " crash, and the promise is at least as high as the accepted proposal (Paxos Made Simple,"
-                                + " §2.2 and §2.5). A violation means that it could help to choose a second value.",
+                        "The ballots of an acceptor's promise and of its accepted proposal never decrease, even"
+                                + " across a crash, and the promise is at least as high as the accepted proposal"
+                                + " (Paxos Made Simple, §2.2 and §2.5). A violation means that the acceptor could"
+                                + " help to choose a second value.",
                         PromiseMonotonic::new));
     }
 }

@@ -37,13 +37,13 @@ public final class PromiseMonotonic extends PaxosInvariant {
         }
         changes++;
         if (less(state.promised(), before.promised())) {
-            return node + " had promised " + before.promised() + ", and now " + words(state.promised());
+            return node + " had promised " + before.promised() + ", but now has " + words(state.promised());
         }
         if (less(ballot(state), ballot(before))) {
-            return node + " had accepted proposal " + ballot(before) + ", and now " + words(ballot(state));
+            return node + " had accepted proposal " + ballot(before) + ", but now has " + words(ballot(state));
         }
         return less(state.promised(), ballot(state))
-                ? node + " has accepted proposal " + ballot(state) + ", and promised no more than " + state.promised()
+                ? node + " has accepted proposal " + ballot(state) + ", but has only promised " + state.promised()
                 : null;
     }
 

@@ -27,26 +27,28 @@ public final class MultiPaxosKv implements SystemProvider {
 
     private static final Option<DurationRange> ELECTION_TIMEOUT = Option.electionTimeout(
             "150ms..300ms",
-            "The time without a leader after which a server starts phase 1, drawn at random each time.");
+            "Time without a leader after which a server starts phase 1, chosen at random each time.");
     private static final Option<Long> HEARTBEAT = Option.duration(
             "heartbeat",
             "50ms",
-            "The interval between a leader's heartbeats, which also repeat unanswered proposals; well below the election timeout.");
+            "Time between a leader's heartbeats, which also resend unacknowledged proposals. Should be well below"
+                    + " the election timeout.");
     private static final Option<Long> MAX_ENTRIES = Option.count(
-                    "max-entries", 64, 1, 100_000, "The maximum number of instances in one message.")
+                    "max-entries", 64, 1, 100_000, "Maximum number of instances in one message.")
             .varied("1", "4");
     private static final Option<Long> WINDOW = Option.count(
                     "window",
                     256,
                     1,
                     100_000,
-                    "The maximum number of instances with proposed but not yet chosen values (Paxos Made Simple §3: alpha). Commands"
-                            + " beyond it wait and then share messages.")
+                    "Maximum number of instances with proposed but not yet chosen values (Paxos Made Simple §3:"
+                            + " alpha). Commands beyond it wait and then share messages.")
             .varied("8");
     private static final Option<Boolean> PRE_VOTE = Option.flag(
                     "pre-vote",
                     true,
-                    "Whether a server finds out if it would receive promises before it raises its own, like Raft's pre-vote.")
+                    "Whether a server checks that it would receive promises before it raises its own, like Raft's"
+                            + " pre-vote.")
             .varied("false");
     private static final Option<Boolean> CHECK_QUORUM = Option.flag(
             "check-quorum",
@@ -57,42 +59,44 @@ public final class MultiPaxosKv implements SystemProvider {
             0,
             0,
             MAX_NODES,
-            "The number of promises that elect a leader (Flexible Paxos): 0 for the smallest that overlaps with each phase-2"
-                    + " quorum, or for a majority if phase-2-quorum is 0 too.");
+            "Number of promises that elect a leader (Flexible Paxos): 0 for the smallest that overlaps with each"
+                    + " phase-2 quorum, or for a majority if phase-2-quorum is 0 too.");
     private static final Option<Long> PHASE_2_QUORUM = Option.count(
             "phase-2-quorum",
             0,
             0,
             MAX_NODES,
-            "The number of acceptors that choose a value (Flexible Paxos): 0 for the smallest that overlaps with each phase-1"
-                    + " quorum, or for a majority if phase-1-quorum is 0 too.");
+            "Number of acceptors that choose a value (Flexible Paxos): 0 for the smallest that overlaps with each"
+                    + " phase-1 quorum, or for a majority if phase-1-quorum is 0 too.");
     private static final Option<Long> SNAPSHOT_AFTER = Option.count(
                     "snapshot-after",
                     0,
                     0,
                     1_000_000,
-                    "The number of applied instances after which a server takes a snapshot and discards them. 0 for never.")
+                    "Number of applied instances after which a server takes a snapshot and discards them. 0 disables"
+                            + " snapshots.")
             .varied("15", "50");
     private static final Option<Long> SNAPSHOT_KEEP = Option.count(
                     "snapshot-keep",
                     0,
                     0,
                     1_000_000,
-                    "The number of instances kept before a snapshot's last one, for servers that lag a little. A restart discards them.")
+                    "Number of instances kept before the end of a snapshot, for servers that lag slightly. A restart"
+                            + " discards them.")
             .varied("3");
     private static final Option<Long> SNAPSHOT_CHUNK = Option.count(
-                    "snapshot-chunk", 65_536, 1, 1 << 30, "The maximum number of bytes of a snapshot in one message.")
+                    "snapshot-chunk", 65_536, 1, 1 << 30, "Maximum number of bytes of a snapshot in one message.")
             .varied("60");
     private static final Option<Long> SNAPSHOT_LIMIT = Option.count(
             "snapshot-limit",
             1 << 26,
             1,
             1 << 30,
-            "The maximum size of a snapshot in bytes. Larger ones are neither taken nor received.");
+            "Maximum size of a snapshot in bytes. Larger ones are neither taken nor received.");
     private static final Option<Long> CLIENT_RETRY = Option.duration(
             "client-retry",
             "500ms",
-            "The time after which a client without an answer sends its request to another server.");
+            "Time that a client waits for a response before it retries on another server.");
     private static final Option<String> MUTANT = PaxosMutants.ALL.option();
 
     @Override
@@ -102,9 +106,9 @@ public final class MultiPaxosKv implements SystemProvider {
 
     @Override
     public String description() {
-        return "A key-value store replicated by Multi-Paxos (Lamport, Paxos Made Simple, 2001, §3) with flexible quorums."
-                + " Reads go through the log, so all operations are linearizable; clients have sessions, so each takes"
-                + " effect once.";
+        return "A key-value store replicated by Multi-Paxos (Lamport, Paxos Made Simple, 2001, §3) with flexible"
+                + " quorums. Reads go through the log, so all operations are linearizable. Clients have sessions, so"
+                + " each operation takes effect once.";
     }
 
     @Override
@@ -163,9 +167,9 @@ public final class MultiPaxosKv implements SystemProvider {
     public List<EventType> events() {
         return List.of(
                 new EventType("recovered", "entries", "A server has recovered its synced state from disk."),
-                new EventType("election-started", "term", "A server starts phase 1 under a ballot of this round."),
-                new EventType("leader-elected", "term", "A quorum has promised, and this server leads."),
-                new EventType("leader-changed", "term", "The elected server had followed another leader before."),
+                new EventType("election-started", "term", "A server starts phase 1 with a ballot of this round."),
+                new EventType("leader-elected", "term", "A quorum has promised, and this server is now the leader."),
+                new EventType("leader-changed", "term", "The elected server previously followed another leader."),
                 new EventType(
                         "gap-filled",
                         "index",
@@ -173,7 +177,7 @@ public final class MultiPaxosKv implements SystemProvider {
                 new EventType(
                         "entry-overwritten",
                         "index",
-                        "An acceptor has replaced its accepted value at an instance by another one."),
+                        "An acceptor has replaced the value that it accepted for an instance."),
                 new EventType(
                         "quorum-lost",
                         "term",
@@ -185,15 +189,16 @@ public final class MultiPaxosKv implements SystemProvider {
                 new EventType(
                         "snapshot-installed",
                         "index",
-                        "A server has installed another server's snapshot in place of missing instances."),
+                        "A server has installed another server's snapshot instead of fetching the missing instances."),
                 new EventType(
-                        "chunk-refused", "offset", "A part of a snapshot arrived damaged and is requested again."),
+                        "chunk-refused", "offset", "A snapshot chunk arrived corrupted and is requested again."),
                 new EventType("snapshot-too-large", "bytes", "A snapshot exceeds the size limit and is not stored."),
-                new EventType("snapshot-damaged", "", "A server halts: its snapshot is damaged."),
+                new EventType("snapshot-damaged", "", "A server halts because its snapshot is corrupt."),
                 new EventType("disk-lost", "", "A server has lost its disk and is no longer an acceptor."),
                 new EventType("disk-failed", "", "A read, write or sync failed; the server retries."),
                 new EventType(
-                        "log-damaged", "record", "A server halts: synced records are missing, from this one on."));
+                        "log-damaged", "record", "A server halts because synced records are missing, starting with"
+                                + " this one."));
     }
 
     @Override

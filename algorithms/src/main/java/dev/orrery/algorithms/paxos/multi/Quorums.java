@@ -19,15 +19,15 @@ public record Quorums(int acceptors, int phase1, int phase2) {
         requireInRange("phase-2", phase2, acceptors);
         if (phase1 + phase2 <= acceptors) {
             throw new IllegalArgumentException(
-                    "quorums of " + phase1 + " in phase 1 and " + phase2 + " in phase 2 need not" + " meet among "
-                            + acceptors + " acceptors: together they take more than " + acceptors);
+                    "quorums of " + phase1 + " in phase 1 and " + phase2 + " in phase 2 may not overlap among "
+                            + acceptors + " acceptors: their sum must be greater than " + acceptors);
         }
     }
 
     private static void requireInRange(String phase, int quorum, int acceptors) {
         if (quorum < 1 || quorum > acceptors) {
             throw new IllegalArgumentException(
-                    "a " + phase + " quorum is from 1 to " + acceptors + " acceptors, not " + quorum);
+                    "a " + phase + " quorum must be from 1 to " + acceptors + " acceptors, not " + quorum);
         }
     }
 

@@ -48,8 +48,9 @@ public final class Consensus implements WorkloadProvider {
     public List<Check> checks(Options options) {
         return List.of(new Check.OnHistory(
                 "consensus",
-                "All clients receive the same value, which was proposed before the first answer (Lamport, Paxos Made Simple,"
-                        + " 2001, §2.1). A violation means that two values were chosen, or one that was never proposed.",
+                "All clients receive the same value, which was proposed before the first response (Lamport, Paxos"
+                        + " Made Simple, 2001, §2.1). A violation means that two values were chosen, or that the"
+                        + " chosen value was never proposed.",
                 ConsensusCheck::new));
     }
 

@@ -40,7 +40,8 @@ final class ConsensusCheck implements HistoryCheck {
         }
         if (!areAnswersKnown && answers > 1) {
             return CheckResult.inconclusive(
-                    NAME, "each answer repeats what was proposed, so the history may not say which value was chosen");
+                    NAME, "each response echoes the proposed value, so the history may not show which value was"
+                            + " chosen");
         }
         Operation other = other(history, first);
         if (other != null) {
@@ -57,7 +58,7 @@ final class ConsensusCheck implements HistoryCheck {
                             + " was chosen, which no client had proposed by then",
                     List.of(first.index()));
         }
-        return CheckResult.pass(NAME, answers + " answers name the same value, " + chosen(first));
+        return CheckResult.pass(NAME, answers + " responses contain the same value, " + chosen(first));
     }
 
     private static @Nullable Operation other(History history, Operation first) {

@@ -18,15 +18,15 @@ public final class PaxosSynod implements SystemProvider {
             2,
             1,
             100,
-            "The number of servers, from the first on, that are proposers and learners; the others are acceptors.");
+            "Number of servers, starting with n1, that are proposers and learners. The others are acceptors.");
     private static final Option<DurationRange> TIMEOUT = Option.range(
             "propose-timeout",
             "100ms..300ms",
-            "The time after which a proposer retries with a higher number, drawn at random each time.");
+            "Time after which a proposer retries with a higher number, chosen at random each time.");
     private static final Option<Long> CLIENT_RETRY = Option.duration(
             "client-retry",
             "500ms",
-            "The time after which a client without an answer sends its request to another proposer.");
+            "Time that a client waits for a response before it retries on another proposer.");
     private static final Option<String> MUTANT = PaxosMutants.ALL.option();
 
     @Override
@@ -63,7 +63,8 @@ public final class PaxosSynod implements SystemProvider {
                 new EventType("value-chosen", "round", "A learner knows that a value was chosen."),
                 new EventType("disk-failed", "", "A read or sync failed; the server retries."),
                 new EventType(
-                        "log-damaged", "record", "A server halts: synced records are missing, from this one on."));
+                        "log-damaged", "record", "A server halts because synced records are missing, starting with"
+                                + " this one."));
     }
 
     @Override

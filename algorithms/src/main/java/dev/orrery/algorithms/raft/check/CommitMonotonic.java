@@ -26,10 +26,10 @@ final class CommitMonotonic extends RaftInvariant<CommitMonotonic.Memory> {
     String check(NodeId node, RaftState server, Memory memory) {
         long commitIndex = server.commitIndex();
         if (commitIndex < memory.commitIndex) {
-            return node + "'s commit index went back from " + memory.commitIndex + " to " + commitIndex;
+            return node + "'s commit index decreased from " + memory.commitIndex + " to " + commitIndex;
         }
         if (commitIndex > server.log().lastIndex()) {
-            return node + "'s commit index " + commitIndex + " lies beyond its log, which ends at index "
+            return node + "'s commit index " + commitIndex + " is beyond the end of its log, at index "
                     + server.log().lastIndex();
         }
         changes += commitIndex > memory.commitIndex ? 1 : 0;

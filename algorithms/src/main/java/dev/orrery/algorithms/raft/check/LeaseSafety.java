@@ -40,7 +40,7 @@ final class LeaseSafety extends RaftInvariant<LeaseSafety.Memory> {
         memory.leaseReads = server.leaseReads();
         return server.currentTerm() == latestTerm
                 ? null
-                : node + " answered a read under its lease of term " + server.currentTerm() + ", though " + latestLeader
+                : node + " served a read under its lease of term " + server.currentTerm() + ", although " + latestLeader
                         + " had been elected in term " + latestTerm;
     }
 

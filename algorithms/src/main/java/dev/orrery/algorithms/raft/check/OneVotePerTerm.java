@@ -68,9 +68,9 @@ final class OneVotePerTerm extends RaftInvariant<OneVotePerTerm.Memory> {
         NodeId votedFor = server.votedFor();
         return memory.candidate.equals(votedFor)
                 ? null
-                : node + " came back in term " + memory.term + " with "
-                        + (votedFor == null ? "no vote" : "a vote for " + votedFor) + ", though it had told "
-                        + memory.candidate + " that it had its vote";
+                : node + " restarted in term " + memory.term + " with "
+                        + (votedFor == null ? "no vote" : "a vote for " + votedFor) + ", although it had granted "
+                        + memory.candidate + " its vote";
     }
 
     @Override

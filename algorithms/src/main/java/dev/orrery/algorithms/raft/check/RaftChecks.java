@@ -12,25 +12,27 @@ public final class RaftChecks {
     public static List<Check> all() {
         return List.of(
                 new Check.OnNodes(
-                        "At most one leader can be elected in a given term (Raft, Fig. 3 and §5.2). Two leaders of one term"
-                                + " mean that a server voted twice in it, or that votes were miscounted.",
+                        "At most one leader can be elected in a given term (Raft, Fig. 3 and §5.2). Two leaders in"
+                                + " one term mean that a server voted twice in that term, or that votes were"
+                                + " miscounted.",
                         ElectionSafety::new),
                 new Check.OnNodes(
                         "A leader never overwrites or deletes entries in its log; it only appends new ones (Raft, Fig. 3"
                                 + " and §5.3).",
                         LeaderAppendOnly::new),
                 new Check.OnNodes(
-                        "If two logs contain an entry with the same index and term, they are identical in all entries up"
-                                + " to it (Raft, Fig. 3 and §5.3). A violation means that a follower appended entries"
-                                + " without looking at what came before them, or that two leaders led one term.",
+                        "If two logs contain an entry with the same index and term, they are identical up to that"
+                                + " entry (Raft, Fig. 3 and §5.3). A violation means that a follower appended"
+                                + " entries without checking the preceding entry, or that one term had two leaders.",
                         LogMatching::new),
                 new Check.OnNodes(
                         "An entry that was committed in some term is in the logs of the leaders of all later terms (Raft,"
                                 + " Fig. 3 and §5.4). A violation means that committed entries are about to be lost.",
                         LeaderCompleteness::new),
                 new Check.OnNodes(
-                        "If a server has applied an entry at some index, no other server ever applies a different one"
-                                + " there (Raft, Fig. 3 and §5.4.3). A violation means that replicas have diverged for good.",
+                        "If a server has applied an entry at some index, no other server ever applies a different"
+                                + " entry there (Raft, Fig. 3 and §5.4.3). A violation means that replicas have"
+                                + " diverged permanently.",
                         StateMachineSafety::new),
                 new Check.OnNodes(
                         "A server votes for at most one candidate in a given term, and a vote that it has sent survives a"
@@ -38,28 +40,32 @@ public final class RaftChecks {
                                 + " can be elected in one term.",
                         OneVotePerTerm::new),
                 new Check.OnNodes(
-                        "A leader has the votes of a majority in its term, in a joint configuration those of both majorities"
-                                + " (Raft, §5.2 and §6). A violation means that votes were miscounted, or that one was forgotten.",
+                        "A leader has votes from a majority in its term, or from both majorities in a joint"
+                                + " configuration (Raft, §5.2 and §6). A violation means that votes were miscounted,"
+                                + " or that a vote was forgotten.",
                         MajorityOfVotes::new),
                 new Check.OnNodes(
                         "A server's current term never decreases, and after a restart it is at least the latest term that the"
                                 + " server had announced (Raft, Fig. 2). A violation means that a term was not durable.",
                         TermMonotonic::new),
                 new Check.OnNodes(
-                        "While a server is up, its commit index never decreases and never lies beyond its log (Raft, Fig. 2).",
+                        "While a server is up, its commit index never decreases and never exceeds its last log index"
+                                + " (Raft, Fig. 2).",
                         CommitMonotonic::new),
                 new Check.OnNodes(
-                        "A leader answers no read under its lease once a later term has a leader (Ongaro's dissertation"
-                                + " §6.4.1). A violation means that clocks drifted by more than clock-drift-bound, or that a"
-                                + " server voted while the lease was in force.",
+                        "A leader never serves a read under its lease once a later term has a leader (Ongaro's"
+                                + " dissertation §6.4.1). A violation means that clocks drifted by more than"
+                                + " clock-drift-bound, or that a server voted while the lease was still valid.",
                         LeaseSafety::new),
                 new Check.OnNodes(
-                        "A leader ends a joint configuration as soon as that is committed, whichever leader had started it (Raft, §6). A"
-                                + " violation means that each commit and each election needs two majorities for good.",
+                        "A leader leaves a joint configuration as soon as it is committed, even if another leader"
+                                + " started it (Raft, §6). A violation means that every commit and election"
+                                + " permanently needs two majorities.",
                         JointEnds::new),
                 new Check.OnNodes(
-                        "No election begins while a majority hears from a leader, since that would only interrupt its clients. Pre-votes"
-                                + " prevent it (Ongaro's dissertation §9.6), unless the leader itself hands over.",
+                        "No election starts while a majority is in contact with a leader, because it would only"
+                                + " interrupt clients. Pre-vote prevents such elections (Ongaro's dissertation"
+                                + " §9.6), unless the leader itself hands over.",
                         SteadyLeader::new),
                 ReplicaChecks.equality(),
                 ReplicaChecks.catchUp(),

@@ -59,8 +59,8 @@ final class StateMachineSafety extends RaftInvariant<StateMachineSafety.Memory> 
         // Entries that a snapshot replaces were checked with it.
         memory.lastApplied = Math.max(memory.lastApplied, server.log().firstIndex() - 1);
         if (server.lastApplied() < memory.lastApplied) {
-            return node + " had applied everything up to index " + memory.lastApplied + ", and went back to "
-                    + server.lastApplied() + ", so that it applies the rest twice";
+            return node + " had applied everything up to index " + memory.lastApplied + ", but went back to "
+                    + server.lastApplied() + ", so it applies the later entries twice";
         }
         while (memory.lastApplied < server.lastApplied()) {
             long index = ++memory.lastApplied;

@@ -78,8 +78,8 @@ final class SteadyLeader extends RaftInvariant<SteadyLeader.Memory> {
                 .map(Contact::node)
                 .toList();
         return server.configuration().isQuorum(steady)
-                ? node + " began an election in term " + server.currentTerm() + ", although " + steady
-                        + " had heard from a leader all the time"
+                ? node + " started an election in term " + server.currentTerm() + ", although " + steady
+                        + " had been in contact with a leader throughout"
                 : null;
     }
 

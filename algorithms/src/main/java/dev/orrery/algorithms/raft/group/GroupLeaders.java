@@ -119,7 +119,7 @@ public final class GroupLeaders implements StallReason {
                     if (!stopped.isEmpty() || isCutOff) {
                         reasons.add(leader + ", the leader of group " + group + " (" + names(group) + "),"
                                 + (isCutOff
-                                        ? " was cut off from the majority"
+                                        ? " was partitioned from the majority"
                                         : stopped.substring(leader.name().length())));
                     }
                 });

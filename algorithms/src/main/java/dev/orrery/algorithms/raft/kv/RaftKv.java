@@ -27,8 +27,8 @@ public final class RaftKv implements SystemProvider {
 
     @Override
     public String description() {
-        return "A key-value store replicated by Raft (Ongaro and Ousterhout, 2014). All operations are"
-                + " linearizable, and clients have sessions, so each takes effect once.";
+        return "A key-value store replicated by Raft (Ongaro and Ousterhout, 2014). All operations are linearizable."
+                + " Clients have sessions, so each operation takes effect once.";
     }
 
     @Override
@@ -54,8 +54,9 @@ public final class RaftKv implements SystemProvider {
     @Override
     public @Nullable String hidesSlowDisk(Options options) {
         return options.get(RaftKvOptions.ASYNC_STORAGE) && !options.isChosen(RaftKvOptions.ASYNC_STORAGE)
-                ? "clients hardly notice it, since the disks of the other servers are enough to commit a write; a leader that waits"
-                        + " for its own disk, as etcd's does, needs the options async-storage: false and group-commit: true"
+                ? "clients are barely affected, because the other servers' disks are enough to commit a write; to"
+                        + " model a leader that waits for its own disk, as in etcd, set the options async-storage:"
+                        + " false and group-commit: true"
                 : null;
     }
 
@@ -74,8 +75,8 @@ public final class RaftKv implements SystemProvider {
     @Override
     public @Nullable String contradiction(String check, Options options) {
         return check.equals("linearizable") && readsLocally(options)
-                ? "servers answer reads from a state that may be behind, which 'linearizable' takes for an error even without faults: write"
-                        + " checks: [causal], or the option reads: read-index"
+                ? "servers serve reads from possibly stale state, which 'linearizable' treats as an error even"
+                        + " without faults: use checks: [causal], or the option reads: read-index"
                 : null;
     }
 
@@ -117,11 +118,11 @@ public final class RaftKv implements SystemProvider {
                 new EventType("election-started", "term", "A server has started a term and requests votes."),
                 new EventType("vote-given", "term", "A server has sent its vote to a candidate."),
                 new EventType("leader-elected", "term", "A majority has voted for this server."),
-                new EventType("leader-changed", "term", "The elected server had followed another leader before."),
+                new EventType("leader-changed", "term", "The elected server previously followed another leader."),
                 new EventType(
                         "entry-overwritten",
                         "index",
-                        "A follower deletes entries that its leader does not have, from this index on."),
+                        "A follower deletes entries that its leader does not have, starting at this index."),
                 new EventType("quorum-lost", "term", "A leader steps down, since it does not hear from a majority."),
                 new EventType(
                         "transfer-refused",
@@ -130,38 +131,40 @@ public final class RaftKv implements SystemProvider {
                 new EventType(
                         "transfer-aborted",
                         "term",
-                        "A leader stays in office, since its successor was not elected in time."),
+                        "A leadership transfer is aborted because the successor was not elected in time."),
                 new EventType("learner-added", "node", "A server receives the log, but has no vote yet."),
-                new EventType("member-added", "node", "It is committed that a server has a vote."),
-                new EventType("member-removed", "node", "It is committed that a server has lost its vote."),
+                new EventType("member-added", "node", "The addition of a voter is committed."),
+                new EventType("member-removed", "node", "The removal of a voter is committed."),
                 new EventType(
                         "joint-entered",
                         "configuration",
-                        "A leader starts a joint configuration, in which both majorities decide."),
+                        "A leader starts a joint configuration, in which decisions need both majorities."),
                 new EventType(
                         "joint-left",
                         "configuration",
-                        "The configuration after a joint one is committed and decides alone."),
+                        "The new configuration is committed and replaces the joint configuration."),
                 new EventType(
                         "change-refused",
                         "node",
-                        "A leader refuses to add or remove a server, since it would not reach a majority afterwards."),
-                new EventType("catch-up-aborted", "node", "A learner does not keep up with the log and gets no vote."),
+                        "A leader rejects a membership change because it could not reach a majority afterwards."),
+                new EventType("catch-up-aborted", "node", "A learner cannot keep up with the log and is not promoted"
+                        + " to voter."),
                 new EventType("snapshot-taken", "index", "A server has written a snapshot and compacts its log."),
                 new EventType(
                         "snapshot-installed",
                         "index",
-                        "A server has installed a snapshot from the leader in place of its log."),
-                new EventType("chunk-refused", "offset", "A chunk of a snapshot arrived damaged and is sent again."),
+                        "A server has replaced its log with a snapshot from the leader."),
+                new EventType("chunk-refused", "offset", "A snapshot chunk arrived corrupted and is resent."),
                 new EventType("snapshot-too-large", "bytes", "A snapshot exceeds the size limit and is not stored."),
                 new EventType(
                         "snapshot-refused",
                         "index",
-                        "A follower has refused the leader's snapshot because of its size."),
-                new EventType("snapshot-damaged", "", "A server halts: its snapshot is damaged."),
+                        "A follower has rejected the leader's snapshot because of its size."),
+                new EventType("snapshot-damaged", "", "A server halts because its snapshot is corrupt."),
                 new EventType("disk-failed", "", "A read, write or sync failed; the server retries."),
                 new EventType(
-                        "log-damaged", "record", "A server halts: synced records are missing, from this one on."));
+                        "log-damaged", "record", "A server halts because synced records are missing, starting with"
+                                + " this one."));
     }
 
     @Override

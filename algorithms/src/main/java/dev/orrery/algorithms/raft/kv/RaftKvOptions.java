@@ -17,36 +17,40 @@ import java.util.Locale;
 final class RaftKvOptions {
     static final Option<DurationRange> ELECTION_TIMEOUT = Option.electionTimeout(
             "150ms..300ms",
-            "The time without a leader after which a server starts an election, drawn at random each time (Raft §5.2).");
+            "Time without a leader after which a server starts an election, chosen at random each time (Raft §5.2).");
     static final Option<Long> HEARTBEAT = Option.duration(
             "heartbeat",
             "50ms",
-            "The interval between a leader's heartbeats; well below the election timeout (Raft §5.6).");
+            "Time between a leader's heartbeats. Should be well below the election timeout (Raft §5.6).");
     static final Option<Long> MAX_ENTRIES = Option.count(
                     "max-entries",
                     ReplicationOptions.DEFAULT.maxEntries(),
                     1,
                     100_000,
-                    "The maximum number of entries in an AppendEntries. 1 exposes bugs that batches hide, such as that of Fig. 8.")
+                    "Maximum number of entries in an AppendEntries request. A value of 1 exposes bugs that batching"
+                            + " hides, such as the one in Fig. 8.")
             .varied("1", "4");
     static final Option<Long> MAX_INFLIGHT = Option.count(
                     "max-inflight",
                     1,
                     1,
                     10_000,
-                    "The maximum number of messages with entries in flight to one follower. With 1, new entries wait for the answer and"
-                            + " share the next message; with more, they are sent at once (pipelining, dissertation §10.2.2).")
+                    "Maximum number of messages with entries in flight to one follower. With 1, new entries wait for"
+                            + " the response and share the next message. With more, they are sent immediately"
+                            + " (pipelining, dissertation §10.2.2).")
             .varied("4", "16");
     static final Option<Long> MAX_INFLIGHT_BYTES = Option.count(
             "max-inflight-bytes",
             1 << 20,
             1,
             1 << 30,
-            "With max-inflight above 1, the number of bytes in flight to one follower at which the next message waits.");
+            "With max-inflight above 1, the number of bytes in flight to one follower at which the leader stops"
+                    + " sending.");
     static final Option<Boolean> PRE_VOTE = Option.flag(
                     "pre-vote",
                     true,
-                    "Whether a server finds out if it could win before it starts an election (Ongaro's dissertation §9.6).")
+                    "Whether a server checks that it could win before it starts an election (Ongaro's dissertation"
+                            + " §9.6).")
             .varied("false");
     static final Option<Boolean> CHECK_QUORUM = Option.flag(
                     "check-quorum",
@@ -63,46 +67,48 @@ final class RaftKvOptions {
                     "reads",
                     "log",
                     List.of("log", "read-index", "lease", "local"),
-                    "The way reads are answered: as entries of the log, or by the leader from its state, after a round of heartbeats or"
-                            + " under a lease (dissertation §6.4). With local, by the server that the client is connected to, from a state that may"
-                            + " be behind, as in ZooKeeper; it forwards writes to the leader.")
+                    "Method of serving reads: through the log, or from the leader's state after a round of"
+                            + " heartbeats (read-index) or under a lease (dissertation §6.4). With local, the server"
+                            + " that the client is connected to serves reads from its possibly stale state and"
+                            + " forwards writes to the leader, as in ZooKeeper.")
             .varied("read-index", "lease");
     static final Option<Long> LEASE = Option.duration(
                     "lease",
                     "100ms",
-                    "With reads: lease, the time for which a leader answers reads after the start of a round of heartbeats that a"
-                            + " majority confirmed; at most the minimum election timeout divided by 1 + clock-drift-bound.")
+                    "With reads: lease, the time for which a leader serves reads, measured from the start of a"
+                            + " heartbeat round that a majority acknowledged. Must not exceed the minimum election"
+                            + " timeout divided by 1 + clock-drift-bound.")
             .varied("10ms", "30ms");
     static final Option<Long> CLOCK_DRIFT_BOUND = Option.count(
             "clock-drift-bound",
             10_000,
             0,
             1_000_000,
-            "The maximum drift of one server's clock against another's, in parts per million. Leases are safe only within this"
-                    + " bound.");
+            "Maximum drift of one server's clock against another's, in parts per million. Leases are safe only"
+                    + " within this bound.");
     static final Option<Long> SNAPSHOT_AFTER = SnapshotOptions.AFTER.varied("5", "50");
     static final Option<Long> SNAPSHOT_KEEP = Option.count(
                     "snapshot-keep",
                     0,
                     0,
                     1_000_000,
-                    "The number of entries kept in the log when it is compacted, for followers that lag a little.")
+                    "Number of entries kept when the log is compacted, for followers that lag slightly.")
             .varied("3");
     static final Option<Long> SNAPSHOT_CHUNK = Option.count(
-                    "snapshot-chunk", 65_536, 1, 1 << 30, "The maximum number of bytes of a snapshot in one message.")
+                    "snapshot-chunk", 65_536, 1, 1 << 30, "Maximum number of bytes of a snapshot in one message.")
             .varied("60");
     static final Option<Long> SNAPSHOT_LIMIT = Option.count(
             "snapshot-limit",
             1 << 26,
             1,
             1 << 30,
-            "The maximum size of a snapshot in bytes. Larger ones are neither taken nor received.");
+            "Maximum size of a snapshot in bytes. Larger ones are neither taken nor received.");
     static final Option<String> MEMBERSHIP = Option.choice(
                     "membership",
                     "single",
                     List.of("single", "joint"),
-                    "The way the faults add-node, remove-node and replace-node change the voters: one at a time, or all at once through"
-                            + " a joint configuration (dissertation §4.1, §4.3).")
+                    "Method by which the add-node, remove-node and replace-node faults change the voters: one at a"
+                            + " time, or all together through a joint configuration (dissertation §4.1, §4.3).")
             .varied("joint");
     static final Option<Boolean> LEARNERS = Option.flag(
                     "learners",
@@ -112,36 +118,40 @@ final class RaftKvOptions {
     static final Option<Boolean> IGNORES_REMOVED = Option.flag(
             "ignores-removed",
             true,
-            "Whether a server that hears from a leader ignores candidates that were removed from the cluster (dissertation §4.2.3). Otherwise a removed"
-                    + " server that still runs, and does not know of its removal, deposes one leader after another.");
+            "Whether a server that hears from a leader ignores candidates that were removed from the cluster"
+                    + " (dissertation §4.2.3). Otherwise a removed server that is still running, unaware of its"
+                    + " removal, forces one leader after another to step down.");
     static final Option<String> HAND_OVER = Option.choice(
                     "hand-over",
                     "never",
                     List.of("never", "stop", "exit"),
-                    "When a leader that ends asks another server to start an election at once: never, if it is stopped cleanly, as in etcd, or also if"
-                            + " its process is killed and its machine goes on, as in ZooKeeper, whose followers notice the end of their connections.")
+                    "When an exiting leader asks another server to start an election immediately: never, on a clean"
+                            + " stop (as in etcd), or also when its process is killed but its machine stays up (as"
+                            + " in ZooKeeper, whose followers detect the closed connections).")
             .varied("stop", "exit");
     static final Option<Boolean> ASYNC_STORAGE = Option.flag(
                     "async-storage",
                     true,
-                    "Whether a server handles events while its disk syncs (dissertation §10.2.1). Otherwise they wait.")
+                    "Whether a server keeps handling events while its disk syncs (dissertation §10.2.1). Otherwise"
+                            + " events wait for the sync.")
             .varied("false");
     static final Option<Boolean> GROUP_COMMIT = Option.flag(
                     "group-commit",
                     false,
-                    "With async-storage: false, whether all events that waited for a sync share the next one, as in etcd. Otherwise each"
-                            + " command waits for a sync of its own. With async-storage: true, commands always share syncs.")
+                    "With async-storage: false, whether all events that waited for a sync share the next one, as in"
+                            + " etcd. Otherwise each command waits for a separate sync. With async-storage: true,"
+                            + " commands always share syncs.")
             .varied("true");
     static final Option<DurationRange> APPLY_TIME = Option.delay(
                     "apply-time",
                     "0ms",
-                    "The time that the state machine needs for each batch of committed entries, drawn at random. Entries committed"
-                            + " meanwhile form the next batch (dissertation §10.1.1).")
+                    "Time that the state machine takes to apply each batch of committed entries, chosen at random."
+                            + " Entries committed in the meantime form the next batch (dissertation §10.1.1).")
             .varied("1ms..20ms");
     static final Option<Long> CLIENT_RETRY = Option.duration(
             "client-retry",
             "500ms",
-            "The time after which a client without an answer sends its request to another server.");
+            "Time that a client waits for a response before it retries on another server.");
     static final Option<String> MUTANT = RaftMutants.ALL.option();
 
     static final List<Option<?>> ALL = List.of(

@@ -20,7 +20,7 @@ public final class RaftMutants {
                             ElectionBugs.GrantsWithoutComparing::new),
                     mutant(
                             "R02",
-                            "a vote is refused to a shorter log, even if its last term is later",
+                            "a candidate with a shorter log is denied a vote, even if its last term is later",
                             "hashicorp/raft #94",
                             "liveness",
                             ElectionBugs.RefusesShorterLogs::new),
@@ -50,7 +50,7 @@ public final class RaftMutants {
                             ElectionBugs.CountsVotesAsNumbers::new),
                     mutant(
                             "R08",
-                            "votes are requested before term and own vote are durable",
+                            "votes are requested before the candidate's term and own vote are durable",
                             "sofa-jraft #1245",
                             "election safety",
                             ElectionBugs.RequestsVotesBeforeSync::new),
@@ -74,7 +74,7 @@ public final class RaftMutants {
                             ElectionBugs.RecognizesLaterTermsOnly::new),
                     mutant(
                             "R19",
-                            "a leader answers reads after one confirmation too few",
+                            "a leader serves reads with one acknowledgement too few",
                             "openraft d60f1e85",
                             "linearizable",
                             ClientBugs.ReadsWithTooFew::new),
@@ -104,7 +104,7 @@ public final class RaftMutants {
                             ReplicationBugs.CommitGoesBack::new),
                     mutant(
                             "R26",
-                            "entries at the log's beginning are appended unchecked, even after a snapshot",
+                            "entries at the start of the log are appended unchecked, even after a snapshot",
                             "WRaft #118",
                             "log matching",
                             ReplicationBugs.AppendsUnchecked::new),
@@ -164,19 +164,19 @@ public final class RaftMutants {
                             MembershipBugs.CountsLearners::new),
                     mutant(
                             "R55",
-                            "a removed server deposes leaders forever",
+                            "a removed server keeps forcing leaders to step down",
                             "dissertation §4.2.3",
                             "liveness",
                             MembershipBugs.HeedsEverybody::new),
                     mutant(
                             "R59",
-                            "a leader answers reads from its local state",
+                            "a leader serves reads from its local state",
                             "Jepsen: etcd and Consul, 2014",
                             "linearizable",
                             ClientBugs.ReadsLocally::new),
                     mutant(
                             "R60",
-                            "a leader answers reads before an entry of its term is committed",
+                            "a leader serves reads before an entry of its term is committed",
                             "etcd #7331",
                             "linearizable",
                             ClientBugs.ReadsBeforeCommitting::new),
@@ -200,13 +200,13 @@ public final class RaftMutants {
                             ClientBugs.AppliesTwice::new),
                     mutant(
                             "R67",
-                            "a leader counts answers of an earlier term",
+                            "a leader counts responses from an earlier term",
                             "Raft §5.1",
                             "leader completeness",
                             ReplicationBugs.CountsEarlierAnswers::new),
                     mutant(
                             "R68",
-                            "a new leader does not end the joint configuration of an earlier one",
+                            "a new leader does not complete the joint configuration of an earlier leader",
                             "etcd #12136",
                             "joint-ends",
                             MembershipBugs.LeavesChangesToOthers::new),
@@ -218,7 +218,7 @@ public final class RaftMutants {
                             ElectionBugs.GrantsAllPreVotes::new),
                     mutant(
                             "R70",
-                            "a leader keeps the log for a follower, however long that is down",
+                            "a leader keeps the log for a follower, however long the follower is down",
                             "CockroachDB #27983",
                             "log-bounded",
                             ReplicationBugs.KeepsLogForAll::new),
@@ -230,7 +230,7 @@ public final class RaftMutants {
                             ClientBugs.KeepsLeaseInTransfer::new),
                     mutant(
                             "R72",
-                            "a restarted server votes while a lease that it confirmed still holds",
+                            "a restarted server votes while a lease that it acknowledged is still valid",
                             "a mutation by PIT",
                             "lease-safety",
                             ClientBugs.ForgetsLeaseInRestart::new)));

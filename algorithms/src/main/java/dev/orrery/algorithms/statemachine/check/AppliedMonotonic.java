@@ -39,16 +39,16 @@ public final class AppliedMonotonic implements Invariant {
         Long before = lastApplied.put(node, now);
         applied += before == null ? 0 : now - before;
         if (before != null && now < before) {
-            return node + " had applied everything up to index " + before + ", and now up to " + now;
+            return node + " had applied everything up to index " + before + ", but now only up to " + now;
         }
         return now > replica.commitIndex()
-                ? node + " has applied index " + now + ", and knows only " + replica.commitIndex() + " to be decided"
+                ? node + " has applied index " + now + ", but its commit index is only " + replica.commitIndex()
                 : null;
     }
 
     @Override
     public String evidence() {
-        return Counted.of(applied, "entry", "entries") + " applied, on all replicas together";
+        return Counted.of(applied, "entry", "entries") + " applied across all replicas";
     }
 
     @Override

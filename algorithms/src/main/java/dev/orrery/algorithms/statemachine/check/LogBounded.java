@@ -28,7 +28,7 @@ final class LogBounded extends HealedReplicas {
         long since = replica.lastApplied() - healed.applied();
         return replica.firstIndex() <= healed.applied()
                 ? healed.node() + " still has the command at index " + replica.firstIndex()
-                        + ", although it has applied " + since + " since the heal and takes a snapshot after every "
+                        + ", although it has applied " + since + " more since the heal and takes a snapshot every "
                         + options.after()
                 : null;
     }

@@ -10,17 +10,18 @@ public final class ReplicaChecks {
     /** Returns the check that replicas are in the same state, which logs alone do not show. */
     public static Check equality() {
         return new Check.OnNodes(
-                "Replicas that have applied the same entries are in the same state, checked from time to time and at the end"
-                        + " (Schneider 1990). A violation means that commands are not deterministic, or that a snapshot is"
-                        + " incomplete.",
+                "Replicas that have applied the same entries are in the same state (Schneider 1990). This is checked"
+                        + " periodically and at the end of the run. A violation means that commands are not"
+                        + " deterministic, or that a snapshot is incomplete.",
                 ReplicaEquality::new);
     }
 
     /** Returns the check that no replica lags forever. */
     public static Check catchUp() {
         return new Check.OnNodes(
-                "After the heal, each replica applies in time what was committed before it. A violation means that a replica lags forever:"
-                        + " clients do not notice it until another one fails.",
+                "After the heal, every replica applies in time all entries that were committed before the heal. A"
+                        + " violation means that a replica lags forever, which does not affect clients until another"
+                        + " replica fails.",
                 ReplicasCatchUp::new);
     }
 
@@ -39,7 +40,8 @@ public final class ReplicaChecks {
                 catchUp(),
                 logBounded(),
                 new Check.OnNodes(
-                        "While a replica is up, its last applied index never decreases and never lies beyond its commit index.",
+                        "While a replica is up, its last applied index never decreases and never exceeds its commit"
+                                + " index.",
                         AppliedMonotonic::new));
     }
 }

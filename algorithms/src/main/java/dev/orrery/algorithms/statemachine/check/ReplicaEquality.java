@@ -52,7 +52,7 @@ public final class ReplicaEquality extends ReplicaInvariant {
                     compared++;
                     if (!first.bytes().equals(state.bytes())) {
                         return state.replica() + " and " + first.replica() + " have applied everything up to index "
-                                + replica.lastApplied() + ", and are not in the same state";
+                                + replica.lastApplied() + ", but their states differ";
                     }
                 }
             }

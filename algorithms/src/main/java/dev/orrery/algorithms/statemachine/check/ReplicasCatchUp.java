@@ -18,7 +18,8 @@ final class ReplicasCatchUp extends HealedReplicas {
     private long leadsSince;
 
     ReplicasCatchUp() {
-        super("replicas-catch-up", "nothing was committed before the heal, or no healed leader led for long enough");
+        super("replicas-catch-up", "nothing was committed before the heal, or no healed server was the leader for"
+                + " long enough");
     }
 
     @Override
@@ -41,7 +42,7 @@ final class ReplicasCatchUp extends HealedReplicas {
     String check(Healed healed) {
         Replica replica = healed.replica();
         return replica.lastApplied() < committed()
-                ? healed.node() + " has applied everything up to index " + replica.lastApplied() + ", and index "
+                ? healed.node() + " has applied everything up to index " + replica.lastApplied() + ", but index "
                         + committed() + " was committed before the heal"
                 : null;
     }

@@ -17,11 +17,11 @@ public final class ElectionWarning {
     public static @Nullable String of(long heartbeat, DurationRange electionTimeout) {
         if (heartbeat >= electionTimeout.min()) {
             return "with a heartbeat every " + Durations.format(heartbeat) + " and an election-timeout of "
-                    + electionTimeout + ", servers stand for election while their leader is well";
+                    + electionTimeout + ", servers start elections while their leader is healthy";
         }
         return electionTimeout.min() < electionTimeout.max()
                 ? null
-                : "with an election-timeout that is always " + electionTimeout
-                        + ", all servers stand for election at the same moment, and none may win for a long time";
+                : "with a fixed election-timeout of " + electionTimeout
+                        + ", all servers start elections simultaneously, and it may take a long time until one wins";
     }
 }

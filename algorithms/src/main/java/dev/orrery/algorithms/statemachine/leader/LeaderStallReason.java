@@ -76,27 +76,27 @@ public final class LeaderStallReason implements StallReason {
         if (period == null || to - period.to > period.to - from) {
             return noLeader(to) + "; " + (noQuorum == null ? elections(from, to) : noQuorum) + halted(to);
         }
-        String leader = period.leader + " led term " + period.term
-                + (period.from > from ? " from " + Durations.brief(period.from) + " on" : "");
+        String leader = period.leader + " was the leader of term " + period.term
+                + (period.from > from ? " from " + Durations.brief(period.from) + " onwards" : "");
         // The entry whose answer ended the outage was committed shortly before its end.
         long margin = (to - from) / MARGINS;
         if (leadership.isProgressing(Math.max(from + margin, period.from), to - margin)) {
             long save = leadership.slowestSave(period.leader, from, to);
             return leader + " and committed entries, "
                     + (save >= SLOW_NANOS
-                            ? "but slowly: the disks of a majority needed up to " + Durations.brief(save)
+                            ? "but slowly: the disks of a majority took up to " + Durations.brief(save)
                                     + " to save them"
-                            : "so clients did not reach it, or its responses were lost or too late");
+                            : "so either clients could not reach it, or its responses were lost or late");
         }
         String stopped = leadership.conditions().stopped(List.of(period.leader), from, to);
         if (noQuorum == null && !stopped.isEmpty()) {
-            return leader + " and committed nothing, since it"
+            return leader + " but committed nothing, because it"
                     + stopped.substring(period.leader.name().length()) + halted(to);
         }
         boolean isCutOff = leadership.conditions().isCutOff(period.leader, voters, quorum, from, to);
         String cause =
-                noQuorum != null ? ", since " + noQuorum : isCutOff ? ", since it was cut off from the majority" : "";
-        return leader + " and committed nothing" + cause + log(period, from, to)
+                noQuorum != null ? ", because " + noQuorum : isCutOff ? ", because it was partitioned from the majority" : "";
+        return leader + " but committed nothing" + cause + log(period, from, to)
                 + (noQuorum == null && isCutOff ? checkQuorum(period.leader, from, to) : "") + halted(to);
     }
 
@@ -114,8 +114,8 @@ public final class LeaderStallReason implements StallReason {
     private String noLeader(long to) {
         LeaderPeriod last = leadership.lastLeaderBefore(to);
         return last == null
-                ? "no leader since the beginning"
-                : "no leader since " + Durations.brief(last.to) + ", when " + last.leader + " had led term "
+                ? "no leader since the start"
+                : "no leader since " + Durations.brief(last.to) + ", when " + last.leader + " was the leader of term "
                         + last.term;
     }
 
@@ -124,15 +124,15 @@ public final class LeaderStallReason implements StallReason {
         List<Election> elections = leadership.elections(from, to);
         if (elections.isEmpty()) {
             List<NodeId> failing = leadership.withFailingDisks(from);
-            return "no server began an election"
+            return "no server started an election"
                     + (failing.isEmpty()
                             ? ""
-                            : ", since writes failed on the disks of "
+                            : ", because writes failed on the disks of "
                                     + failing.stream().map(NodeId::name).collect(Collectors.joining(", ")));
         }
         Election latest = elections.get(elections.size() - 1);
         String begun = elections.size() + (elections.size() == 1 ? " election was" : " elections were")
-                + " begun, the last for term " + latest.term + " by " + latest.candidate + " at "
+                + " started, the last for term " + latest.term + " by " + latest.candidate + " at "
                 + Durations.brief(latest.at);
         return elections.size() < MANY ? begun : begun + whyInVain(elections);
     }
@@ -141,7 +141,7 @@ public final class LeaderStallReason implements StallReason {
         long save = median(elections.stream().mapToLong(each -> each.saveNanos));
         long patience = median(elections.stream().mapToLong(each -> each.over - each.at));
         if (save > patience) {
-            return "; the disk needed " + (save == Long.MAX_VALUE ? "for ever" : Durations.brief(save))
+            return "; the disk took " + (save == Long.MAX_VALUE ? "forever" : Durations.brief(save))
                     + " to save a vote, but candidates gave up after " + Durations.brief(patience);
         }
         Map<Long, Long> candidates = elections.stream()
@@ -150,7 +150,7 @@ public final class LeaderStallReason implements StallReason {
                 candidates.values().stream().filter(number -> number > 1).count();
         if (2 * contested > candidates.size()) {
             return "; in " + contested + " of " + candidates.size()
-                    + " terms several servers stood for election at the same time and split the votes";
+                    + " terms, several servers were candidates simultaneously and split the vote";
         }
         return elections.stream().anyMatch(each -> each.hasVotes) ? "" : "; no candidate got a vote";
     }
@@ -166,7 +166,7 @@ public final class LeaderStallReason implements StallReason {
         leadership.servers().forEach((node, server) -> {
             long since = leadership.roleSince(node);
             if (!leadership.isDown(node) && server.isRunning() && !server.isVoting() && since <= to) {
-                halted.add(node + " has taken no part in votes since " + Durations.brief(since));
+                halted.add(node + " has not taken part in votes since " + Durations.brief(since));
             }
         });
         return halted.toString();
@@ -179,13 +179,13 @@ public final class LeaderStallReason implements StallReason {
             return "";
         }
         String pending = log.pending() == 0
-                ? "; none of its entries was pending, so it got no requests"
+                ? "; none of its entries was pending, so it received no requests"
                 : "; " + log.pending() + " of its " + log.last()
                         + (log.pending() == 1 ? " entries was" : " entries were") + " pending";
         return log.busyNanos() == Long.MAX_VALUE
                 ? pending + ", and its disk hung"
                 : log.busyNanos() > (to - from) / 2
-                        ? pending + ", and its disk needed " + Durations.brief(log.busyNanos())
+                        ? pending + ", and its disk took " + Durations.brief(log.busyNanos())
                                 + " to save the next ones"
                         : pending;
     }

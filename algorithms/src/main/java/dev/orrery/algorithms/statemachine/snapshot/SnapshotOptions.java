@@ -20,7 +20,8 @@ public record SnapshotOptions(long after, long keep, int chunkSize, int maxSize)
                     0,
                     0,
                     1_000_000,
-                    "The number of applied entries after which a server takes a snapshot and compacts its log (Raft §7). 0 for never.")
+                    "Number of applied entries after which a server takes a snapshot and compacts its log (Raft §7)."
+                            + " 0 disables snapshots.")
             .varied("50");
 
     /** Returns the options for a snapshot after each such number of applied entries; 0 for none. */

@@ -135,7 +135,7 @@ final class DbCluster implements Cluster {
             return missing == null
                     ? report.reasonBetween(from, to)
                     : missing + "; each server has "
-                            + (owners.replicas() == 1 ? "the only copy of some keys" : "a replica that writes need")
+                            + (owners.replicas() == 1 ? "the only replica of some keys" : "a replica that writes need")
                             + ", and the decisions on some transactions";
         };
     }
@@ -185,7 +185,7 @@ final class DbCluster implements Cluster {
         if (engine != null) {
             for (TransactionId transaction : engine.lockHolders()) {
                 long since = Math.max(0, now - engine.silence(transaction));
-                differences.add(new Disagreement(null, node + " has locks of " + transaction, since));
+                differences.add(new Disagreement(null, node + " holds locks for " + transaction, since));
             }
         }
     }

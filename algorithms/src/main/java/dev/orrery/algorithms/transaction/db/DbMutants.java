@@ -28,7 +28,7 @@ public final class DbMutants {
                             }),
                     new Mutant<>(
                             "D02",
-                            "A transaction gives back the lock for a read before it is over.",
+                            "A transaction releases a read lock before it ends.",
                             "Eswaran et al., 1976",
                             ISOLATION,
                             () -> new DbRules() {
@@ -39,7 +39,7 @@ public final class DbMutants {
                             }),
                     new Mutant<>(
                             "D03",
-                            "A restarted server does not take the locks of prepared transactions again.",
+                            "A restarted server does not reacquire the locks of prepared transactions.",
                             "TiKV #11577",
                             ISOLATION,
                             () -> new DbRules() {
@@ -61,8 +61,8 @@ public final class DbMutants {
                             }),
                     new Mutant<>(
                             "D05",
-                            "The locks of a transaction that is aborted by a conflict are not granted to those that"
-                                    + " wait for them.",
+                            "The locks of a transaction that is aborted by a conflict are not granted to the waiting"
+                                    + " transactions.",
                             "H2 #4391",
                             AVAILABILITY,
                             () -> new DbRules() {
@@ -73,7 +73,7 @@ public final class DbMutants {
                             }),
                     new Mutant<>(
                             "D09",
-                            "A lock for reading still counts as one after the transaction has written.",
+                            "A read lock is not upgraded when the transaction writes.",
                             "TiKV #19864",
                             ISOLATION,
                             () -> new DbRules() {
@@ -84,7 +84,7 @@ public final class DbMutants {
                             }),
                     new Mutant<>(
                             "D10",
-                            "A read of a range locks only the rows that it finds.",
+                            "A range read locks only the rows that it finds.",
                             "VanillaDB #37; H2 #2413",
                             ISOLATION,
                             () -> new DbRules() {
@@ -106,7 +106,7 @@ public final class DbMutants {
                             }),
                     new Mutant<>(
                             "D13",
-                            "A coordinator tells the decision before it is durable.",
+                            "A coordinator announces its decision before the decision is durable.",
                             "Gray and Reuter, 1993",
                             ATOMICITY,
                             () -> new DbRules() {
@@ -117,7 +117,7 @@ public final class DbMutants {
                             }),
                     new Mutant<>(
                             "D14",
-                            "A prepared participant that hears nothing aborts.",
+                            "A prepared participant aborts if it receives no decision.",
                             "Skeen, 1981",
                             ATOMICITY,
                             () -> new DbRules() {
@@ -139,7 +139,8 @@ public final class DbMutants {
                             }),
                     new Mutant<>(
                             "D17",
-                            "Writes continue after the lease of their locks, and data does not compare fencing tokens.",
+                            "Writes continue after their locks' lease has expired, and data servers do not compare"
+                                    + " fencing tokens.",
                             "Kleppmann, 2016",
                             ISOLATION,
                             () -> new DbRules() {
@@ -150,7 +151,8 @@ public final class DbMutants {
                             }),
                     new Mutant<>(
                             "D18",
-                            "A compacted log has the values of transactions that are not decided, and nothing to undo them.",
+                            "A compacted log contains the values of undecided transactions, but no undo records for"
+                                    + " them.",
                             "Mohan et al., ARIES, 1992",
                             ISOLATION,
                             () -> new DbRules() {
@@ -161,7 +163,7 @@ public final class DbMutants {
                             }),
                     new Mutant<>(
                             "D21",
-                            "Each coordinator has locks of its own.",
+                            "Each coordinator has its own separate locks.",
                             "Jepsen: Galera, 2015",
                             ISOLATION,
                             () -> new DbRules() {
@@ -172,7 +174,8 @@ public final class DbMutants {
                             }),
                     new Mutant<>(
                             "D22",
-                            "A coordinator reads its own replica of a key without a lock, though it may lag behind the others.",
+                            "A coordinator reads its own replica of a key without a lock, although that replica may"
+                                    + " lag.",
                             "Jepsen: VoltDB 6.3, 2016",
                             ISOLATION,
                             () -> new DbRules() {
@@ -183,7 +186,7 @@ public final class DbMutants {
                             }),
                     new Mutant<>(
                             "D23",
-                            "A transaction that was aborted for an older one begins again as the youngest.",
+                            "A transaction that was aborted in favour of an older one restarts as the youngest.",
                             "Rosenkrantz et al., 1978",
                             "no-starvation",
                             () -> new DbRules() {
@@ -194,7 +197,8 @@ public final class DbMutants {
                             }),
                     new Mutant<>(
                             "D25",
-                            "A transaction that is aborted while it waits for a stronger lock keeps the one that it has.",
+                            "A transaction that is aborted while it waits for a lock upgrade keeps its existing"
+                                    + " lock.",
                             "libSQL #1244",
                             AVAILABILITY,
                             () -> new DbRules() {
@@ -216,7 +220,7 @@ public final class DbMutants {
                             }),
                     new Mutant<>(
                             "D27",
-                            "A transaction locks a key that it only reads as if it would write it.",
+                            "A transaction takes a write lock on a key that it only reads.",
                             "RelStorage #302",
                             "necessary-aborts",
                             () -> new DbRules() {

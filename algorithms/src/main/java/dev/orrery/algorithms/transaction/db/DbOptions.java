@@ -39,17 +39,19 @@ record DbOptions(
                     Arrays.stream(DeadlockPolicy.values())
                             .map(DeadlockPolicy::text)
                             .toList(),
-                    "What happens if transactions wait for each other: detect and probes abort the youngest in a cycle, which one server finds or"
-                            + " messages that follow the waits; with wait-die and wound-wait, age decides who waits; with no-wait each conflict"
-                            + " aborts; timeout only limits the waiting.")
+                    "Deadlock policy. detect and probes abort the youngest transaction in a cycle, which is found by"
+                            + " one server or by probe messages that follow the waits. With wait-die and wound-wait,"
+                            + " age decides which transaction waits. With no-wait, every conflict causes an abort."
+                            + " timeout only limits the wait.")
             .varied("probes", "wait-die", "wound-wait");
 
     private static final Option<String> ISOLATION = Option.choice(
             "isolation",
             SERIALIZABLE,
             List.of(SERIALIZABLE, REPEATABLE_READ, READ_COMMITTED, READ_UNCOMMITTED),
-            "The isolation level. With repeatable-read, a read of a range of keys does not keep new keys out; with"
-                    + " read-committed, a read gives its locks back at once; with read-uncommitted, it needs none.");
+            "Isolation level. With repeatable-read, a range read does not block inserts into the range. With"
+                    + " read-committed, a read releases its locks immediately. With read-uncommitted, a read takes"
+                    + " no locks.");
 
     private static final String GAPS = "gaps";
 
@@ -57,31 +59,33 @@ record DbOptions(
                     "range-locks",
                     GAPS,
                     List.of(GAPS, "table"),
-                    "What a read of a range of keys locks, so that no new key appears in it: the keys and the gaps between them, or all keys of"
-                            + " each server at once.")
+                    "Locks that a range read takes to prevent phantoms: the keys and the gaps between them, or all"
+                            + " keys of each server.")
             .varied("table");
 
     private static final Option<Long> LOCK_TIMEOUT = Option.duration(
-                    "lock-timeout", "1s", "The time after which a transaction that waits for a lock is aborted.")
+                    "lock-timeout", "1s", "Time after which a transaction that waits for a lock is aborted.")
             .varied("60ms", "200ms");
 
     private static final Option<Long> DETECT_EVERY = Option.duration(
             "detect-every",
             "10ms",
-            "The interval at which servers look for deadlocks between them. With deadlock: detect, each tells the first one who waits"
-                    + " for whom; with deadlock: probes, each transaction that waits sends probes.");
+            "Interval at which servers look for distributed deadlocks. With deadlock: detect, each server sends its"
+                    + " wait-for graph to the first server. With deadlock: probes, each waiting transaction sends"
+                    + " probes.");
 
     static final Option<Long> RESEND = Option.duration(
             "resend",
             "100ms",
-            "The time after which a server repeats an unanswered message; longer than a round trip.");
+            "Time after which a server resends a message that got no response. Should exceed a round trip.");
 
     private static final Option<Long> CHECKPOINT_EVERY = Option.count(
                     "checkpoint-every",
                     10_000,
                     10,
                     1_000_000_000,
-                    "The number of records in its log after which a server or a group replaces them by all values and the transactions in doubt.")
+                    "Number of log records after which a server or group replaces its log with a checkpoint of all"
+                            + " values and in-doubt transactions.")
             .varied("40");
 
     static final Option<String> MUTANT = DbMutants.ALL.option();

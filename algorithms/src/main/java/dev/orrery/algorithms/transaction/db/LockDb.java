@@ -18,7 +18,7 @@ public final class LockDb implements SystemProvider {
             1,
             1,
             99,
-            "The number of servers that store each key. A write needs all of them, a read any one.");
+            "Number of servers that store each key. A write needs all of them, and a read needs any one.");
 
     private static final String HERE = "here";
     private static final String SERVICE = "service";
@@ -28,14 +28,15 @@ public final class LockDb implements SystemProvider {
             "locks",
             HERE,
             List.of(HERE, SERVICE),
-            "The place of the locks: here, on the servers with the data, or at a replicated lock service on the first three servers, with"
-                    + " leases and fencing tokens. The others then store the data, and refuse a transaction if another one has had its locks"
-                    + " since.");
+            "Location of the locks: here (on the servers that store the data), or service (a replicated lock service"
+                    + " on the first three servers, with leases and fencing tokens). With service, the other servers"
+                    + " store the data, and reject a transaction if another transaction has since held its locks.");
 
     private static final Option<Long> LEASE = Option.duration(
                     "lease",
                     "2s",
-                    "With locks: service, the time without a sign of life of a coordinator after which the service gives its locks to others.")
+                    "With locks: service, the time without a keep-alive from a coordinator after which the service"
+                            + " grants its locks to others.")
             .varied("100ms");
 
     private static final String TWO_PHASE = "two-phase";
@@ -44,8 +45,9 @@ public final class LockDb implements SystemProvider {
             "commit",
             TWO_PHASE,
             List.of(TWO_PHASE, "one-phase"),
-            "How a transaction is committed: two-phase asks all servers first. one-phase commits on one server after the other, as programs do"
-                    + " that use several databases: if one of them has restarted or given up meanwhile, its part is missing.");
+            "Commit protocol. two-phase prepares all servers first. one-phase commits on one server after another,"
+                    + " like an application that uses several databases. If one server has restarted or aborted in"
+                    + " the meantime, its part of the transaction is missing.");
 
     @Override
     public String name() {
@@ -54,8 +56,9 @@ public final class LockDb implements SystemProvider {
 
     @Override
     public String description() {
-        return "A database whose keys are divided among servers. Transactions use strict two-phase locking and"
-                + " two-phase commit with presumed abort. While a coordinator is down, its transactions may keep their locks.";
+        return "A database whose keys are sharded across servers. Transactions use strict two-phase locking and"
+                + " two-phase commit with presumed abort. While a coordinator is down, its transactions may keep"
+                + " their locks.";
     }
 
     @Override
@@ -84,7 +87,7 @@ public final class LockDb implements SystemProvider {
         return servers <= LOCK_SERVERS
                 ? "'locks: service' needs at least 4 servers, 3 for the locks and the others for the data"
                 : !DbOptions.of(options).preventsPhantoms()
-                        ? "'locks: service' offers no other isolation level than serializable"
+                        ? "'locks: service' supports only the isolation level serializable"
                         : DbOptions.of(options).locksTables() ? "'range-locks: table' needs 'locks: here'" : null;
     }
 
@@ -116,14 +119,15 @@ public final class LockDb implements SystemProvider {
         return List.of(
                 new EventType("recovered", "entries", "A server has read its log."),
                 new EventType(
-                        "transaction-aborted", "", "A coordinator has aborted a transaction, and may begin it again."),
+                        "transaction-aborted", "", "A coordinator has aborted a transaction, and may retry it."),
                 new EventType("deadlock", "", "Transactions waited for each other on several servers."),
-                new EventType("log-compacted", "entries", "A server has replaced its log by one with fewer records."),
+                new EventType("log-compacted", "entries", "A server has compacted its log."),
                 new EventType("leader-elected", "term", "A majority of a group has voted for this server."),
                 new EventType("election-started", "term", "A server has started a term and requests votes."),
                 new EventType("disk-failed", "", "A read or sync failed; the server retries."),
                 new EventType(
-                        "log-damaged", "record", "A server halts: synced records are missing, from this one on."));
+                        "log-damaged", "record", "A server halts because synced records are missing, starting with"
+                                + " this one."));
     }
 
     @Override
@@ -135,13 +139,15 @@ public final class LockDb implements SystemProvider {
                                 + " took effect without the rest.",
                         AtomicCommitment::new),
                 new Check.OnNodes(
-                        "A transaction is aborted for another one only if that one began earlier. So the oldest always continues, and each"
-                                + " becomes the oldest at some time (Rosenkrantz, Stearns and Lewis, 1978). A violation means that a"
-                                + " transaction can be aborted again and again. Timeouts and the policy no-wait do not promise it.",
+                        "A transaction is aborted only in favour of one that started earlier. The oldest transaction"
+                                + " therefore always continues, and every transaction eventually becomes the oldest"
+                                + " (Rosenkrantz, Stearns and Lewis, 1978). A violation means that a transaction can"
+                                + " be aborted repeatedly. Timeouts and the no-wait policy do not guarantee this.",
                         NoStarvation::new),
                 new Check.OnNodes(
-                        "A transaction is aborted for others only if one of them writes, since reads are in nobody's way (Eswaran et al.,"
-                                + " 1976). A violation means that locks are too strong, so that transactions begin again for no reason.",
+                        "A transaction is aborted in favour of others only if one of the transactions writes,"
+                                + " because reads do not conflict (Eswaran et al., 1976). A violation means that"
+                                + " locks are too strong, so transactions are retried needlessly.",
                         NecessaryAborts::new));
     }
 

@@ -291,7 +291,7 @@ final class LockReport implements Observer {
         }
         List<Exhibit.Curve> curves = waiting.curves();
         if (!curves.isEmpty()) {
-            exhibits.add(new Exhibit.Curves("waiting", "Transactions that wait", "transactions", curves));
+            exhibits.add(new Exhibit.Curves("waiting", "Waiting transactions", "transactions", curves));
         }
         if (!aborts.isEmpty()) {
             exhibits.add(new Exhibit.Table(

@@ -26,8 +26,8 @@ final class NecessaryAborts extends EngineInvariant<NecessaryAborts.Conflict> {
     String check(NodeId node, Conflict conflict) {
         return conflict.hasWriter()
                 ? null
-                : node + " aborted " + conflict.victim() + " for " + conflict.others()
-                        + ", although none of them writes there";
+                : node + " aborted " + conflict.victim() + " in favour of " + conflict.others()
+                        + ", although none of them writes that key";
     }
 
     @Override

@@ -22,17 +22,17 @@ final class NoStarvation extends EngineInvariant<NoStarvation.Victim> {
     String check(NodeId node, Victim victim) {
         TransactionId older = victim.reason().older();
         return older != null && victim.firstAge() < older.age()
-                ? node + " aborted a transaction for " + older + ", which began later: " + victim.reason()
+                ? node + " aborted a transaction in favour of " + older + ", which started later: " + victim.reason()
                 : null;
     }
 
     @Override
     public String evidence() {
-        return "all " + checked() + " transactions that were aborted for others were younger";
+        return "all " + checked() + " transactions that were aborted in favour of others were younger";
     }
 
     @Override
     public @Nullable String notExercised() {
-        return checked() == 0 ? "no transaction was aborted for another one" : null;
+        return checked() == 0 ? "no transaction was aborted in favour of another" : null;
     }
 }

@@ -35,21 +35,22 @@ public final class RaftTxn implements SystemProvider {
             3,
             2,
             99,
-            "The number of servers of each Raft group; servers that are left over join the first ones. The groups divide the keys among them.");
+            "Number of servers in each Raft group. Any remaining servers join the first groups. The keys are sharded"
+                    + " across the groups.");
 
     private static final Option<Long> GROUPS = Option.count(
             "groups",
             0,
             0,
             1000,
-            "The number of Raft groups, if they share servers, as in a cluster with many ranges of keys; 0 for groups that do not. Groups that"
-                    + " share servers need time other than locks.");
+            "Number of Raft groups if groups share servers, as in a cluster with many key ranges. With 0, groups do"
+                    + " not share servers. Sharing requires a time option other than locks.");
 
     private static final Option<DurationRange> ELECTION_TIMEOUT = Option.electionTimeout(
-            "150ms..300ms", "The time without a leader after which a server starts an election.");
+            "150ms..300ms", "Time without a leader after which a server starts an election.");
 
     private static final Option<Long> HEARTBEAT =
-            Option.duration("heartbeat", "50ms", "The interval between heartbeats.");
+            Option.duration("heartbeat", "50ms", "Interval between heartbeats.");
 
     private static final String LOCKS = "locks";
     private static final String ORACLE = "oracle";
@@ -61,15 +62,16 @@ public final class RaftTxn implements SystemProvider {
                     "time",
                     LOCKS,
                     List.of(LOCKS, ORACLE, HYBRID, INTERVAL),
-                    "What keeps transactions apart: locks, or timestamps, with which reads need no locks. Timestamps come from an oracle in the"
-                            + " first group, from hybrid logical clocks, or from clocks with a known error, as an interval.")
+                    "Concurrency control: locks, or timestamps, with which reads need no locks. Timestamps come from"
+                            + " an oracle in the first group, from hybrid logical clocks, or from clocks with a"
+                            + " known error interval.")
             .varied("hybrid");
 
     private static final Option<Long> CLOCK_BOUND = Option.duration(
             "clock-bound",
             "5ms",
-            "With time: hybrid and interval, the maximum difference between the clock of a server and the true time. If clocks differ more,"
-                    + " transactions may miss what was committed before they began.");
+            "With time: hybrid or interval, the maximum difference between a server's clock and true time. If clocks"
+                    + " are off by more, transactions may miss data that was committed before they started.");
 
     private static final Option<Long> KEEP_VERSIONS = Option.duration(
                     "keep-versions",
@@ -83,8 +85,9 @@ public final class RaftTxn implements SystemProvider {
                     "commit",
                     TWO_PHASE,
                     List.of(TWO_PHASE, "parallel"),
-                    "The way to commit. With two-phase, a transaction is committed when its decision is recorded; with parallel, as soon as all its"
-                            + " writes are in place, which saves a round trip and needs time other than locks.")
+                    "Commit protocol. With two-phase, a transaction is committed when its decision is recorded. With"
+                            + " parallel, it is committed as soon as all its writes are in place, which saves a"
+                            + " round trip and requires a time option other than locks.")
             .varied("parallel");
 
     /** By option that has an effect only with some values of {@code time}: these values. */
@@ -96,7 +99,8 @@ public final class RaftTxn implements SystemProvider {
             Stream.concat(DbMutants.ALL.codes().stream(), TimestampMutants.all().codes().stream())
                     .distinct()
                     .toList(),
-            "The code of a planted bug, to see which check finds it: D with time: locks, and T with others.");
+            "Code of a planted bug to enable, to see which check finds it. D codes need time: locks, and T codes"
+                    + " need any other value.");
 
     private static Map<Option<?>, List<String>> neededTime() {
         Map<Option<?>, List<String>> needed = new LinkedHashMap<>();
@@ -117,8 +121,9 @@ public final class RaftTxn implements SystemProvider {
 
     @Override
     public String description() {
-        return "The database lock-db with a Raft group in place of each server: promises and decisions are entries of"
-                + " its log, so that transactions end although a coordinator has failed. They are kept apart by locks, or by timestamps.";
+        return "The lock-db database with each server replaced by a Raft group. Prepare records and decisions are"
+                + " log entries, so transactions finish even if a coordinator fails. Transactions are isolated by"
+                + " locks or by timestamps.";
     }
 
     @Override

@@ -38,6 +38,6 @@ public enum DeadlockPolicy {
                 return policy;
             }
         }
-        throw new IllegalArgumentException("'" + text + "' is not a policy against deadlocks");
+        throw new IllegalArgumentException("'" + text + "' is not a deadlock policy");
     }
 }

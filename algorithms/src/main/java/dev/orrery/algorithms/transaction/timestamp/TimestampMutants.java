@@ -15,7 +15,7 @@ public final class TimestampMutants {
             List.of(
                     new Mutant<>(
                             "T01",
-                            "A client is told of a commit before the deciding group has recorded it.",
+                            "A commit is acknowledged to the client before the deciding group has recorded it.",
                             "Spanner, §4.2",
                             ISOLATION,
                             () -> new TimestampRules() {
@@ -26,7 +26,8 @@ public final class TimestampMutants {
                             }),
                     new Mutant<>(
                             "T02",
-                            "An abort on behalf of a silent coordinator is not recorded, so the coordinator can still commit.",
+                            "An abort on behalf of an unresponsive coordinator is not recorded, so the coordinator"
+                                    + " can still commit.",
                             "TiKV #7364",
                             ATOMICITY,
                             () -> new TimestampRules() {
@@ -37,7 +38,8 @@ public final class TimestampMutants {
                             }),
                     new Mutant<>(
                             "T05",
-                            "A read leaves no mark, so a later transaction can commit with an earlier timestamp.",
+                            "A read does not record its timestamp, so a later transaction can commit with an earlier"
+                                    + " one.",
                             "TiKV #9069",
                             ISOLATION,
                             () -> new TimestampRules() {
@@ -48,7 +50,8 @@ public final class TimestampMutants {
                             }),
                     new Mutant<>(
                             "T06",
-                            "A new leader does not know which reads earlier ones have answered, and lets transactions commit below them.",
+                            "A new leader does not know which reads earlier leaders served, and lets transactions"
+                                    + " commit below their timestamps.",
                             "CockroachDB #60520",
                             ISOLATION,
                             () -> new TimestampRules() {
@@ -70,7 +73,7 @@ public final class TimestampMutants {
                             }),
                     new Mutant<>(
                             "T09",
-                            "A read passes over a newer version that may have been committed before it.",
+                            "A read skips a newer version that may have been committed before the read.",
                             "CockroachDB, §3.3",
                             "no-stale-reads",
                             () -> new TimestampRules() {
@@ -81,7 +84,8 @@ public final class TimestampMutants {
                             }),
                     new Mutant<>(
                             "T11",
-                            "A transaction that commits later than it has read checks only the keys that it writes, as snapshot isolation does.",
+                            "A transaction that commits after its read timestamp validates only the keys that it"
+                                    + " writes, as in snapshot isolation.",
                             "Berenson et al., 1995",
                             ISOLATION,
                             () -> new TimestampRules() {
@@ -92,7 +96,7 @@ public final class TimestampMutants {
                             }),
                     new Mutant<>(
                             "T12",
-                            "A transaction that begins again writes what it has computed from its earlier reads.",
+                            "A retried transaction writes values that it computed from its earlier reads.",
                             "Jepsen: TiDB 2.1.7",
                             ISOLATION,
                             () -> new TimestampRules() {
@@ -103,7 +107,7 @@ public final class TimestampMutants {
                             }),
                     new Mutant<>(
                             "T13",
-                            "A client sends a transaction without an answer again, as a new one.",
+                            "A client that gets no response retries the transaction as a new one.",
                             "Jepsen: jetcd 0.8.2",
                             ISOLATION,
                             () -> new TimestampRules() {
@@ -125,7 +129,8 @@ public final class TimestampMutants {
                             }),
                     new Mutant<>(
                             "T16",
-                            "A server that finds an intent of a parallel commit missing does not keep it from coming later.",
+                            "A server that finds an intent of a parallel commit missing does not prevent it from"
+                                    + " arriving later.",
                             "CockroachDB, parallel commits",
                             ISOLATION,
                             () -> new TimestampRules() {
@@ -136,7 +141,7 @@ public final class TimestampMutants {
                             }),
                     new Mutant<>(
                             "T18",
-                            "Old versions are collected while a transaction still reads them.",
+                            "Old versions are garbage-collected while a transaction is still reading them.",
                             "TiKV #9526",
                             ISOLATION,
                             () -> new TimestampRules() {
@@ -147,7 +152,7 @@ public final class TimestampMutants {
                             }),
                     new Mutant<>(
                             "T19",
-                            "A new oracle begins with the time of its own clock.",
+                            "A new oracle starts from the time on its own clock.",
                             "Percolator, §2.2",
                             ISOLATION,
                             () -> new TimestampRules() {

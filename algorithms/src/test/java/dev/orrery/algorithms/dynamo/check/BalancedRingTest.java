@@ -43,6 +43,6 @@ final class BalancedRingTest {
                 node -> new Member(node.name(), 1, ""),
                 servers -> (hash, count) -> List.of("n1", "n2"));
         String violation = String.valueOf(new BalancedRing().check(table, options));
-        assertTrue(violation.startsWith("n1 owns 256 partitions under the view of epoch 1"), violation);
+        assertTrue(violation.startsWith("n1 owns 256 partitions in the view of epoch 1"), violation);
     }
 }

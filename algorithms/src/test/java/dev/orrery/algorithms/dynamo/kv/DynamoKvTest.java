@@ -268,11 +268,11 @@ final class DynamoKvTest {
         DynamoKv provider = new DynamoKv();
         Map<String, String> chosen = new TreeMap<>();
         assertEquals(
-                "replicas: 3 is more than there are servers",
+                "replicas: 3 exceeds the number of servers",
                 provider.objection(2, Options.of(provider.options(), chosen)));
         chosen.put("read-quorum", "4");
         assertEquals(
-                "read-quorum: 4 is more than the 3 replicas of a key",
+                "read-quorum: 4 exceeds the 3 replicas of a key",
                 provider.objection(5, Options.of(provider.options(), chosen)));
     }
 }

@@ -15,6 +15,6 @@ final class BalancedLoadTest {
         LongSummaryStatistics bytes =
                 LongStream.of(1_000_000, 1_000_000, 10_000_000).summaryStatistics();
         String violation = String.valueOf(new BalancedLoad().compare(bytes, expected, expected));
-        assertTrue(violation.startsWith("from 1.0 to 10.0 MB on a server"), violation);
+        assertTrue(violation.startsWith("1.0 to 10.0 MB per server"), violation);
     }
 }

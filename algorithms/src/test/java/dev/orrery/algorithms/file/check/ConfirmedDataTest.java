@@ -28,7 +28,7 @@ final class ConfirmedDataTest {
     void readThatMissesSyncedBytesIsAViolation() throws UnreadableHistoryException {
         assertEquals(
                 "fsynced-lasts FAIL: pread #3 by client 1 found the end of the file at byte 4. There was [[7, 0, 100]] in"
-                        + " /log when client 0 synced it (fsync #2), and no operation has changed that since.",
+                        + " /log when client 0 synced it (fsync #2), and no operation has changed it since.",
                 check(OPEN, WRITE, SYNC, "1 / pread / [\"/log\" 0 200] / [[nil 0 4]]"));
     }
 
@@ -38,25 +38,25 @@ final class ConfirmedDataTest {
             OPEN, "0 / pwrite / [1 0 \"safe\"] / nil", SYNC, "0 / pwrite / [1 4 \" or not\"] / nil", ""
         };
         operations[4] = "1 / read / \"/log\" / \"safe or\"";
-        assertEquals("fsynced-lasts PASS: 1 confirmed fsync, 1 later read of such data", check(operations));
+        assertEquals("fsynced-lasts PASS: 1 acknowledged fsync, 1 later read of that data", check(operations));
         operations[4] = "1 / read / \"/log\" / \"sa\"";
         assertEquals(
                 "fsynced-lasts FAIL: read #4 by client 1 found \"sa\" at byte 0. There was \"safe\" in /log when client 0"
-                        + " synced it (fsync #2), and no operation has changed that since.",
+                        + " synced it (fsync #2), and no operation has changed it since.",
                 check(operations));
     }
 
     @Test
     void missingNameOfASyncedFileIsAViolation() throws UnreadableHistoryException {
         assertEquals(
-                "fsynced-lasts FAIL: pread #3 by client 1 was refused with :enoent. The file existed in /log when client 0"
-                        + " synced it (fsync #2), and no operation has changed that since.",
+                "fsynced-lasts FAIL: pread #3 by client 1 failed with :enoent. The file existed in /log when client 0"
+                        + " synced it (fsync #2), and no operation has changed it since.",
                 check(OPEN, WRITE, SYNC, "1 / pread / [\"/log\" 0 200] / :enoent"));
     }
 
     @Test
     void bytesAreNotJudgedOnceAnotherOperationMayHaveChangedThem() throws UnreadableHistoryException {
-        String passed = "fsynced-lasts PASS: 1 confirmed fsync, 1 later read of such data";
+        String passed = "fsynced-lasts PASS: 1 acknowledged fsync, 1 later read of that data";
         assertEquals(
                 passed,
                 check(OPEN, WRITE, SYNC, "0 / truncate / [1 0] / nil", "1 / pread / [\"/log\" 0 200] / [[nil 0 4]]"));
@@ -81,7 +81,7 @@ final class ConfirmedDataTest {
     @Test
     void writeThroughADescriptorOfARenamedFileMayChangeAnyFile() throws UnreadableHistoryException {
         assertEquals(
-                "fsynced-lasts PASS: 1 confirmed fsync, 1 later read of such data",
+                "fsynced-lasts PASS: 1 acknowledged fsync, 1 later read of that data",
                 check(
                         "2 / open / \"/other\" / 2",
                         "2 / rename / [\"/other\" \"/log\"] / nil",
@@ -95,7 +95,7 @@ final class ConfirmedDataTest {
     @Test
     void unsyncedBytesMayBeLost() throws UnreadableHistoryException {
         assertEquals(
-                "fsynced-lasts PASS: 0 confirmed fsyncs, 0 later reads of such data",
+                "fsynced-lasts PASS: 0 acknowledged fsyncs, 0 later reads of that data",
                 check(OPEN, WRITE, "1 / pread / [\"/log\" 0 200] / []"));
     }
 }

@@ -92,8 +92,8 @@ final class FilesModelTest {
             """);
         assertTrue(
                 result.message()
-                        .startsWith("read #4 by client 1 (read /old) answered abc; in a legal order of the operations"
-                                + " before it, the answer is \"\\u0000\\u0000abc\""),
+                        .startsWith("read #4 by client 1 (read /old) returned abc; in a legal order of the preceding"
+                                + " operations, it returns \"\\u0000\\u0000abc\""),
                 result.message());
     }
 
@@ -112,8 +112,8 @@ final class FilesModelTest {
         assertEquals(Outcome.FAIL, result.outcome());
         assertTrue(
                 result.message()
-                        .startsWith("read #3 by client 1 (read /log) answered []; in a legal order of the operations"
-                                + " before it, the answer is [1]"),
+                        .startsWith("read #3 by client 1 (read /log) returned []; in a legal order of the preceding"
+                                + " operations, it returns [1]"),
                 result.message());
         assertFalse(result.operations().contains(0), "the other file does not matter");
     }

@@ -63,7 +63,7 @@ final class LockHistoriesTest {
         history.ok(transfer, List.of(100L, 99L), 2);
         assertEquals(Outcome.PASS, new TotalConserved(199).check(history).outcome());
         assertEquals(
-                "c1 found 199 in all accounts together, [100, 99], not 200",
+                "c1 found 199 in total across all accounts, [100, 99], not 200",
                 new TotalConserved(200).check(history).message());
     }
 }

@@ -74,7 +74,7 @@ final class PaxosChecksTest {
         assertNull(agreement.touched(FIRST, Staged.accepted(LOW, 1L)));
         assertNull(agreement.touched(THIRD, Staged.accepted(HIGH, 2L)));
         assertEquals(
-                "two values are chosen: 1 by proposal 1.n1, and 2 by proposal 2.n1, which [n3, n4] have accepted",
+                "two values were chosen: 1 by proposal 1.n1, and 2 by proposal 2.n1, which [n3, n4] have accepted",
                 agreement.touched(SECOND, both));
     }
 
@@ -93,7 +93,7 @@ final class PaxosChecksTest {
         assertNull(agreement.touched(SECOND, Staged.accepted(LOW, 1L)));
         assertNull(agreement.touched(SECOND, Staged.accepted(HIGH, 2L)));
         assertEquals(
-                "two values are chosen: 1 by proposal 1.n1, and 2 by proposal 2.n1, which [n3, n4] have accepted",
+                "two values were chosen: 1 by proposal 1.n1, and 2 by proposal 2.n1, which [n3, n4] have accepted",
                 agreement.ending(THIRD, Staged.accepted(HIGH, 2L)));
     }
 
@@ -109,7 +109,7 @@ final class PaxosChecksTest {
         Invariant monotonic = new PromiseMonotonic();
         assertNull(monotonic.ending(FIRST, Staged.acceptor(new AcceptorState(HIGH, null))));
         assertEquals(
-                "n2 had promised 2.n1, and now 1.n1",
+                "n2 had promised 2.n1, but now has 1.n1",
                 monotonic.touched(FIRST, Staged.acceptor(new AcceptorState(LOW, null))));
     }
 

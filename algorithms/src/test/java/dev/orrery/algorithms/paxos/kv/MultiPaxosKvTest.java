@@ -146,7 +146,7 @@ final class MultiPaxosKvTest {
         assertNotNull(reason);
         assertTrue(
                 reason.matches(
-                        ".*; n1 has taken no part in votes since 1.*s, n2 has taken no part in votes since 1.*s"),
+                        ".*; n1 has not taken part in votes since 1.*s, n2 has not taken part in votes since 1.*s"),
                 reason);
     }
 
@@ -161,7 +161,7 @@ final class MultiPaxosKvTest {
         run.simulation.runUntil(3 * SECOND);
         String reason = run.cluster.stallReason().between(1_500 * MS, 3 * SECOND);
         assertNotNull(reason);
-        assertTrue(reason.contains("no leader since") && reason.contains(leader + " had led"), reason);
+        assertTrue(reason.contains("no leader since") && reason.contains(leader + " was the leader of"), reason);
     }
 
     @Test

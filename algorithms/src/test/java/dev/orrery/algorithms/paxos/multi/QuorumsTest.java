@@ -24,7 +24,7 @@ final class QuorumsTest {
         String why = assertThrows(IllegalArgumentException.class, () -> Quorums.of(5, 3, 2))
                 .getMessage();
         assertEquals(
-                "quorums of 3 in phase 1 and 2 in phase 2 need not meet among 5 acceptors: together they take more than 5",
+                "quorums of 3 in phase 1 and 2 in phase 2 may not overlap among 5 acceptors: their sum must be greater than 5",
                 why);
     }
 
@@ -32,6 +32,6 @@ final class QuorumsTest {
     void quorumLargerThanTheClusterIsRefused() {
         String why = assertThrows(IllegalArgumentException.class, () -> Quorums.of(3, 4, 0))
                 .getMessage();
-        assertEquals("a phase-1 quorum is from 1 to 3 acceptors, not 4", why);
+        assertEquals("a phase-1 quorum must be from 1 to 3 acceptors, not 4", why);
     }
 }

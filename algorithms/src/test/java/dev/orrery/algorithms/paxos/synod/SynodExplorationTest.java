@@ -88,7 +88,7 @@ final class SynodExplorationTest {
         Counterexample way = found.counterexample();
         assertNotNull(way);
         assertEquals("promise-monotonic", way.invariant());
-        assertTrue(way.message().contains("promised no more than"), way::message);
+        assertTrue(way.message().contains("has only promised"), way::message);
     }
 
     private static Counterexample violation(String mutant, Bounds bounds) {

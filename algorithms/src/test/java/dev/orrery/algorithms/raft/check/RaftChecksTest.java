@@ -86,7 +86,7 @@ final class RaftChecksTest {
             n2.follows(4).votedFor(n2.id);
             new Staged(3, invariant).follows(3);
             assertEquals(
-                    "n1 leads term 4 without a majority: only [n1] can have voted for it",
+                    "n1 is the leader of term 4 without a majority: only [n1] could have voted for it",
                     n1.leads(4).check());
         }
 
@@ -102,7 +102,7 @@ final class RaftChecksTest {
             n2.follows(3).check();
             invariant.crashed(n2.id);
             assertEquals(
-                    "n1 leads term 4 without a majority: only [n1] can have voted for it",
+                    "n1 is the leader of term 4 without a majority: only [n1] could have voted for it",
                     n1.leads(4).check());
             Staged n3 = new Staged(3, invariant);
             n3.follows(5).votedFor(n1.id).check();
@@ -134,7 +134,7 @@ final class RaftChecksTest {
         void leaderThatDeletesEntriesIsReported() {
             n1.leads(2).appends(1, 2, 2).check();
             assertEquals(
-                    "n1 leads term 2 and deleted entries of its own log after index 1; it had 3",
+                    "n1 is the leader of term 2 and deleted entries of its own log after index 1; it had 3",
                     n1.truncates(1).appends(2, 2, 2).check());
         }
     }
@@ -242,7 +242,7 @@ final class RaftChecksTest {
             n1.leads(3).appends(1, 3, 3).check();
             n1.commits(3).check();
             assertEquals(
-                    "n2 leads term 6 without the entry of term 3 at index 3, which n1 committed in term 3; its log ends at"
+                    "n2 is the leader of term 6 but lacks the entry of term 3 at index 3, which n1 committed in term 3; its log ends at"
                             + " index 2",
                     n2.leads(6).appends(1, 3).check());
         }
@@ -252,7 +252,7 @@ final class RaftChecksTest {
             n1.leads(3).appends(1, 3).check();
             n1.commits(2).check();
             assertEquals(
-                    "n2 leads term 6 without the entry of term 3 at index 2, which n1 committed in term 3; it has one of"
+                    "n2 is the leader of term 6 but lacks the entry of term 3 at index 2, which n1 committed in term 3; it has one of"
                             + " term 2 there",
                     n2.leads(6).appends(1, 2, 2).check());
         }
@@ -264,7 +264,7 @@ final class RaftChecksTest {
             Staged n3 = new Staged(3, invariant);
             n3.leads(4).appends(3).check();
             assertEquals(
-                    "n2 leads term 5 without the entry of term 3 at index 1, which n1 committed in term 3; its log ends at"
+                    "n2 is the leader of term 5 but lacks the entry of term 3 at index 1, which n1 committed in term 3; its log ends at"
                             + " index 0",
                     n2.leads(5).check());
         }
@@ -310,7 +310,7 @@ final class RaftChecksTest {
             n1.leads(3).appends(3, 3).check();
             n2.leads(4).appends(3).check();
             assertEquals(
-                    "n2 leads term 4 without the entry of term 3 at index 2, which n1 committed in term 3; its log ends at"
+                    "n2 is the leader of term 4 but lacks the entry of term 3 at index 2, which n1 committed in term 3; its log ends at"
                             + " index 1",
                     n1.commits(2).check());
         }
@@ -345,7 +345,7 @@ final class RaftChecksTest {
         void decreasingLastAppliedIsReported() {
             n1.appends(1, 1, 1).applies(3).check();
             assertEquals(
-                    "n1 had applied everything up to index 3, and went back to 1, so that it applies the rest twice",
+                    "n1 had applied everything up to index 3, but went back to 1, so it applies the later entries twice",
                     n1.applies(1).check());
         }
 
@@ -404,7 +404,7 @@ final class RaftChecksTest {
             n1.votes(4, n2).check();
             n1.crashes().recovering().check();
             assertEquals(
-                    "n1 came back in term 4 with no vote, though it had told n2 that it had its vote",
+                    "n1 restarted in term 4 with no vote, although it had granted n2 its vote",
                     n1.recovered(4).check());
         }
     }
@@ -440,7 +440,7 @@ final class RaftChecksTest {
             n1.follows(5).announced(5).check();
             n1.crashes().recovering().check();
             assertEquals(
-                    "n1 came back in term 4, though it had spoken in term 5",
+                    "n1 restarted in term 4, although it had sent messages in term 5",
                     n1.recovered(4).check());
         }
     }
@@ -462,13 +462,13 @@ final class RaftChecksTest {
         void decreasingCommitIndexIsReported() {
             n1.commits(3).check();
             assertEquals(
-                    "n1's commit index went back from 3 to 2", n1.commits(2).check());
+                    "n1's commit index decreased from 3 to 2", n1.commits(2).check());
         }
 
         @Test
         void commitIndexBeyondTheLogIsReported() {
             assertEquals(
-                    "n1's commit index 4 lies beyond its log, which ends at index 3",
+                    "n1's commit index 4 is beyond the end of its log, at index 3",
                     n1.commits(4).check());
         }
     }
@@ -482,7 +482,7 @@ final class RaftChecksTest {
         assertNull(two.check());
         assertNull(one.check());
         assertEquals(
-                "n1 answered a read under its lease of term 1, though n2 had been elected in term 2",
+                "n1 served a read under its lease of term 1, although n2 had been elected in term 2",
                 one.readsUnderLease().check());
     }
 
@@ -498,7 +498,7 @@ final class RaftChecksTest {
         assertEquals("states were compared once", invariant.evidence());
         n2.applies(4);
         assertEquals(
-                "n2 and n1 have applied everything up to index 4, and are not in the same state", invariant.swept());
+                "n2 and n1 have applied everything up to index 4, but their states differ", invariant.swept());
     }
 
     @Test
@@ -509,7 +509,7 @@ final class RaftChecksTest {
         new Staged(2, invariant).applies(1).isIn(new byte[100_001]);
         assertNull(invariant.swept());
         assertEquals(
-                "n2 and " + n1.id + " have applied everything up to index 1, and are not in the same state",
+                "n2 and " + n1.id + " have applied everything up to index 1, but their states differ",
                 invariant.ended());
     }
 
@@ -527,7 +527,7 @@ final class RaftChecksTest {
         void electionWhileAMajorityHearsFromALeaderIsReported() {
             assertNull(n3.requestsPreVotes().check());
             assertEquals(
-                    "n3 began an election in term 5, although [n1, n2] had heard from a leader all the time",
+                    "n3 started an election in term 5, although [n1, n2] had been in contact with a leader throughout",
                     n3.stands().check());
         }
 
@@ -576,7 +576,7 @@ final class RaftChecksTest {
             leader.waits(WITHIN);
             follower.waits(WITHIN);
             assertEquals(
-                    "n2 has applied everything up to index 3, and index 7 was committed before the heal",
+                    "n2 has applied everything up to index 3, but index 7 was committed before the heal",
                     invariant.ended());
             leader.among(1, 3);
             assertNull(invariant.ended(), "n2 was removed");
@@ -592,8 +592,7 @@ final class RaftChecksTest {
             assertNull(invariant.ended(), "nine snapshots may have failed");
             server.applies(25);
             assertEquals(
-                    "n1 still has the command at index 1, although it has applied 20 since the heal and takes a snapshot after"
-                            + " every 2",
+                    "n1 still has the command at index 1, although it has applied 20 more since the heal and takes a snapshot every 2",
                     invariant.ended());
             assertNull(server.discards(5).check());
             assertNull(invariant.ended());

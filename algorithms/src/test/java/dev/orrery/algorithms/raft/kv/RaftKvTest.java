@@ -131,7 +131,7 @@ final class RaftKvTest {
         run.simulation.operate(leader, "add-node", newcomer);
         run.simulation.runUntil(2 * SECOND);
         assertEquals(
-                "of the voters [n1, late] that there would be, n1 reaches 1, and 2 are needed",
+                "the new voters would be [n1, late], of which n1 can reach 1, but 2 are needed",
                 run.server(RaftServer.class, leader).refusal("add-node", newcomer));
     }
 

@@ -40,7 +40,7 @@ final class RaftStallReasonTest {
         run.simulation.kill(leader, CrashPolicy.LOSE_UNSYNCED);
         run.simulation.runUntil(3 * SECOND);
         assertEquals(
-                "no leader since 1s, when " + leader + " had led term 1; only 1 of 3 servers was running: "
+                "no leader since 1s, when " + leader + " was the leader of term 1; only 1 of 3 servers was running: "
                         + Stream.of(leader, other).sorted().map(NodeId::name).collect(joining(" and "))
                         + " were down from 1s on",
                 reason(1_100 * MS, 3 * SECOND));
@@ -53,7 +53,7 @@ final class RaftStallReasonTest {
         run.simulation.pause(leader);
         run.simulation.runUntil(2 * SECOND);
         assertEquals(
-                leader + " led term 1 and committed nothing, since it was paused from 1s on",
+                leader + " was the leader of term 1 but committed nothing, because it was paused from 1s on",
                 reason(SECOND, 1_150 * MS));
     }
 
@@ -66,9 +66,8 @@ final class RaftStallReasonTest {
         assertNotNull(reason);
         assertTrue(
                 reason.matches(
-                        "no leader since the beginning; \\d+ elections were begun, the last for term \\d+ by n\\d at"
-                                + " .*s; in \\d+ of \\d+ terms several servers stood for election at the same time and split the"
-                                + " votes"),
+                        "no leader since the start; \\d+ elections were started, the last for term \\d+ by n\\d at"
+                                + " .*s; in \\d+ of \\d+ terms, several servers were candidates simultaneously and split the vote"),
                 reason);
     }
 
@@ -82,7 +81,7 @@ final class RaftStallReasonTest {
         String reason = slow.cluster.stallReason().between(SECOND, 10 * SECOND);
         assertNotNull(reason);
         assertTrue(
-                reason.matches(".*; the disk needed .*ms to save a vote, but candidates gave up after .*ms"), reason);
+                reason.matches(".*; the disk took .*ms to save a vote, but candidates gave up after .*ms"), reason);
     }
 
     @Test
@@ -98,7 +97,7 @@ final class RaftStallReasonTest {
         String reason = reason(SECOND, 1_050 * MS);
         assertTrue(
                 reason.matches(leader
-                        + " led term 1 and committed nothing, since it was cut off from the majority; \\d+ of its \\d+"
+                        + " was the leader of term 1 but committed nothing, because it was partitioned from the majority; \\d+ of its \\d+"
                         + " entries (?:was|were) pending"),
                 reason);
     }
@@ -130,7 +129,7 @@ final class RaftStallReasonTest {
         String reason = reason(1_100 * MS, 3 * SECOND);
         assertTrue(
                 reason.matches(
-                        leader + " led term 1 and committed nothing, since only 1 of 3 servers was running: n\\d and"
+                        leader + " was the leader of term 1 but committed nothing, because only 1 of 3 servers was running: n\\d and"
                                 + " n\\d were down from 1s on; \\d+ of its \\d+ entries (?:was|were) pending"),
                 reason);
     }
@@ -142,7 +141,7 @@ final class RaftStallReasonTest {
         run.simulation.runUntil(3 * SECOND);
         assertEquals(
                 run.leader()
-                        + " led term 1 and committed nothing; none of its entries was pending, so it got no requests",
+                        + " was the leader of term 1 but committed nothing; none of its entries was pending, so it received no requests",
                 reason(1_100 * MS, 3 * SECOND));
     }
 }

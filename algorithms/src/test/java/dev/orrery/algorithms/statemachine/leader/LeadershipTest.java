@@ -26,13 +26,13 @@ final class LeadershipTest {
     void leaderOfALaterTermReplacesTheEarlierOne() {
         leads(N1, 1, 10);
         leads(N2, 2, 20);
-        assertEquals("n2 led term 2 and committed nothing", reason(25, 40));
+        assertEquals("n2 was the leader of term 2 but committed nothing", reason(25, 40));
     }
 
     @Test
     void lateWinnerOfAnEarlierTermIsIgnored() {
         leads(N2, 2, 10);
         leads(N1, 1, 20);
-        assertEquals("n2 led term 2 and committed nothing", reason(30, 40));
+        assertEquals("n2 was the leader of term 2 but committed nothing", reason(30, 40));
     }
 }

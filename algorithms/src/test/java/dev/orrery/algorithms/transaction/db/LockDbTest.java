@@ -20,7 +20,7 @@ final class LockDbTest {
                 "3 | here    | serializable   | 2s | 4 | 'replicas' must be at most 3, the number of servers with data",
                 "5 | service | serializable   | 2s | 3 | 'replicas' must be at most 2, the number of servers with data",
                 "3 | service | serializable   | 2s | 1 | 'locks: service' needs at least 4 servers, 3 for the locks and the others for the data",
-                "5 | service | read-committed | 2s | 1 | 'locks: service' offers no other isolation level than serializable",
+                "5 | service | read-committed | 2s | 1 | 'locks: service' supports only the isolation level serializable",
                 "3 | here    | serializable   | 1s | 1 | 'lease' needs 'locks: service'"
             },
             quoteCharacter = '"')

@@ -73,7 +73,7 @@ public final class Agreement extends AnnouncementInvariant {
             return null;
         }
         if (already != null) {
-            return "two values are chosen at instance " + vote.instance() + ": " + already.value() + " under "
+            return "two values were chosen at instance " + vote.instance() + ": " + already.value() + " under "
                     + already.ballot() + ", and " + proposal.value() + " under " + proposal.ballot() + ", which "
                     + votes.acceptors() + " have accepted";
         }
@@ -108,11 +108,11 @@ public final class Agreement extends AnnouncementInvariant {
             Proposal right = decree == null ? null : decree.chosen;
             Object value = known == null ? null : known.value();
             if (right == null) {
-                return node + " takes " + value + " for chosen at instance " + instance + ", where nothing is";
+                return node + " considers " + value + " chosen at instance " + instance + ", but no value was chosen there";
             }
             if (!right.value().equals(value)) {
-                return node + " takes " + value + " for chosen at instance " + instance + ", where " + right.value()
-                        + " is, under " + right.ballot();
+                return node + " considers " + value + " chosen at instance " + instance + ", but " + right.value()
+                        + " was chosen under " + right.ballot();
             }
         }
         return null;

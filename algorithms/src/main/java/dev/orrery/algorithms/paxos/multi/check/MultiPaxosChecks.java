@@ -14,10 +14,10 @@ public final class MultiPaxosChecks {
         List<Check> checks = new ArrayList<>(List.of(
                 new Check.OnNodes(
                         "agreement",
-                        "At each instance only a single value is chosen, by a phase-2 quorum that has accepted the same"
-                                + " proposal, and a server never learns that a value was chosen unless it was (Lamport,"
-                                + " Paxos Made Simple, 2001, §2.1). A violation means that two quorums chose different"
-                                + " values.",
+                        "At each instance, only one value is chosen, by a phase-2 quorum that has accepted the same"
+                                + " proposal, and a server never learns that a value was chosen unless it was"
+                                + " (Lamport, Paxos Made Simple, 2001, §2.1). A violation means that two quorums"
+                                + " chose different values.",
                         Agreement::new),
                 new Check.OnNodes(
                         "validity",
@@ -26,20 +26,21 @@ public final class MultiPaxosChecks {
                         Validity::new),
                 new Check.OnNodes(
                         "promise-monotonic",
-                        "An acceptor neither promises nor accepts a ballot lower than one that it has announced before, even"
-                                + " across a crash (Paxos Made Simple, §2.2 and §2.5). A violation means that it could help"
-                                + " to choose a second value.",
+                        "An acceptor never promises or accepts a ballot lower than one that it has already"
+                                + " announced, even across a crash (Paxos Made Simple, §2.2 and §2.5). A violation"
+                                + " means that the acceptor could help to choose a second value.",
                         PromiseMonotonic::new),
                 new Check.OnNodes(
                         "one-leader-per-ballot",
-                        "At most one server leads under a ballot, and once (Paxos Made Simple, §2.5). Two leaders under one"
-                                + " ballot may propose different values with the same number.",
+                        "Each ballot has at most one leader, which is elected only once (Paxos Made Simple, §2.5)."
+                                + " Two leaders with the same ballot may propose different values with the same"
+                                + " number.",
                         OneLeaderPerBallot::new),
                 new Check.OnNodes(
                         "state-machine-safety",
-                        "If a server has applied a value at some instance, no other server ever applies a different one"
-                                + " there (Paxos Made Simple, §3; named as in Raft, Fig. 3). A violation means that replicas"
-                                + " have diverged for good.",
+                        "If a server has applied a value at some instance, no other server ever applies a different"
+                                + " value there (Paxos Made Simple, §3; the name is from Raft, Fig. 3). A violation"
+                                + " means that replicas have diverged permanently.",
                         StateMachineSafety::new)));
         checks.addAll(ReplicaChecks.all());
         return checks;

@@ -39,7 +39,7 @@ public final class OneLeaderPerBallot implements MultiPaxosInvariant {
             return null;
         }
         return first.equals(node)
-                ? node + " leads under " + ballot + " for a second time"
+                ? node + " is the leader of ballot " + ballot + " for a second time"
                 : "two leaders under ballot " + ballot + ": " + first + " and " + node;
     }
 

@@ -57,8 +57,8 @@ public final class PromiseMonotonic extends AnnouncementInvariant {
         restarts += before == null ? 0 : 1;
         return before == null || !server.isAcceptor() || (now != null && now.compareTo(before) >= 0)
                 ? null
-                : node + " came back with " + (now == null ? "no promise" : "a promise of " + now)
-                        + ", though it had let others know of " + before;
+                : node + " restarted with " + (now == null ? "no promise" : "a promise of " + now)
+                        + ", although it had already announced " + before;
     }
 
     @Override
@@ -78,7 +78,7 @@ public final class PromiseMonotonic extends AnnouncementInvariant {
         Ballot before = announced.put(node, ballot);
         changes += ballot.equals(before) ? 0 : 1;
         return before != null && ballot.compareTo(before) < 0
-                ? node + what + ballot + ", though it had let others know of " + before
+                ? node + what + ballot + ", although it had already announced " + before
                 : null;
     }
 

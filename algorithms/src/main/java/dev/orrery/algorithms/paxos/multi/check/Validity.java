@@ -31,7 +31,7 @@ public final class Validity extends AnnouncementInvariant {
                 && vote.proposal().value() != NoOp.NO_OP
                 && !requested.contains(vote.proposal().value())) {
             return node + " has accepted " + vote.proposal().value() + " at instance " + vote.instance()
-                    + ", which no client asked for";
+                    + ", which no client requested";
         }
         return null;
     }

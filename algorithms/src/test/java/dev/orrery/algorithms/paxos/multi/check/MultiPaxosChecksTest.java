@@ -33,7 +33,7 @@ final class MultiPaxosChecksTest {
         assertNull(n[1].accepts(1, ballot(1, 1), "a").check());
         assertNull(n[1].accepts(1, ballot(2, 3), "b").check());
         assertEquals(
-                "two values are chosen at instance 1: a under 1.n1, and b under 2.n3, which [n2, n3] have accepted",
+                "two values were chosen at instance 1: a under 1.n1, and b under 2.n3, which [n2, n3] have accepted",
                 n[2].accepts(1, ballot(2, 3), "b").check());
     }
 
@@ -50,7 +50,7 @@ final class MultiPaxosChecksTest {
         Staged[] n = servers(new Agreement());
         assertNull(n[0].accepts(1, ballot(1, 1), "a").check());
         assertEquals(
-                "n2 takes a for chosen at instance 1, where nothing is",
+                "n2 considers a chosen at instance 1, but no value was chosen there",
                 n[1].learns("a").check());
     }
 
@@ -60,7 +60,7 @@ final class MultiPaxosChecksTest {
         assertNull(n[0].accepts(1, ballot(1, 1), "a").check());
         assertNull(n[1].accepts(1, ballot(1, 1), "a").check());
         assertEquals(
-                "n3 takes b for chosen at instance 1, where a is, under 1.n1",
+                "n3 considers b chosen at instance 1, but a was chosen under 1.n1",
                 n[2].learns("b").check());
     }
 
@@ -79,7 +79,7 @@ final class MultiPaxosChecksTest {
         Staged[] n = servers(new PromiseMonotonic());
         assertNull(n[0].promises(ballot(2, 1)).check());
         assertEquals(
-                "n1 promises 1.n2, though it had let others know of 2.n1",
+                "n1 promises 1.n2, although it had already announced 2.n1",
                 n[0].promises(ballot(1, 2)).killed());
     }
 
@@ -89,7 +89,7 @@ final class MultiPaxosChecksTest {
         assertNull(n[0].requested("a").accepts(1, ballot(1, 1), "a").check());
         assertNull(n[1].accepts(2, ballot(1, 1), NoOp.NO_OP).check());
         assertEquals(
-                "n2 has accepted b at instance 3, which no client asked for",
+                "n2 has accepted b at instance 3, which no client requested",
                 n[1].accepts(3, ballot(1, 1), "b").check());
     }
 
@@ -98,7 +98,7 @@ final class MultiPaxosChecksTest {
         Staged[] n = servers(new PromiseMonotonic());
         assertNull(n[0].promises(ballot(2, 1)).accepts(1, ballot(2, 1), "a").check());
         assertEquals(
-                "n1 accepts at instance 2 under 1.n2, though it had let others know of 2.n1",
+                "n1 accepts at instance 2 under 1.n2, although it had already announced 2.n1",
                 n[0].accepts(2, ballot(1, 2), "b").check());
     }
 
@@ -108,7 +108,7 @@ final class MultiPaxosChecksTest {
         assertNull(n[0].promises(ballot(2, 1)).check());
         assertNull(n[0].crashes(ballot(2, 1)).check());
         assertEquals(
-                "n1 came back with no promise, though it had let others know of 2.n1",
+                "n1 restarted with no promise, although it had already announced 2.n1",
                 n[0].crashes(null).check());
     }
 
@@ -134,7 +134,7 @@ final class MultiPaxosChecksTest {
         Staged[] n = servers(new OneLeaderPerBallot());
         assertNull(n[0].leads(ballot(1, 1)).check());
         assertEquals(
-                "n1 leads under 1.n1 for a second time",
+                "n1 is the leader of ballot 1.n1 for a second time",
                 n[0].crashes(ballot(1, 1)).leads(ballot(1, 1)).check());
     }
 
@@ -153,7 +153,7 @@ final class MultiPaxosChecksTest {
         Staged server = new Staged(1, new AppliedMonotonic());
         assertNull(server.learns("a").learns("b").check());
         assertEquals(
-                "n1 had applied everything up to index 2, and now up to 1",
+                "n1 had applied everything up to index 2, but now only up to 1",
                 server.appliesUpTo(1).check());
     }
 }
