@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: cassandra-clock
 description: >
-  A cluster like Cassandra, in which the latest of several writes stays, by the clocks of the clients. One of these clocks is a second ahead, so
-  that for a second after each of its writes, the others' are acknowledged and lost.
+  A Cassandra-like cluster in which the last write wins, by the clients' clocks. One client's clock is a second ahead,
+  so for a second after each of its writes, other clients' writes are acknowledged but lost.
 system: {like: cassandra-4.1, nodes: 6, options: {read-quorum: 2, write-quorum: 2}}
 profile: aws-three-zones
 duration: 12s

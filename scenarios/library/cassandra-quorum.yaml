@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: cassandra-quorum
 description: >
-  The same cluster with right clocks, while servers are cut off and crash, but keep their disks. With the consistency level QUORUM, registers are
-  linearizable. With ONE, reads are stale.
+  The same cluster with correct clocks, while servers are partitioned and crash but keep their disks. With consistency
+  level QUORUM, registers are linearizable. With ONE, reads are stale.
 system: {like: cassandra-4.1, nodes: 6, options: {read-quorum: 2, write-quorum: 2}}
 profile: aws-three-zones
 duration: 40s

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: copies-lost-writes
 description: >
-  How companies lose data: a primary confirms writes alone, and is cut off from its copies. One of them is promoted, and the writes of
-  the seconds before are gone. With --set system.options.confirm=majority --set system.options.fencing=true none is lost.
+  How companies lose data: a primary acknowledges writes on its own, and is partitioned from its replicas. A replica is
+  promoted, and the last seconds of writes are lost. With --set system.options.confirm=majority
+  --set system.options.fencing=true, no write is lost.
 system: {name: primary-copy, nodes: 3}
 seed: 0x1
 duration: 20s

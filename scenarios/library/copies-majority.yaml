@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: copies-majority
 description: >
-  A primary with copies under all kinds of faults, among them two primaries at once. No confirmed write is lost, since each one is on a
-  majority of the servers, and a primary without a majority stops.
+  A primary with replicas under all kinds of faults, including split brain. No acknowledged write is lost, because each
+  is on a majority of the servers, and a primary without a majority stops.
 system:
   name: primary-copy
   nodes: 3

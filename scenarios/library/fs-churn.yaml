@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: fs-churn
 description: >
-  Does a file system survive it when servers die, join, leave and lose their disks? Each block has three copies. The report
-  shows how even the load is, how much each change moves, and how long copies were missing.
+  Does a file system survive when servers crash, join, leave and lose their disks? Each block has three replicas. The
+  report shows the load balance, how much data each change moves, and how long replicas were missing.
 system: {name: ring-fs, nodes: 13}
 duration: 60s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}

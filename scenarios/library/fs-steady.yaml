@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: fs-steady
 description: >
-  How even is the load of a file system on a hash ring? Clients create, rename, append and read files, and nothing fails. The
-  report compares the bytes and requests of each server with theory.
+  How balanced is the load of a file system on a hash ring? Clients create, rename, append to and read files, and
+  nothing fails. The report compares each server's bytes and requests with theory.
 system: {name: ring-fs, nodes: 13, options: {vnodes: 64}}
 duration: 30s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}

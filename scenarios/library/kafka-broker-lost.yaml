@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: kafka-broker-lost
 description: >
-  A partition of Kafka on three brokers, of which first a follower loses power and then the leader. Writes with acks=all wait each time until the
-  controllers notice it, after 9 s. With --set system.options.confirm=alone, as acks=1, only the second loss stops them, but the latest confirmed writes may be lost.
+  A Kafka partition on three brokers, where first a follower and then the leader loses power. Each time, writes with
+  acks=all wait 9 s until the controllers detect the failure. With --set system.options.confirm=alone (acks=1), only the
+  second failure stops writes, but the latest acknowledged writes may be lost.
 system: {like: kafka-3.9, nodes: 3}
 profile: aws-three-zones
 duration: 60s

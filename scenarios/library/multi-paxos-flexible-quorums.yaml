@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: multi-paxos-flexible-quorums
 description: >
-  Two of five servers can choose a value, so four have to elect a leader (Flexible Paxos). With three servers down,
-  the leader continues; with majorities, no client would be answered. The price is paid when the leader crashes too,
-  since then no four servers are up.
+  Two of five servers can choose a value, so electing a leader takes four (Flexible Paxos). With three servers down, the
+  leader continues, whereas with majorities no request would succeed. The cost shows when the leader also crashes,
+  because four servers are not available.
 system:
   name: multi-paxos-kv
   nodes: 5

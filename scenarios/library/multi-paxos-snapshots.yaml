@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: multi-paxos-snapshots
 description: >
-  The same as raft-snapshots, with Multi-Paxos. Chosen values are discarded every 200 instances, so a server that was
-  cut off for long requests a snapshot, chunk by chunk, over a network that loses, duplicates and corrupts messages.
-  Then it requests the remaining instances.
+  The same as raft-snapshots, with Multi-Paxos. Chosen values are discarded every 200 instances, so after a long
+  partition a server requests a snapshot, chunk by chunk, over a network that loses, duplicates and corrupts messages.
+  It then requests the remaining instances.
 system:
   name: multi-paxos-kv
   nodes: 5

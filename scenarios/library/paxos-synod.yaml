@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: paxos-synod
 description: >
-  Two proposers and three acceptors choose one value, while messages are lost and acceptors lose power. With
-  --scheduler exhaustive --timers 0, all orders of events are searched, some six million states.
+  Two proposers and three acceptors choose one value, while messages are lost and acceptors lose power. --scheduler
+  exhaustive --timers 0 searches all orders of events, about six million states.
 system: {name: paxos-synod, nodes: 5, options: {proposers: 2}}
 duration: 10s
 network: {latency: 500us..20ms, loss: 5%, duplicate: 5%}

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: raft-check-quorum
 description: >
-  The leader can send but not receive, so its followers stay with it although nothing is committed. With check-quorum,
-  it steps down after an election timeout; without, all clients wait until the link is repaired.
+  The leader can send but not receive, so its followers keep following it although nothing is committed. With
+  check-quorum, it steps down after an election timeout. Without it, all clients wait until the link is repaired.
 system: {name: raft-kv, nodes: 5, options: {check-quorum: true}}
 duration: 40s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: raft-joint-change
 description: >
-  Three of five servers are replaced at once, through one joint configuration, which needs majorities of both the old
-  and the new servers. With membership set to single, the same requests become six changes.
+  Three of five servers are replaced simultaneously through one joint configuration, which needs majorities of both the
+  old and the new servers. With membership set to single, the same requests become six changes.
 system: {name: raft-kv, nodes: 5, options: {membership: joint}}
 duration: 10s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}

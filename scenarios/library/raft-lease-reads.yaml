@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: raft-lease-reads
 description: >
-  The leader answers reads under a lease, without sending a message, while clocks drift as much as the configured
-  bound allows. A longer lease is refused. If clocks drift more than that, lease-safety fails.
+  The leader serves reads under a lease, without sending a message, while clocks drift as much as the configured bound
+  allows. A longer lease is rejected. If clocks drift more than that, lease-safety fails.
 system:
   name: raft-kv
   nodes: 5

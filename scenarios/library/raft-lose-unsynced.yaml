@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: raft-lose-unsynced
 description: >
-  A minority of the servers loses power at once, if possible during a write. Each unsynced write is kept, lost or
+  A minority of the servers lose power simultaneously, if possible during a write. Each unsynced write is kept, lost or
   torn, so everything that a server has announced must be on its disk.
 system: {name: raft-kv, nodes: 5}
 duration: 60s

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: raft-lossy-network
 description: >
-  The network loses, duplicates, delays and corrupts messages all the time. No link is cut, so the system must stay
-  available, only slower.
+  The network constantly loses, duplicates, delays and corrupts messages. There are no partitions, so the system may
+  slow down but must stay available.
 system: {name: raft-kv, nodes: 5}
 duration: 60s
 network:

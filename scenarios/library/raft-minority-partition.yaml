@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: raft-minority-partition
 description: >
-  Minorities of the servers are cut off again and again. The majority continues; requests that reach only the minority
-  must neither be acknowledged nor be lost silently.
+  Minorities of the servers are repeatedly partitioned. The majority continues. Requests that reach only the minority
+  must be neither acknowledged nor silently lost.
 system: {name: raft-kv, nodes: 5}
 duration: 60s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}

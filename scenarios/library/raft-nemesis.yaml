@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: raft-nemesis
 description: >
-  Random faults of every kind, with another mix for each seed (swarm testing). This is the scenario to sweep. The
-  budget excludes damage that Raft cannot survive. Servers outside the healed core stay faulty; a leader there may
-  still be able to send but not to receive, so leaders check that they have a quorum.
+  Random faults of every kind, with a different mix for each seed (swarm testing). This is the scenario to sweep. The
+  budget excludes faults that Raft cannot survive. Servers outside the healed core stay faulty. A leader among them may
+  be able to send but not receive, so leaders check that they have a quorum.
 system: {name: raft-kv, nodes: 5, options: {check-quorum: true}}
 duration: 60s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}, loss: 0.1%}

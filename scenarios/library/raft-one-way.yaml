@@ -2,7 +2,7 @@
 name: raft-one-way
 description: >
   Links fail in one direction: first the leader can send but not receive, then the reverse. A leader that receives no
-  answers must not believe forever that it still leads, and one that cannot send must be replaced.
+  responses must eventually step down, and a leader that cannot send must be replaced.
 system: {name: raft-kv, nodes: 5}
 duration: 60s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: raft-pipelining
 description: >
-  Servers far apart, with small batches. With up to 32 messages in flight to each follower, 400 operations per second
-  are answered within little more than a round trip; with max-inflight 1, a follower gets 8 entries per round trip and
+  Distant servers with small batches. With up to 32 messages in flight to each follower, 400 operations per second
+  complete in little more than a round trip each. With max-inflight 1, a follower gets 8 entries per round trip and
   falls behind.
 system: {name: raft-kv, nodes: 3, options: {max-inflight: 32, max-entries: 4, election-timeout: 600ms..900ms, heartbeat: 100ms}}
 duration: 30s

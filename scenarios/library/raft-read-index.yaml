@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: raft-read-index
 description: >
-  The leader answers reads from its state after a majority has confirmed that it leads, and is cut off again and
-  again. Clients that can still reach the old leader get no stale values; with the mutant R59, they do.
+  The leader serves reads from its state after a majority has confirmed its leadership, and is repeatedly partitioned.
+  Clients that can still reach the old leader get no stale values. With the mutant R59, they do.
 system: {name: raft-kv, nodes: 5, options: {reads: read-index}}
 duration: 40s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: raft-replace-all
 description: >
-  All five servers crash for good, one after the other, and are replaced by new ones while clients continue. A new
-  server first receives the log, then gets a vote, and then the crashed one loses its vote. In the end, none of the
+  All five servers crash permanently, one after another, and are replaced while clients keep working. Each new server
+  first receives the log and then becomes a voter, after which the crashed server is removed. In the end, none of the
   original servers is left.
 system: {name: raft-kv, nodes: 5, options: {snapshot-after: 500}}
 duration: 20s

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: raft-rolling-restart
 description: >
-  An operator restarts all servers one after the other, cleanly, with a short break in between. Clients should hardly
-  notice it; the threshold sets the limit.
+  An operator cleanly restarts all servers one after another, with a short break in between. Clients should barely be
+  affected, and the threshold sets the limit.
 system: {name: raft-kv, nodes: 5}
 duration: 60s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}

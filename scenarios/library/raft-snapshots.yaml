@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: raft-snapshots
 description: >
-  Logs are compacted every 200 entries, so a server that was cut off for long receives a snapshot. It is sent in
-  chunks of 64 bytes over a network that loses, duplicates and corrupts some of them. The server is cut off during the
+  Logs are compacted every 200 entries, so a server receives a snapshot after a long partition. The snapshot is sent in
+  64-byte chunks over a network that loses, duplicates and corrupts some of them. The server is partitioned during the
   transfer, then its leader crashes, and each time the transfer resumes where it stopped. With snapshot-after 0, logs
-  only grow, and this server is sent every entry.
+  only grow, and the server is sent every entry.
 system:
   name: raft-kv
   nodes: 5

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: raft-steady
 description: >
-  No faults. One leader is elected and stays; the latency is one round trip and one sync of the disk.
+  No faults. One leader is elected and stays the leader. The latency is one round trip plus one disk sync.
 system: {name: raft-kv, nodes: 5}
 duration: 30s
 network: {latency: 500us..1500us}

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: raft-swizzle-clog
 description: >
-  The links of random servers are clogged one after the other, and released in another order, as in FoundationDB's
-  tests. All messages that were held arrive at once, long after they were sent.
+  The links of random servers are clogged one after another, and released in a different order, as in FoundationDB's
+  tests. All held messages arrive together, long after they were sent.
 system: {name: raft-kv, nodes: 5}
 duration: 60s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: raft-transfer
 description: >
-  An operator transfers the leadership from server to server, and some of the successors are cut off. A transfer takes
-  a round trip; killing the leader instead costs an election timeout.
+  An operator transfers the leadership from server to server, and some of the successors are partitioned. A transfer
+  takes a round trip, whereas killing the leader costs an election timeout.
 system: {name: raft-kv, nodes: 5}
 duration: 40s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}

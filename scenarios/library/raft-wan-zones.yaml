@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: raft-wan-zones
 description: >
-  Five servers in three zones, with the latencies of a continent. One zone is cut off, then another one loses power;
-  each time the other two zones have a majority.
+  Five servers in three zones, with cross-continent latencies. One zone is partitioned, then another loses power. Each
+  time, the other two zones have a majority.
 system:
   name: raft-kv
   nodes:

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: ring-churn
 description: >
-  Servers crash, join, leave and are replaced under a store on a hash ring, while clients read and write. The report
-  compares each server's share of keys and requests with theory. It also shows which servers take over after a crash,
+  The servers of a store on a hash ring crash, join, leave and are replaced, while clients read and write. The report
+  compares each server's fraction of keys and requests with theory. It also shows which servers take over after a crash,
   how much data each change moves, and how long it takes until all owners have every key again.
 system: {name: dynamo-kv, nodes: 10, options: {vnodes: 16}}
 duration: 60s

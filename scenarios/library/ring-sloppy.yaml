@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: ring-sloppy
 description: >
-  The partitions of ring-partition, with sloppy quorums. Other servers replace owners that do not answer, and deliver
-  the writes to them later. More requests succeed, but some reads miss acknowledged writes.
+  The partitions of ring-partition, with sloppy quorums. Other servers stand in for unresponsive owners, and deliver the
+  writes to them later. More requests succeed, but some reads miss acknowledged writes.
 system: {name: dynamo-kv, nodes: 6, options: {sloppy: true}}
 duration: 40s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}

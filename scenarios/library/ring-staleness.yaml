@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: ring-staleness
 description: >
-  Quorums that do not overlap: R = W = 1 of N = 3, drawn at random, without any repair. Two of three reads miss the
-  latest write, as Bailis et al. (2012) have computed. To see how much rarer that becomes, ask all owners, or switch
-  on read-repair or anti-entropy.
+  Quorums that do not overlap: R = W = 1 of N = 3, chosen at random, without any repair. Two of three reads miss the
+  latest write, as Bailis et al. (2012) predict. To see how much rarer that becomes, ask all owners, or enable
+  read-repair or anti-entropy.
 system:
   name: dynamo-kv
   nodes: 3

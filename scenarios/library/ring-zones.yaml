@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: ring-zones
 description: >
-  Nine servers in three zones, with a replica of each key in every zone. One zone loses its power and its disks,
-  another one is cut off, and two owners of every key are still available. With across-zones set to false, some keys
-  lose a quorum, or all replicas.
+  Nine servers in three zones, with a replica of each key in every zone. One zone loses its power and its disks, another
+  is partitioned, and two owners of every key are still available. With across-zones set to false, some keys lose a
+  quorum, or all replicas.
 system:
   name: dynamo-kv
   nodes:

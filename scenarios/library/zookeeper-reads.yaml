@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: zookeeper-reads
 description: >
-  Each server of ZooKeeper answers the reads of its clients from its own state, which may be old: for up to 10 s on a server that is cut off. No client
-  sees an older state than before, also if it turns to another server.
+  Each ZooKeeper server serves reads from its local state, which may be stale for up to 10 s on a partitioned server. No
+  client sees an older state than it has seen before, even if it switches to another server.
 system: {like: zookeeper-3.9, nodes: 5}
 profile: aws-three-zones
 duration: 60s

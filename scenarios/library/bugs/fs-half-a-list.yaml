@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: fs-half-a-list
 description: >
-  The collector of a file system asks which blocks are used, and takes the first page of the answer for all of it (as in
-  JuiceFS #6479). It frees the other blocks, and files lose their data, although no server has failed.
+  A file system's garbage collector asks which blocks are in use, and treats the first page of the response as the whole
+  list (as in JuiceFS #6479). It frees the other blocks, so files lose data although no server has failed.
 system: {name: ring-fs, nodes: 6, options: {mutant: F02}}
 duration: 30s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}

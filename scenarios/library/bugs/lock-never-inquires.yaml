@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: lock-never-inquires
 description: >
-  A planted bug: Maekawa's voters never ask for their vote back (L13). Peers with overlapping quorums have one vote
-  each, and wait forever for that of the other.
+  A planted bug: Maekawa's voters never ask for their vote back (L13). Peers with overlapping quorums each hold one
+  vote, and wait forever for the other's.
 system: {name: maekawa-lock, nodes: 8, options: {mutant: L13}}
 seed: 0x1
 duration: 30s

@@ -2,7 +2,7 @@
 name: lock-partial-locks-stay
 description: >
   A planted bug: a Redlock client that did not get a majority leaves its keys in the other stores (L08). With a ttl of
-  one minute, clients that got some of the stores each lock each other out.
+  one minute, clients that each locked some of the stores block each other.
 system: {name: redlock, nodes: 6, options: {ttl: 60s, mutant: L08}}
 seed: 0x1
 duration: 30s

@@ -2,7 +2,7 @@
 name: paxos-own-value-kept
 description: >
   A planted bug: a proposer proposes its own value although a promise reports an accepted one, which may have been
-  chosen. With --scheduler exhaustive --timers 0, the shortest path to two chosen values is found, with 14 steps.
+  chosen. --scheduler exhaustive --timers 0 finds the shortest path to two chosen values, which has 14 steps.
 system: {name: paxos-synod, nodes: 5, options: {proposers: 2, propose-timeout: 5ms..60ms, mutant: P03}}
 seed: 0x2
 duration: 2s

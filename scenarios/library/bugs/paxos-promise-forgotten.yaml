@@ -2,7 +2,7 @@
 name: paxos-promise-forgotten
 description: >
   A planted bug: an acceptor does not store its promises and accepted proposals on disk. After a crash, it helps to
-  choose a second value. With --scheduler exhaustive --timers 0, the shortest counterexample is found, with 15 steps.
+  choose a second value. --scheduler exhaustive --timers 0 finds the shortest counterexample, which has 15 steps.
 system: {name: paxos-synod, nodes: 5, options: {proposers: 2, propose-timeout: 5ms..60ms, mutant: P02}}
 seed: 0x8
 duration: 2s

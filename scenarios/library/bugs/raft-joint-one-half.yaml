@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: raft-joint-one-half
 description: >
-  A planted bug: in a joint configuration, a majority of the new half decides alone (Raft §6). While four servers join
-  three, the old ones are separated from the new ones. Then the next leader of the old half lacks the entries that the
-  new half has committed.
+  A planted bug: in a joint configuration, a majority of the new half decides alone (Raft §6). While four servers join a
+  cluster of three, the old servers are partitioned from the new ones. The next leader of the old half then lacks
+  entries that the new half has committed.
 system: {name: raft-kv, nodes: 3, options: {mutant: R51, membership: joint}}
 seed: 0x3
 duration: 20s

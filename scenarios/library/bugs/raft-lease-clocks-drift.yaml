@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: raft-lease-clocks-drift
 description: >
-  Clocks drift by much more than the bound that leases rely on. A leader with a slow clock continues to answer reads
-  from its state after the others have elected a new one.
+  Clocks drift by much more than the bound that leases rely on. A leader with a slow clock keeps serving reads from its
+  state after the others have elected a new leader.
 system:
   name: raft-kv
   nodes: 5

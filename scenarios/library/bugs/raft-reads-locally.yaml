@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: raft-reads-locally
 description: >
-  A planted bug: a leader answers reads from its own state without confirming that it still leads (dissertation §6.4).
-  A leader that is cut off from the other servers, but not from clients, returns stale values.
+  A planted bug: a leader serves reads from its own state without confirming that it is still the leader (dissertation
+  §6.4). If it is partitioned from the other servers but not from clients, it returns stale values.
 system: {name: raft-kv, nodes: 5, options: {mutant: R59}}
 seed: 0x1
 duration: 15s

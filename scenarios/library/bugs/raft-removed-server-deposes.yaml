@@ -2,8 +2,8 @@
 name: raft-removed-server-deposes
 description: >
   A planted bug: servers that hear from their leader do not ignore candidates that were removed (dissertation §4.2.3).
-  Four of seven servers are removed but keep running. They hear from no leader, and one after the other starts a new
-  term, so no leader stays long enough to commit anything.
+  Four of seven servers are removed but keep running. They receive no heartbeats and keep starting new terms, so no
+  leader lasts long enough to commit anything.
 system: {name: raft-kv, nodes: 7, options: {mutant: R55, pre-vote: false}}
 seed: 0x2
 duration: 12s

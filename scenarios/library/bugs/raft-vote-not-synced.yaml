@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: raft-vote-not-synced
 description: >
-  A planted bug: a vote is sent before it is on the disk. A server that loses power just then has forgotten its vote
-  and votes again in the same term, so two leaders are elected in one term. The checks that would detect the lost vote
-  itself are switched off, so that the run continues until it has consequences.
+  A planted bug: a vote is sent before it is on disk. A server that loses power at that moment forgets its vote and
+  votes again, so two leaders are elected in one term. The checks that would detect the lost vote itself are disabled,
+  so that the run continues until the bug has consequences.
 system: {name: raft-kv, nodes: 3, options: {mutant: R04, pre-vote: false, election-timeout: 180ms..200ms}}
 seed: 0x2A
 duration: 2m

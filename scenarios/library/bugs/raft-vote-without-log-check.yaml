@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: raft-vote-without-log-check
 description: >
-  A planted bug: a server votes for a candidate without comparing logs (Raft §5.4.1). So a server that was cut off and
-  lacks committed entries can win an election, and these entries will be lost.
+  A planted bug: a server votes for a candidate without comparing logs (Raft §5.4.1). A server that was partitioned and
+  lacks committed entries can therefore win an election, and those entries are lost.
 system: {name: raft-kv, nodes: 5, options: {mutant: R01, pre-vote: false}}
 duration: 60s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}

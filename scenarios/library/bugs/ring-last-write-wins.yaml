@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: ring-last-write-wins
 description: >
-  A planted bug: of two concurrent writes, the store keeps only the one with the later time of day. A server whose
-  clock is behind acknowledges writes that no read ever finds.
+  A planted bug: the store keeps only the later of two concurrent writes, by wall-clock time. A server whose clock is
+  behind acknowledges writes that no read ever returns.
 system: {name: dynamo-kv, nodes: 3, options: {mutant: S02}}
 seed: 0x1
 duration: 20s

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: ring-serves-too-early
 description: >
-  A planted bug: a new owner answers before it has fetched its keys. A read from this owner and another one that
-  missed the latest write does not find that write.
+  A planted bug: a new owner serves requests before it has fetched its keys. A read from this owner and from another
+  that missed the latest write does not return that write.
 system:
   name: dynamo-kv
   nodes: 4

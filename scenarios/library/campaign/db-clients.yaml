@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: db-clients
-description: Part of the campaign that searches for bugs. Clients of a database die all the time, and come back while their servers still answer them.
+description: Part of the bug-finding campaign. Database clients keep crashing, and restart while their servers are still responding to them.
 system: {name: lock-db, nodes: 2}
 duration: 3s
 network: {latency: {distribution: exponential, mean: 2ms}, duplicate: 10%}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: db-contention
-description: Many transactions want the same two keys, and a transaction waits only for younger ones.
+description: Many transactions compete for the same two keys, and a transaction waits only for younger ones.
 system: {name: lock-db, nodes: 2, options: {deadlock: wait-die, lock-timeout: 30s}}
 duration: 3s
 network: {latency: {distribution: exponential, mean: 1ms}}

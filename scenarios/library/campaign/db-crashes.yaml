@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: db-crashes
-description: Servers crash and pause while transactions on few keys wait for each other.
+description: Servers crash and pause while transactions on a few keys wait for each other.
 system: {name: lock-db, nodes: 3}
 duration: 4s
 network: {latency: {distribution: exponential, mean: 1ms}, loss: 1%, duplicate: 1%}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: db-exile
-description: Leaders of Raft groups are cut off together with leaders of others, which ask them for values that may be old.
+description: Raft group leaders are partitioned together with the leaders of other groups, which ask them for values that may be stale.
 system: {name: raft-txn, nodes: 6}
 duration: 5s
 network: {latency: 300us..1ms}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: db-groups
-description: Leaders of two Raft groups fail while they commit transactions on few keys.
+description: The leaders of two Raft groups fail while they commit transactions on a few keys.
 system: {name: raft-txn, nodes: 6, options: {checkpoint-every: 40}}
 duration: 4s
 network: {latency: {distribution: exponential, mean: 1ms}, loss: 1%, duplicate: 1%}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: db-losses
-description: Servers of Raft groups are lost for good or pass their leadership on, while others wait for them.
+description: Servers in Raft groups fail permanently or transfer their leadership, while others wait for them.
 system: {name: raft-txn, nodes: 6}
 duration: 4s
 network: {latency: {distribution: exponential, mean: 1ms}}

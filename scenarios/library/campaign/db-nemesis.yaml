@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: db-nemesis
-description: A Raft group of five servers elects quickly and passes its leadership on, under random faults of every kind.
+description: A five-server Raft group with fast elections and leadership transfers, under random faults of every kind.
 system: {name: raft-txn, nodes: 5, options: {group-size: 5, election-timeout: 80ms..160ms, heartbeat: 25ms}}
 duration: 3s
 network: {latency: {distribution: exponential, mean: 1ms}, loss: 2%, duplicate: 2%}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: db-outage
-description: Replicas stay down for long, while transactions give their read locks back at once and search for deadlocks with probes.
+description: Replicas stay down for a long time, while transactions release read locks immediately and detect deadlocks with probes.
 system: {name: lock-db, nodes: 3, options: {replicas: 2, isolation: read-committed, deadlock: probes, resend: 30ms}}
 duration: 3s
 network: {latency: {distribution: exponential, mean: 1ms}, loss: 1%, duplicate: 1%}

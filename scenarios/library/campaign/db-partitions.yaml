@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: db-partitions
-description: Servers are cut off from each other during two-phase commits.
+description: Servers are partitioned from each other during two-phase commits.
 system: {name: lock-db, nodes: 3, options: {deadlock: wound-wait}}
 duration: 4s
 network: {latency: {distribution: exponential, mean: 2ms}, loss: 2%}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: db-registers
-description: Transactions replace values in place of appending to lists, and ranges may gain keys while they are read.
+description: Transactions overwrite values instead of appending to lists, and ranges may gain keys while they are read.
 system: {name: raft-txn, nodes: 6, options: {deadlock: wait-die, isolation: repeatable-read, checkpoint-every: 50, snapshot-after: 30}}
 duration: 3s
 network: {latency: {distribution: exponential, mean: 1ms}, loss: 1%, duplicate: 2%}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: db-replicas
-description: Reads go to any of two replicas of a key, while servers crash and compact their logs.
+description: Reads go to either of a key's two replicas, while servers crash and compact their logs.
 system: {name: lock-db, nodes: 3, options: {replicas: 2, checkpoint-every: 40}}
 duration: 4s
 network: {latency: {distribution: exponential, mean: 1ms}, loss: 1%, duplicate: 1%}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: db-service
-description: The locks are at a replicated service, and coordinators pause for longer than their leases.
+description: A replicated service holds the locks, and coordinators pause for longer than their leases.
 system: {name: lock-db, nodes: 8, options: {locks: service, lease: 100ms}}
 duration: 4s
 network: {latency: {distribution: exponential, mean: 1ms}, loss: 1%}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: db-skew
-description: Pairs of clients withdraw from two accounts, each after reading both, while messages arrive after their transactions.
+description: Pairs of clients withdraw from two accounts, each after reading both, while messages arrive after their transactions have ended.
 system: {name: lock-db, nodes: 3, options: {detect-every: 50ms, resend: 50ms}}
 duration: 3s
 network: {latency: {distribution: exponential, mean: 1ms}, loss: 1%, duplicate: 2%}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: db-storm
-description: Leaders of Raft groups are cut off for most of the time, while many transactions compete for a few keys.
+description: Raft group leaders are partitioned most of the time, while many transactions compete for a few keys.
 system: {name: raft-txn, nodes: 6, options: {deadlock: wait-die, resend: 50ms}}
 duration: 3s
 network: {latency: {distribution: exponential, mean: 1ms}, loss: 5%, duplicate: 5%}

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: file-churn
 description: >
-  Part of the campaign that searches for bugs: a file system with two copies of each block, whose block servers join and
-  leave all the time, so that blocks move.
+  Part of the bug-finding campaign: a file system with two replicas of each block, whose block servers keep joining and
+  leaving, so that blocks move.
 system:
   name: ring-fs
   nodes: 8

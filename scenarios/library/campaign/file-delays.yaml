@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: file-delays
 description: >
-  Part of the campaign that searches for bugs: a file system on a network that delays some messages by more than any timeout,
-  so that appends and removals arrive late.
+  Part of the bug-finding campaign: a file system on a network that delays some messages by more than any timeout, so
+  that appends and removals arrive late.
 system:
   name: ring-fs
   nodes: 7

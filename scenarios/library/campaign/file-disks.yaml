@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: file-disks
 description: >
-  Part of the campaign that searches for bugs: a file system whose block servers lose a disk from time to time, one after the
-  other, while others crash and have read errors.
+  Part of the bug-finding campaign: a file system whose block servers occasionally lose a disk, one at a time, while
+  others crash and have read errors.
 system:
   name: ring-fs
   nodes: 8

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: file-joins
 description: >
-  Part of the campaign that searches for bugs: a file system with two copies of each block, whose block servers join, so that
-  blocks move. Some disks are slow, and from time to time one is lost.
+  Part of the bug-finding campaign: a file system with two replicas of each block, where block servers join, so that
+  blocks move. Some disks are slow, and occasionally one is lost.
 system:
   name: ring-fs
   nodes: 6

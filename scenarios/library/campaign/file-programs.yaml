@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: file-programs
 description: >
-  Part of the campaign that searches for bugs: a file system whose clients write to open files, and crash or pause right after
-  an fsync or a close was confirmed, while block servers crash.
+  Part of the bug-finding campaign: a file system whose clients write to open files, and crash or pause right after an
+  fsync or a close is acknowledged, while block servers crash.
 system:
   name: ring-fs
   nodes: 7

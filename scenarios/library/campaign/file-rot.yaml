@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: file-rot
 description: >
-  Part of the campaign that searches for bugs: a file system whose disks damage blocks from time to time, while servers crash
-  and join, so that blocks are copied.
+  Part of the bug-finding campaign: a file system whose disks occasionally corrupt blocks, while servers crash and join,
+  so that blocks are copied.
 system:
   name: ring-fs
   nodes: 8

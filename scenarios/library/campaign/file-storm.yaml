@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: file-storm
 description: >
-  Part of the campaign that searches for bugs: a file system whose servers crash and are cut off, on a network that loses,
-  duplicates and reorders messages, while servers join.
+  Part of the bug-finding campaign: a file system whose servers crash, join and are partitioned, on a network that
+  loses, duplicates and reorders messages.
 system:
   name: ring-fs
   nodes: 8

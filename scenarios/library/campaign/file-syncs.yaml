@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: file-syncs
-description: Part of the campaign that searches for bugs. The only copy of each block is on a disk whose syncs fail, and servers lose power.
+description: Part of the bug-finding campaign. The only replica of each block is on a disk whose syncs fail, and servers lose power.
 system: {name: ring-fs, nodes: 4, options: {copies: 1, write-quorum: 1}}
 duration: 3s
 disk: {write: 500us, sync: 2ms}

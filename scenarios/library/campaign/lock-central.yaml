@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: lock-central
 description: >
-  Part of the campaign that searches for bugs: a lock server, a resource that checks fencing tokens, and a network
-  that delays, clogs and cuts links.
+  Part of the bug-finding campaign: a lock server, a resource that checks fencing tokens, and a network with delays,
+  clogged links and partitions.
 system: {name: central-lock, nodes: 2, options: {lease: 500ms, client-retry: 50ms, fencing: true}}
 duration: 12s
 network: {latency: 1ms..20ms, duplicate: 2%}

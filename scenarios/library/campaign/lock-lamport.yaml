@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: lock-lamport
-description: Peers that keep a common queue of requests are cut off, and get messages late and twice.
+description: Peers that share a request queue are partitioned, and receive delayed and duplicated messages.
 system: {name: lamport-lock, nodes: 6, options: {retransmit: 50ms, client-retry: 50ms}}
 duration: 6s
 network: {latency: 1ms..20ms, loss: 2%, duplicate: 2%}

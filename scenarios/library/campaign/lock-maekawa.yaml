@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: lock-maekawa
 description: >
-  Part of the campaign that searches for bugs: seven peers with quorums of three, under partitions and loss.
+  Part of the bug-finding campaign: seven peers with quorums of three, under partitions and loss.
 system: {name: maekawa-lock, nodes: 8, options: {retransmit: 100ms, client-retry: 50ms}}
 duration: 12s
 network: {latency: 1ms..20ms, loss: 2%, duplicate: 2%}

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: lock-pauses
 description: >
-  Part of the campaign that searches for bugs: a lock server, and clients that pause for longer than their lease.
+  Part of the bug-finding campaign: a lock server, and clients that pause for longer than their lease.
 system: {name: central-lock, nodes: 2, options: {lease: 500ms, client-retry: 50ms}}
 duration: 12s
 network: {latency: 1ms..20ms}

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: lock-raft-lease
 description: >
-  Part of the campaign that searches for bugs: leases on Raft, a resource that checks fencing tokens, servers that
-  crash, and clients that pause and are cut off.
+  Part of the bug-finding campaign: leases on Raft, a resource that checks fencing tokens, servers that crash, and
+  clients that pause and are partitioned.
 system: {name: raft-lease-lock, nodes: 4, options: {lease: 500ms, client-retry: 50ms, fencing: true}}
 duration: 12s
 network: {latency: 1ms..10ms, loss: 1%, duplicate: 1%}

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: lock-redlock-crowd
 description: >
-  Part of the campaign that searches for bugs: five stores with durable, long-lived keys, and many clients.
+  Part of the bug-finding campaign: five stores with durable, long-lived keys, and many clients.
 system: {name: redlock, nodes: 6, options: {expiry-clock: monotonic, ttl: 30s, durable: true, client-retry: 50ms}}
 duration: 12s
 network: {latency: 1ms..20ms}

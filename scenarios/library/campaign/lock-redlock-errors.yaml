@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: lock-redlock-errors
-description: Stores sync their keys and the resource its fencing tokens, while syncs and reads fail and they lose power.
+description: The stores sync their keys and the resource syncs its fencing tokens, under sync errors, read errors and power failures.
 system: {name: redlock, nodes: 4, options: {ttl: 500ms, durable: true, client-retry: 50ms, fencing: true, expiry-clock: monotonic}}
 duration: 6s
 network: {latency: 1ms..10ms, loss: 1%, duplicate: 1%}

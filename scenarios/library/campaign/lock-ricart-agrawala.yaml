@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: lock-ricart-agrawala
 description: >
-  Part of the campaign that searches for bugs: five peers that send each request to all others, under partitions, loss
-  and duplicates.
+  Part of the bug-finding campaign: five peers that send each request to all others, under partitions, loss and
+  duplicates.
 system: {name: ricart-agrawala-lock, nodes: 6, options: {retransmit: 100ms, client-retry: 50ms}}
 duration: 12s
 network: {latency: 1ms..20ms, loss: 2%, duplicate: 2%}

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: lock-suzuki-kasami
 description: >
-  Part of the campaign that searches for bugs: five peers that pass on a token and often lose it, since they crash,
-  pause and are separated.
+  Part of the bug-finding campaign: five peers that pass a token around and often lose it, because they crash, pause and
+  are partitioned.
 system: {name: suzuki-kasami-lock, nodes: 6, options: {lease: 500ms, token-timeout: 250ms, client-retry: 50ms, fencing: true}}
 duration: 14s
 network: {latency: {distribution: lognormal, median: 2ms, p99: 40ms}, loss: 2%, duplicate: 2%}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: lock-tries
-description: Clients try a lock with short leases on Raft and extend it, while their messages are late and servers restart from snapshots.
+description: Clients try to acquire and extend a lock with short leases on Raft, while their messages are delayed and servers restart from snapshots.
 system: {name: raft-lease-lock, nodes: 4, options: {lease: 200ms, client-retry: 50ms, fencing: true, snapshot-after: 20}}
 duration: 6s
 network: {latency: 1ms..10ms, duplicate: 1%}

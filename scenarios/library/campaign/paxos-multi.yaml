@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: paxos-multi
 description: >
-  Part of the campaign that searches for bugs: a key-value store on Multi-Paxos whose leaders are cut off or killed
-  right after their election, on a network that loses, duplicates and reorders messages, while the disk of one server
-  is replaced now and then. Chosen values are soon discarded, so a server that missed them needs a snapshot.
+  Part of the bug-finding campaign: a key-value store on Multi-Paxos whose leaders are partitioned or killed right after
+  their election. The network loses, duplicates and reorders messages, and one server's disk is occasionally replaced.
+  Chosen values are soon discarded, so a server that missed them needs a snapshot.
 system:
   name: multi-paxos-kv
   nodes: 5

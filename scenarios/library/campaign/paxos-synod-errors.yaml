@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: paxos-synod-errors
-description: Syncs and reads fail while proposers compete, and acceptors lose power before they have tried again.
+description: Syncs and reads fail while proposers compete, and acceptors lose power before they can retry.
 system: {name: paxos-synod, nodes: 6, options: {proposers: 3, propose-timeout: 20ms..150ms, client-retry: 50ms}}
 duration: 3s
 network: {latency: 1ms..20ms, loss: 10%, duplicate: 5%}

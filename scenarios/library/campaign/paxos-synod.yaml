@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: paxos-synod
 description: >
-  Part of the campaign that searches for bugs: two proposers and three acceptors that lose power, on a network that
-  loses, duplicates and reorders messages.
+  Part of the bug-finding campaign: two proposers and three acceptors that lose power, on a network that loses,
+  duplicates and reorders messages.
 system: {name: paxos-synod, nodes: 5, options: {proposers: 2, propose-timeout: 5ms..60ms, client-retry: 50ms}}
 duration: 2s
 network: {latency: 1ms..40ms, loss: 20%, duplicate: 5%}

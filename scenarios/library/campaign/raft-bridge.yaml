@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: raft-bridge
 description: >
-  Part of the campaign that searches for bugs: three servers with long leases, of which often only one reaches both
-  others. Servers restart sooner than a lease ends, and leaders hand over, also to paused servers. Clients hardly write,
-  so that a server that is cut off can still win an election.
+  Part of the bug-finding campaign: three servers with long leases, of which often only one can reach both others.
+  Servers restart before a lease expires, and leaders hand over, even to paused servers. Clients rarely write, so a
+  partitioned server can still win an election.
 system:
   name: raft-kv
   nodes: 3

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: raft-churn
 description: >
-  Part of the campaign that searches for bugs: four servers whose membership changes all the time, one vote at a time,
-  and whose leaders are cut off just after their election. Many leaders start with a partly replicated change.
+  Part of the bug-finding campaign: four servers whose membership keeps changing, one voter at a time, and whose leaders
+  are partitioned just after their election. Many leaders start with a partly replicated change.
 system:
   name: raft-kv
   nodes: 4
@@ -25,5 +25,5 @@ faults:
   - partition: {shape: isolate, target: {role: leader}}
     when: {event: leader-elected, after: 50ms, times: 100}
     for: 300ms..900ms
-# Changes continue after the heal, so a smallest majority drawn at that moment would not stay one.
+# Changes continue after the heal, so a minimal majority chosen at that moment would not remain a majority.
 heal: {at: 9s, core: all, converge-within: 4s}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: raft-disks
-description: Servers that do nothing else while their disks sync are replaced by new ones, which vote at once after a joint configuration, under random faults of every kind.
+description: Servers block while their disks sync, and are replaced by new servers that vote right after a joint configuration, under random faults of every kind.
 system:
   name: raft-kv
   nodes: 5

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: raft-exile
 description: >
-  Part of the campaign that searches for bugs: three servers whose leaders are cut off, and which crash for good one
-  after the other. The two that are healed in the end must recover by themselves, whatever state they are in.
+  Part of the bug-finding campaign: three servers whose leaders are partitioned, and which crash permanently one after
+  another. The two that are healed at the end must recover by themselves from any state.
 system:
   name: raft-kv
   nodes: 3

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: raft-islands
 description: >
-  Part of the campaign that searches for bugs: five servers whose links are cut and restored all the time, in every
-  shape and direction, while leaders pause.
+  Part of the bug-finding campaign: five servers under constantly changing partitions of every shape and direction,
+  while leaders pause.
 system:
   name: raft-kv
   nodes: 5
@@ -21,5 +21,5 @@ faults:
     for: 30ms..200ms
   - kill: {target: {mode: one}, restart-after: 10ms..200ms}
     every: 200ms..700ms
-# A server that was cut off all the time gets the whole log, one entry after the other: 360 entries, 6 ms each.
+# A server that was partitioned throughout receives the whole log, one entry at a time: 360 entries, 6 ms each.
 heal: {at: 2500ms, core: [n1, n2, n3, n4, n5], converge-within: 2400ms}

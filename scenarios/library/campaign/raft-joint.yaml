@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: raft-joint
 description: >
-  Part of the campaign that searches for bugs: four servers, of which several join and leave at once through joint
-  configurations, while servers crash and are cut off. Logs are compacted after every few entries.
+  Part of the bug-finding campaign: four servers, of which several join and leave simultaneously through joint
+  configurations, while servers crash and are partitioned. Logs are compacted every few entries.
 system:
   name: raft-kv
   nodes: 4
@@ -28,5 +28,5 @@ faults:
     for: 20ms..95ms
   - kill: {target: {mode: one}, restart-after: 1ms..60ms}
     every: 60ms..250ms
-# Changes continue after the heal, so a smallest majority drawn at that moment would not stay one.
+# Changes continue after the heal, so a minimal majority chosen at that moment would not remain a majority.
 heal: {at: 2500ms, core: all, converge-within: 1200ms}

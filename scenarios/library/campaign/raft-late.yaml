@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: raft-late
-description: Messages arrive after the term in which they were sent, at servers that lead again, while leadership is handed over and clients die.
+description: Messages from earlier terms reach servers that are leaders again, while leadership is transferred and clients crash.
 system:
   name: raft-kv
   nodes: 5

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: raft-leases
 description: >
-  Part of the campaign that searches for bugs: five servers whose leaders answer reads under leases and check their
-  quorum, on links that fail in one direction, some of them for good.
+  Part of the bug-finding campaign: five servers whose leaders serve reads under leases and check their quorum, on links
+  that fail in one direction, some of them permanently.
 system:
   name: raft-kv
   nodes: 5

@@ -1,14 +1,13 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: raft-leavers
 description: >
-  Part of the campaign that searches for bugs: four servers far apart, which are replaced one after the other, one
-  vote at a time, while leaders are cut off all the time. Removed servers keep running and do not know that they were
-  removed.
+  Part of the bug-finding campaign: four distant servers that are replaced one voter at a time, while leaders are
+  constantly partitioned. Removed servers keep running, unaware that they were removed.
 system:
   name: raft-kv
   nodes: 4
-  # Removed servers start elections again and again. With leader-stickiness, servers that hear from a leader ignore them.
-  # With check-quorum, a leader steps down that stickiness would otherwise keep in office without a majority.
+  # Removed servers keep starting elections. With leader-stickiness, servers that hear from a leader ignore them.
+  # check-quorum makes a leader without a majority step down, which stickiness would otherwise prevent.
   options:
     election-timeout: 200ms..400ms
     heartbeat: 50ms

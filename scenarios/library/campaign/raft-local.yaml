@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: raft-local
-description: Each server answers reads from its own state, to clients that limit their retries and avoid silent servers, under random faults of every kind.
+description: Each server serves reads from its local state to clients that limit their retries and avoid unresponsive servers, under random faults of every kind.
 system:
   name: raft-kv
   nodes: 3

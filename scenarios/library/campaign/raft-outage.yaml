@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: raft-outage
 description: >
-  Part of the campaign that searches for bugs: three servers with slow disks that often lose power, during a write or
-  at any time, on a network that loses, duplicates and reorders messages.
+  Part of the bug-finding campaign: three servers with slow disks that often lose power, during a write or at any time,
+  on a network that loses, duplicates and reorders messages.
 system:
   name: raft-kv
   nodes: 3

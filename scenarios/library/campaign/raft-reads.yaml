@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: raft-reads
 description: >
-  Part of the campaign that searches for bugs: three servers that answer reads from their state and compact their logs
-  often, while leaders are cut off from the others but not from clients, and processes crash. Each message has few
+  Part of the bug-finding campaign: three servers that serve reads from their state and compact their logs often, while
+  leaders are partitioned from the other servers but not from clients, and processes crash. Each message has few
   entries.
 system:
   name: raft-kv
@@ -27,5 +27,6 @@ faults:
     for: 20ms..150ms
   - kill: {target: {mode: one}, restart-after: 1ms..80ms}
     every: 100ms..400ms
-# No link may stay cut: without pre-vote, two servers that can reach all others but not each other depose each other forever.
+# All links must heal: without pre-vote, two servers that can reach all others but not each other keep taking the
+# leadership from each other.
 heal: {at: 2s, core: all, converge-within: 900ms}

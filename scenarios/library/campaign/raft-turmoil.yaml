@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: raft-turmoil
 description: >
-  Part of the campaign that searches for bugs: five servers whose leaders are cut off or killed right after their
-  election, so that most entries stay partly replicated and terms are short. Each message has one entry.
+  Part of the bug-finding campaign: five servers whose leaders are partitioned or killed right after their election, so
+  that most entries stay partly replicated and terms are short. Each message has one entry.
 system:
   name: raft-kv
   nodes: 5
@@ -12,7 +12,8 @@ network: {latency: {distribution: lognormal, median: 1ms, p99: 10ms}, loss: 3%, 
 disk: {sync: 200us..1ms}
 workload: {name: register, clients: 6, think: {distribution: exponential, mean: 5ms}, keys: {count: 2}, timeout: 300ms}
 faults:
-  # Ends before the heal: in plain Raft, two servers that can reach all others but not each other depose each other forever.
+  # Ends before the heal: in plain Raft, two servers that can reach all others but not each other keep taking the
+  # leadership from each other.
   - partition: {shape: isolate, target: {role: leader}}
     every: {period: 63ms, times: 31}
     for: 10ms..35ms

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: raft-unrest
 description: >
-  Part of the campaign that searches for bugs: three servers and their clients whose messages are delayed, duplicated,
-  reordered or lost, while processes crash and pause. Batches are small and elections frequent.
+  Part of the bug-finding campaign: three servers and their clients whose messages are delayed, duplicated, reordered or
+  lost, while processes crash and pause. Batches are small and elections frequent.
 system:
   name: raft-kv
   nodes: 3

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: storage-churn
 description: >
-  Part of the campaign that searches for bugs: a store on a hash ring whose servers join, leave and are replaced while
-  others crash and are cut off, on a network that loses, duplicates and reorders messages.
+  Part of the bug-finding campaign: a store on a hash ring whose servers join, leave and are replaced while others crash
+  and are partitioned, on a network that loses, duplicates and reorders messages.
 system:
   name: dynamo-kv
   nodes: 5

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: storage-clients
-description: Clients send slow reads to several servers, limit their retries and avoid silent servers, under random faults of every kind.
+description: Clients hedge slow reads across several servers, limit their retries and avoid unresponsive servers, under random faults of every kind.
 system:
   name: dynamo-kv
   nodes: 4

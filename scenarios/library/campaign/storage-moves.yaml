@@ -13,7 +13,7 @@ system:
     client-retry: 80ms
     client-rest: 1ms
     gossip-every: 30ms
-    # A server compares its keys with one neighbour at a time, and must have met all of them within converge-within.
+    # A server compares its keys with one neighbour at a time, and must get through all of them within converge-within.
     anti-entropy-every: 50ms
 duration: 3s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 15ms}, loss: 2%, duplicate: 5%}

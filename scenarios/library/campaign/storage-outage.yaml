@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: storage-outage
 description: >
-  Part of the campaign that searches for bugs: a store with strict quorums whose servers crash and are cut off, while
-  clients delete about as often as they write, and tombstones are dropped as early as possible.
+  Part of the bug-finding campaign: a store with strict quorums whose servers crash and are partitioned. Clients delete
+  about as often as they write, and tombstones are dropped as early as possible.
 system:
   name: dynamo-kv
   nodes: 5

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: storage-sloppy
 description: >
-  Part of the campaign that searches for bugs: a store with sloppy quorums and hinted handoff whose servers crash and
-  are cut off, several at a time.
+  Part of the bug-finding campaign: a store with sloppy quorums and hinted handoff whose servers crash and are
+  partitioned, several at a time.
 system:
   name: dynamo-kv
   nodes: 6

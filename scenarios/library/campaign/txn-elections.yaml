@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: txn-elections
-description: Leaders are replaced faster than clocks agree, so a transaction may be older than what was read before.
+description: Leaders change in less time than the clock skew, so a transaction's timestamp may be older than an earlier read.
 system:
   name: raft-txn
   nodes: 3

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: txn-interval
-description: Clocks differ as much as their known error, and transactions wait for them, while servers are cut off from each other.
+description: Clocks differ by their full known error, which transactions wait out, while servers are partitioned from each other.
 system: {name: raft-txn, nodes: 6, options: {time: interval, clock-bound: 10ms}}
 duration: 4s
 network: {latency: {distribution: exponential, mean: 1ms}, loss: 1%, duplicate: 1%}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: txn-oracle
-description: The group that gives out timestamps loses its leaders, whose clocks are wrong by seconds.
+description: The group that issues timestamps loses its leaders, whose clocks are off by seconds.
 system: {name: raft-txn, nodes: 6, options: {time: oracle}}
 duration: 4s
 network: {latency: {distribution: exponential, mean: 1ms}, loss: 1%, duplicate: 1%}

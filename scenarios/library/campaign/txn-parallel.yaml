@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: txn-parallel
-description: Transactions are committed before the decision is recorded, while their coordinators and lost messages leave them half done.
+description: Transactions commit before the decision is recorded, while coordinator failures and lost messages leave them half done.
 system: {name: raft-txn, nodes: 6, options: {time: hybrid, commit: parallel, resend: 30ms}}
 duration: 3s
 network: {latency: {distribution: exponential, mean: 3ms}, loss: 3%, duplicate: 1%}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: txn-transfers
-description: Money is transferred between accounts while servers and clients die, and messages arrive after their transactions.
+description: Money is transferred between accounts while servers and clients crash, and messages arrive after their transactions have ended.
 system: {name: raft-txn, nodes: 5, options: {time: oracle, group-size: 5, groups: 2}}
 duration: 3s
 network: {latency: {distribution: exponential, mean: 1ms}, loss: 1%, duplicate: 2%}

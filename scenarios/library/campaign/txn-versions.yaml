@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: txn-versions
-description: Old versions are collected soon, while lost messages delay the transactions that read them.
+description: Old versions are garbage-collected early, while lost messages delay the transactions that read them.
 system: {name: raft-txn, nodes: 6, options: {time: hybrid, clock-bound: 1ms, keep-versions: 30ms}}
 duration: 3s
 network: {latency: {distribution: exponential, mean: 2ms}, loss: 2%}

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: half-a-switch
 description: >
-  A switch forwards only a part of the packets, so that n1 does not reach the leader n3, and n2 reaches both. n1 stands for election again and again,
-  and leaders are deposed that work. With pre-vote set to true, n1 asks first, and nothing happens. As at Cloudflare on 2 November 2020.
+  A switch forwards only some packets, so n1 cannot reach the leader n3, while n2 reaches both. n1 keeps starting
+  elections and forces healthy leaders to step down. With pre-vote set to true, n1 asks first and causes no disruption.
+  Based on Cloudflare's outage of 2 November 2020.
 system: {like: etcd-3.5, nodes: 3, options: {pre-vote: false}}
 duration: 60s
 workload: {name: register, clients: 20, rate: 200/s}

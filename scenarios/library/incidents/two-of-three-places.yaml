@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: two-of-three-places
 description: >
-  Two AWS regions share a peering point, which loses most packets. The third place is well, and no majority can be had. As at PagerDuty on
-  13 April 2013.
+  Two AWS regions share a peering point that drops most packets. The third site is healthy, but no majority can form.
+  Based on PagerDuty's outage of 13 April 2013.
 system:
   name: raft-kv
   nodes: [{name: n1, zone: aws-1}, {name: n2, zone: aws-2}, {name: n3, zone: linode}]

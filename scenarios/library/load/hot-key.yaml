@@ -2,7 +2,7 @@
 name: hot-key
 description: >
   One key gets 90% of all requests, so its three owners are overloaded while the other nine servers are idle. The report
-  shows the hot key, the use of each CPU and the queues.
+  shows the hot key, the CPU utilisation and the queues.
 system: {name: dynamo-kv, nodes: 12}
 duration: 4s
 cpu: {service-time: 200us}

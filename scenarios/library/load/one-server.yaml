@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: one-server
 description: >
-  The queue M/M/1 of queueing theory: one server with Poisson arrivals and exponential service times. With a service time S
-  and a load of r, the mean response time is S / (1 - r), and the 99th percentile 4.6 times that: here 2.5 ms and 11.5 ms.
-  With more cores, it is M/M/c.
+  The M/M/1 queue from queueing theory: one server with Poisson arrivals and exponential service times. With service
+  time S and utilisation r, the mean response time is S / (1 - r), and the 99th percentile is 4.6 times that: here 2.5
+  ms and 11.5 ms. With more cores, it is M/M/c.
 system: {name: raft-kv, nodes: 1, options: {election-timeout: 2ms..4ms, heartbeat: 1ms}}
 duration: 60s
 network: {latency: 0s}

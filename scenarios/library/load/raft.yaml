@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: raft
 description: >
-  The load of a Raft cluster: each message takes time on a core, and the leader handles the most. `orrery run capacity`
-  finds out how much load this cluster can take.
+  A Raft cluster under load: each message takes CPU time, and the leader handles the most. `orrery run capacity`
+  measures how much load this cluster can handle.
 system: {name: raft-kv, nodes: 5}
 duration: 10s
 network: {latency: 500us..1500us}

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: bank-fenced
 description: >
-  The same pauses, but the bank has seen a greater fencing token and refuses the late transfer. The total balance does
+  The same pauses, but the bank has seen a higher fencing token and rejects the late transfer. The total balance does
   not change.
 system: {name: central-lock, nodes: 2, options: {lease: 1s, checks-lease: false, fencing: true}}
 seed: 1

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: cut-off-is-not-dead
 description: >
-  Peers that exclude silent ones after two seconds and one more lease are separated by a longer partition. Each side
-  considers the other crashed, and two clients hold the lock at once.
+  Peers exclude an unresponsive peer after two seconds plus one lease, and a partition lasts longer than that. Each side
+  considers the other crashed, and two clients hold the lock simultaneously.
 system: {name: lamport-lock, nodes: 6, options: {lease: 1s, leave-out-after: 2s}}
 seed: 1
 duration: 20s

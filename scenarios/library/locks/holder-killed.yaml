@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: holder-killed
 description: >
-  Clients crash for good while they hold the lock. A crashed client blocks the lock for one lease at most.
+  Clients crash permanently while they hold the lock. A crashed client blocks the lock for at most one lease.
 system: {name: central-lock, nodes: 2, options: {lease: 2s}}
 seed: 1
 duration: 30s

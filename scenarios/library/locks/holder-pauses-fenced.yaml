@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: holder-pauses-fenced
 description: >
-  The holder pauses past the end of its lease and writes without checking its clock, but the resource has seen a
-  greater fencing token and refuses the write. Fencing protects where clocks cannot.
+  The holder pauses past the end of its lease and writes without checking its clock, but the resource has seen a higher
+  fencing token and rejects the write. Fencing protects where clocks cannot.
 system: {name: central-lock, nodes: 2, options: {lease: 1s, checks-lease: false, fencing: true}}
 seed: 1
 duration: 30s

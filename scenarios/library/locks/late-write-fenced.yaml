@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: late-write-fenced
 description: >
-  The network delays a holder's write until its lease has expired, and the resource refuses the write because of its
+  The network delays a holder's write until its lease has expired, and the resource rejects the write because of its
   fencing token.
 system: {name: central-lock, nodes: 2, options: {lease: 1s, fencing: true}}
 seed: 1

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: one-dead-node-left-out
 description: >
-  One peer of five crashes, and the others exclude it after two seconds without an answer and one more lease.
+  One of five peers crashes, and the others exclude it after two seconds without a response plus one lease.
 system: {name: ricart-agrawala-lock, nodes: 6, options: {lease: 1s, leave-out-after: 2s}}
 seed: 1
 duration: 20s

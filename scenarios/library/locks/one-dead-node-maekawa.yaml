@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: one-dead-node-maekawa
 description: >
-  One peer of seven crashes, and c3 has it in its quorum. So c3 waits forever and keeps the votes that it has. All
-  other clients wait too, since any two quorums have a peer in common.
+  One of seven peers crashes, and it is in c3's quorum. c3 therefore waits forever and keeps the votes that it has. All
+  other clients wait too, because any two quorums have a peer in common.
 system: {name: maekawa-lock, nodes: 8}
 seed: 1
 duration: 40s

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: one-dead-node
 description: >
-  One peer of five crashes, and no client gets the lock any more, since every request needs the replies of all peers.
-  The check reports the crashed node.
+  One of five peers crashes, and no client can acquire the lock any more, because every request needs replies from all
+  peers. The check reports the crashed node.
 system: {name: ricart-agrawala-lock, nodes: 6}
 seed: 1
 duration: 40s

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: raft-lease-lock
 description: >
-  A lock on leases and keys like those of etcd, replicated by Raft, survives all faults that break the other locks:
+  An etcd-style lock built from leases and keys, replicated by Raft, survives all faults that break the other locks:
   holders that pause past the end of their lease, crashed holders, delayed writes, crashed servers, partitions, and
   clock drift.
 system: {name: raft-lease-lock, nodes: 6, options: {lease: 1s, fencing: true}}

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: redlock-clock-jump-fenced
 description: >
-  The same clock jump again, and both clients hold the lock. But the resource issues
-  fencing tokens and refuses the smaller one, so no update is lost.
+  The same clock jump, and both clients hold the lock. But the resource issues fencing tokens and rejects the lower one,
+  so no update is lost.
 system: {name: redlock, nodes: 6, options: {ttl: 10s, fencing: true}}
 seed: 1
 duration: 20s

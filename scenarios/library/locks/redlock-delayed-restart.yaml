@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: redlock-delayed-restart
 description: >
-  Stores without durable keys do not answer for one ttl after a crash. So no second client gets the lock, but for that
-  time no client gets it at all.
+  Stores without durable keys stay unavailable for one ttl after a crash. No second client gets the lock, but during
+  that time no client can get it at all.
 system: {name: redlock, nodes: 6, options: {ttl: 5s}}
 seed: 1
 duration: 30s

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: redlock-durable-keys
 description: >
-  Stores with durable keys still have them after a crash, and answer at once.
+  Stores with durable keys still have them after a crash, and respond immediately.
 system: {name: redlock, nodes: 6, options: {ttl: 5s, durable: true}}
 seed: 1
 duration: 30s

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: redlock-passed-over
 description: >
-  Redlock has no queue. A client that tries at the right moment gets the lock, and one that has waited for long is
-  overtaken again and again.
+  Redlock has no queue. A client that tries at the right moment gets the lock, while a client that has waited a long
+  time is repeatedly overtaken.
 system: {name: redlock, nodes: 6}
 seed: 1
 duration: 10s

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: redlock-restart-fenced
 description: >
-  The same stores restart at once without their keys, and a second client gets the lock. But the resource issues
-  fencing tokens and refuses the smaller one.
+  The same stores restart immediately without their keys, and a second client gets the lock. But the resource issues
+  fencing tokens and rejects the lower one.
 system: {name: redlock, nodes: 6, options: {ttl: 5s, delayed-restart: false, fencing: true}}
 seed: 1
 duration: 30s

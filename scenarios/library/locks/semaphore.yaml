@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: semaphore
 description: >
-  Three of seven clients may work at once. Some of them crash meanwhile, and their permits are returned when their
-  sessions expire.
+  Three of seven clients may work simultaneously. Some of them crash while working, and their permits are returned when
+  their sessions expire.
 system: {name: raft-lock, nodes: 4, options: {lease: 1s, permits: 3}}
 seed: 1
 duration: 20s

@@ -1,9 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: textbook
 description: >
-  The textbook's lock (Ricart and Agrawala): ask all other nodes, wait for every reply, work, release. The network
-  grows from a LAN to a continent and to the other side of the world, and every acquisition waits for the farthest
-  node.
+  The textbook lock (Ricart and Agrawala): ask all other nodes, wait for every reply, work, release. The network grows
+  from a LAN to a continent and then to the whole world, and every acquisition waits for the farthest node.
 system: {name: ricart-agrawala-lock, nodes: 6}
 seed: 1
 duration: 40s

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: token-lost
 description: >
-  The peer that has Suzuki and Kasami's token crashes. The token is regenerated when every peer, including the crashed
-  one after its restart, has promised to refuse the old one.
+  The peer that has Suzuki and Kasami's token crashes. The token is regenerated once every peer, including the crashed
+  peer after its restart, has promised to reject the old token.
 system: {name: suzuki-kasami-lock, nodes: 6, options: {lease: 2s, token-timeout: 2s}}
 seed: 1
 duration: 60s

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: clocks-drift
 description: >
-  Are fast reads still correct if clocks drift apart? Yes, if the leader confirms before each answer that it still leads. With
-  --set system.options.reads=lease it does not, and a leader with a slow clock answers after its lease is over.
+  Are fast reads still correct if clocks drift apart? Yes, if the leader confirms its leadership before each response.
+  With --set system.options.reads=lease it does not, and a leader with a slow clock serves reads after its lease has
+  expired.
 system: {name: raft-kv, nodes: 3, options: {reads: read-index, leader-stickiness: true, lease: 140ms}}
 duration: 20s
 warm-up: 1s

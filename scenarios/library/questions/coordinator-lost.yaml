@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: coordinator-lost
 description: >
-  What happens to transactions if a server that decides on them fails? On Raft groups, the next leader finishes them in a moment.
-  With --set system.name=lock-db the decisions are on the disk of one server, and until it is back, others wait for its locks.
+  What happens to transactions when their coordinator fails? With Raft groups, the next leader quickly finishes them.
+  With --set system.name=lock-db, the decisions are on one server's disk, and other transactions wait for its locks
+  until it is back.
 system: {name: raft-txn, nodes: 6}
 duration: 20s
 warm-up: 1s

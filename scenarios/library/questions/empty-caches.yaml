@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: empty-caches
 description: >
-  Does a store recover if all caches before it are emptied at once, and it gets twice as many reads as it can answer? Yes, if programs pause: a circuit
-  breaker ends it after ten seconds. With --set workload.driver.circuit-breaker=null answers come too late to fill a cache, and it never ends.
+  Does a store recover when every cache in front of it is flushed at the same time, and it gets twice as many reads as
+  it can serve? Yes, if clients back off: a circuit breaker ends the overload after ten seconds. With
+  --set workload.driver.circuit-breaker=null, responses arrive too late to fill a cache, and it never ends.
 system: {name: dynamo-kv, nodes: 4, options: {replicas: 1, read-quorum: 1, write-quorum: 1}}
 duration: 40s
 cpu: {service-time: 4ms, queue: 200}

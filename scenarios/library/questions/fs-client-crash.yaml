@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: fs-client-crash
 description: >
-  What does a crash take from a file that was not synced? A client writes 1000 bytes and syncs them, writes 1000 more, and
-  crashes. Another client finds the first 1000 bytes, and nothing else. It can write to the file once the lease of the first
-  client is over. With --set system.options.mutant=F20 a planted bug makes fsync forget the length, and all bytes are lost.
+  What does a file lose in a crash if it was not synced? A client writes 1000 bytes and syncs them, writes 1000 more,
+  and crashes. Another client reads only the first 1000 bytes. It can write to the file once the first client's lease
+  has expired. With --set system.options.mutant=F20, a planted bug makes fsync forget the length, and all bytes are
+  lost.
 system: {name: ring-fs, nodes: 6, options: {lease: 1s}}
 duration: 4s
 workload:

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: fs-full-disk
 description: >
-  Are the disks large enough? When one is full, the next server on the ring stores its blocks. With --set disk.capacity=4MB all
-  are full, and appends fail, while reads and renames go on.
+  Are the disks large enough? When one is full, the next server on the ring stores its blocks. With
+  --set disk.capacity=4MB, all disks fill up and appends fail, while reads and renames continue.
 system: {name: ring-fs, nodes: 9}
 duration: 14s
 warm-up: 1s

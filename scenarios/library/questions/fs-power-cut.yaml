@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: fs-power-cut
 description: >
-  Can files be read while a third of the servers has no power? Each block has copies in two of three rooms. With
-  --set system.options.across-zones=false the ring ignores the rooms, and some files are in the dark one only.
+  Can files be read while a third of the servers have no power? Each block has replicas in two of three rooms. With
+  --set system.options.across-zones=false, the ring ignores the rooms, and some files are only in the room without
+  power.
 system:
   name: ring-fs
   nodes:

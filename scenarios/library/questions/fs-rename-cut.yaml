@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: fs-rename-cut
 description: >
-  What is left of a rename if the server that executes it dies in the middle? Again and again, the leader of the metadata
-  servers crashes when only some of the others have received the change. Each rename happens as a whole, or not at all.
+  What happens to a rename if the server that executes it crashes halfway through? The metadata leader repeatedly
+  crashes when only some of its followers have received the change. Each rename happens completely or not at all.
 system: {name: ring-fs, nodes: 6}
 duration: 14s
 warm-up: 1s

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: fs-writer-pauses
 description: >
-  Can a client that was paused overwrite the changes of another one? A client writes to a file and stops for 3 seconds, longer
-  than its lease. Meanwhile another one opens the file, writes and closes it. The close of the first client is refused, since
-  its fencing token was revoked. With --set system.options.mutant=F09 a planted bug accepts it, and the changes are lost.
+  Can a paused client overwrite another client's changes? A client writes to a file and pauses for 3 seconds, longer
+  than its lease. Meanwhile, another client opens the file, writes and closes it. The first client's close is rejected,
+  because its fencing token was revoked. With --set system.options.mutant=F09, a planted bug accepts it, and the changes
+  are lost.
 system: {name: ring-fs, nodes: 6, options: {lease: 1s}}
 duration: 6s
 workload:

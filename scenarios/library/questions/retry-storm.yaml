@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: retry-storm
 description: >
-  Can a short slowdown start a retry storm that never ends? Not if retries are limited to a tenth of the operations: then
-  clients are answered when the servers are fast again. With --set workload.driver.retry=null they are not.
+  Can a short slowdown start a retry storm that never ends? Not if retries are limited to a tenth of the operations:
+  requests then succeed as soon as the servers are fast again. With --set workload.driver.retry=null, they do not.
 system: {name: raft-kv, nodes: 3, options: {election-timeout: 1s..2s, heartbeat: 200ms}}
 duration: 25s
 cpu: {service-time: 1ms}

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: slow-disk
 description: >
-  What do users notice if the leader's disk becomes slow? Nothing, if the leader works on while its disk syncs, since the
-  disks of the other two are enough to commit a write. A leader like that of etcd waits for its own disk: see the latencies
-  with --set system.options.async-storage=false --set system.options.group-commit=true.
+  How does a slow disk on the leader affect users? Not at all, if the leader keeps working while its disk syncs, because
+  the other two disks are enough to commit a write. etcd's leader waits for its own disk: see the latencies with
+  --set system.options.async-storage=false --set system.options.group-commit=true.
 system: {name: raft-kv, nodes: 3, options: {async-storage: true}}
 duration: 20s
 warm-up: 1s

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: transaction-time
 description: >
-  What orders transactions at the lowest cost: hybrid logical clocks, or others? Compare them with --set
-  system.options.time=locks,oracle,interval. With --set clock.skew=20ms the clocks are wrong by more than clock-bound, and reads may be stale.
+  What is the cheapest way to order transactions: hybrid logical clocks, or an alternative? Compare them with
+  --set system.options.time=locks,oracle,interval. With --set clock.skew=20ms, the clocks are off by more than
+  clock-bound, and reads may be stale.
 system: {name: raft-txn, nodes: 6, options: {time: hybrid}}
 duration: 20s
 warm-up: 1s

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: zone-lost
 description: >
-  What do users in each region notice when a region is lost? First the west is cut off, with its clients. Later the
-  servers in the east lose power, and the clients there have to use those of the other regions.
+  How does the loss of a region affect users in each region? First the west is partitioned, together with its clients.
+  Later the servers in the east lose power, and the clients there have to use servers in the other regions.
 system:
   name: raft-kv
   nodes:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: calibration
 description: >
-  How far simulated products are from the real ones: latencies, throughput and outages that others published, or that were
-  measured with the product itself.
+  How closely simulated products match the real ones: latencies, throughput and outages that were published by others or
+  measured on the real product.
 study: calibration

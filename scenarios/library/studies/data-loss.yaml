@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: data-loss
 description: >
-  How likely do you lose data when several servers die at once? The probability for a hash ring, by its number of
-  virtual nodes, compared with theory; and the share of the keys that is lost then.
+  How likely are you to lose data when several servers fail simultaneously? Shows the probability for a hash ring by
+  number of virtual nodes, compared with theory, and the fraction of keys that is lost.
 study: data-loss
 options:
   nodes: 5000

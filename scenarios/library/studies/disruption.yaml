@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: disruption
 description: >
-  The keys that move when members leave and join, compared with the minimum, for each algorithm and change.
+  The keys that move when nodes leave and join, compared with the minimum, for each algorithm and change.
 study: disruption
 options:
   nodes: 50

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: lock-contention
 description: >
-  The throughput of transactions by contention, for each policy against deadlocks. Detection does best up to k²n/D of
-  about 2, for n transactions at a time with k locks each on D items; beyond, it thrashes, and the others continue to grow.
+  Transaction throughput by contention, for each deadlock policy. Detection does best up to k²n/D of about 2, for n
+  concurrent transactions with k locks each on D items. Beyond that it thrashes, while the others keep improving.
 study: lock-contention

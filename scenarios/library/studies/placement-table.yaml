@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: placement-table
 description: >
-  The measured properties of hashing algorithms and load balancers: keys moved, dependence on history, shares, weights,
+  The measured properties of hashing algorithms and load balancers: keys moved, dependence on history, balance, weights,
   replicas, memory and speed.
 study: placement-table
 options:

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: raft-election-time
 description: >
-  The time without a leader after the leader of five Raft servers has crashed, for six ranges of election timeouts:
-  the figure of the Raft paper, with its medians for comparison.
+  The time without a leader after the leader of five Raft servers crashes, for six ranges of election timeouts.
+  Reproduces the figure in the Raft paper, with its medians for comparison.
 study: election-time
 options:
   trials: 1000

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: starvation
 description: >
-  The members with the least and with the greatest load, for each algorithm. Some algorithms that avoid overloaded
-  members leave others almost without load.
+  The least and most loaded nodes, for each algorithm. Some algorithms that avoid overloading nodes leave other nodes
+  almost idle.
 study: starvation
 options:
   nodes: 100

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: vnode-sweep
 description: >
-  The load balance of a hash ring with 1 to 1024 virtual nodes per member, over many rings and compared with theory;
-  and the memory of the ring.
+  The load balance and memory use of a hash ring with 1 to 1024 virtual nodes per node, measured over many rings. The
+  balance is compared with theory.
 study: vnode-sweep
 options:
   nodes: 100

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: contention
 description: >
-  Transactions of up to eight steps compete for few keys. Compare the policies against deadlocks with
+  Transactions of up to eight steps compete for a few keys. Compare the deadlock policies with
   --set system.options.deadlock=wait-die,wound-wait,no-wait.
 system: {name: lock-db, nodes: 3}
 duration: 5s

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: g0-dirty-write
 description: >
-  Two transactions write the same two keys (G0, dirty write). Their writes must not mix: each level prevents it, since
-  a lock for writing is kept until the end.
+  Two transactions write the same two keys (G0, dirty write). Their writes must not interleave. Every isolation level
+  prevents this, because a write lock is held until the end.
 system: {name: lock-db, nodes: 3}
 duration: 4s
 network: {latency: 500us..1500us}

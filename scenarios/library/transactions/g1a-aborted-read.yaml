@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: g1a-aborted-read
 description: >
-  A transaction reads what another one writes and then takes back (G1a, aborted read). Only read-uncommitted allows it.
+  A transaction reads what another one writes and then rolls back (G1a, aborted read). Only read-uncommitted allows it.
 system: {name: lock-db, nodes: 3}
 duration: 4s
 network: {latency: 500us..1500us}

@@ -2,7 +2,7 @@
 name: g2-phantom
 description: >
   Two transactions look for rows between a and z, find none, and each inserts one (G2, phantom). Only serializable
-  prevents it, since the rows that a lock would be on do not exist yet.
+  prevents it, because the rows that would need locking do not exist yet.
 system: {name: lock-db, nodes: 3}
 duration: 4s
 network: {latency: 500us..1500us}

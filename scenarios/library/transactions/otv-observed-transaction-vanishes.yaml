@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: otv-observed-transaction-vanishes
 description: >
-  A transaction sees another one's write of one key, and then no longer its write of another key (OTV, observed
+  A transaction sees another transaction's write to one key, but then misses its write to a second key (OTV, observed
   transaction vanishes). Only read-uncommitted allows it.
 system: {name: lock-db, nodes: 3}
 duration: 4s

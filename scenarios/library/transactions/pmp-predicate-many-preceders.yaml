@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: pmp-predicate-many-preceders
 description: >
-  A transaction looks for rows between a and z twice, and finds one the second time that another transaction has
+  A transaction looks for rows between a and z twice, and the second time finds a row that another transaction has
   inserted (PMP, predicate-many-preceders). Repeatable-read allows it.
 system: {name: lock-db, nodes: 3}
 duration: 4s

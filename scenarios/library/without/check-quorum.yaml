@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: check-quorum
 description: >
-  The leader can send but no longer receive. Its followers stay with it, and nothing is committed any more. With
-  check-quorum set to true, it steps down after an election timeout, and another server leads.
+  The leader can send but no longer receive. Its followers keep following it, and nothing is committed any more. With
+  check-quorum set to true, it steps down after an election timeout, and another server is elected.
 system: {name: raft-kv, nodes: 5, options: {check-quorum: false}}
 duration: 6s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}

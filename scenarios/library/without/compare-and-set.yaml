@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: compare-and-set
 description: >
-  A name service without addresses: a controller was paused, puts an old plan into force over a newer one, and another controller has deleted that
-  plan as too old. With cas in the mix, a controller notices that a newer plan is in force.
+  A name service loses its addresses: a paused controller applies an old plan over a newer one, and another controller
+  has deleted that plan as outdated. With cas in the mix, a controller detects that a newer plan is active.
 system: {name: raft-kv, nodes: 3}
 seed: 0x1
 duration: 30s

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: ignoring-removed
 description: >
-  Four of seven servers were removed, but still run and do not know it. They hear from no leader, so one after the other stands for election, and no leader
-  stays. With ignores-removed set to true, as it should be, the others do not listen to them.
+  Four of seven servers were removed, but keep running, unaware of it. They receive no heartbeats, so they keep starting
+  elections, and no leader lasts. With ignores-removed set to true, as recommended, the others ignore them.
 system: {name: raft-kv, nodes: 7, options: {ignores-removed: false, pre-vote: false}}
 seed: 0x2
 duration: 12s

@@ -1,9 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: joint-change
 description: >
-  All five servers are replaced at once, and their machines are shut down 270 ms later. Changes of one server at a
-  time are not finished by then, and no server with a vote is left. With membership set to joint, one change replaces
-  all of them.
+  All five servers are replaced simultaneously, and their machines are shut down 270 ms later. Single-server changes
+  have not finished by then, and no voter is left. With membership set to joint, one change replaces all of them.
 system: {name: raft-kv, nodes: 5, options: {membership: single}}
 duration: 9s
 network: {latency: 18ms..22ms}

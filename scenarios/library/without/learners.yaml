@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: learners
 description: >
-  A fourth server is added, and one of the old ones crashes. Now three of four servers must store each entry. The new
-  one has none yet, so no client is answered until it has caught up. With learners set to true, it gets its vote only
-  then.
+  A fourth server is added, and one of the old servers crashes. Now three of four servers must store each entry. The new
+  server has none yet, so no request succeeds until it has caught up. With learners set to true, it becomes a voter only
+  after catching up.
 system: {name: raft-kv, nodes: 3, options: {learners: false, max-entries: 8}}
 duration: 16s
 network: {latency: 10ms}

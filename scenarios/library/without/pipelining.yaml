@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: pipelining
 description: >
-  Servers far apart, with one message at a time to each follower and one entry in each message. That allows 25
-  commands per second, but 64 clients with a timeout of one second send more, so answers are late. With max-inflight
-  set to 32, all requests are answered.
+  Distant servers, with one message at a time to each follower and one entry per message. That allows 25 commands per
+  second, but 64 clients with a one-second timeout send more, so responses are late. With max-inflight set to 32, all
+  requests succeed.
 system: {name: raft-kv, nodes: 3, options: {max-inflight: 1, max-entries: 1, election-timeout: 600ms..900ms, heartbeat: 100ms}}
 duration: 15s
 network: {latency: 19ms..21ms}

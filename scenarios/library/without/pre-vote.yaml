@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: pre-vote
 description: >
-  Three servers of seven can send but no longer receive. Each of them starts one election after the other, and their
-  ever higher terms depose every leader of the other four. With pre-vote set to true, they ask first and get no
-  answer; with leader-stickiness set to true, the others ignore them.
+  Three of seven servers can send but no longer receive. They keep starting elections, and their ever higher terms force
+  every leader of the other four to step down. With pre-vote set to true, they ask first and get no response. With
+  leader-stickiness set to true, the others ignore them.
 system: {name: raft-kv, nodes: 7, options: {pre-vote: false, leader-stickiness: false}}
 duration: 12s
 network: {latency: 50ms..60ms}

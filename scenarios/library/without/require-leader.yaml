@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: require-leader
 description: >
-  A program works with an old configuration for half a minute and gets no error: it watches a server that is cut off from the others, and that says
-  all the time that nothing has changed. With require-leader set to true, it turns to another server.
+  An application uses a stale configuration for half a minute without any error. It watches a partitioned server, which
+  keeps reporting that nothing has changed. With require-leader set to true, it switches to another server.
 system: {name: raft-kv, nodes: 3}
 seed: 0x1
 duration: 30s

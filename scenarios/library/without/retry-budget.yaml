@@ -2,7 +2,8 @@
 name: retry-budget
 description: >
   All servers are slow for two seconds. Clients retry after 100 ms without a limit, and their retries keep the servers
-  overloaded for good: a metastable failure (Bronson et al., 2021). With driver.retry.budget set to 10%, it ends at once.
+  overloaded permanently: a metastable failure (Bronson et al., 2021). With driver.retry.budget set to 10%, it ends
+  immediately.
 system: {name: raft-kv, nodes: 3, options: {election-timeout: 1s..2s, heartbeat: 200ms}}
 duration: 25s
 cpu: {service-time: 1ms}

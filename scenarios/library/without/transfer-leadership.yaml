@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: transfer-leadership
 description: >
-  The leader's machine is shut down for maintenance, and no client is answered until the other servers notice it two
-  seconds later. If the leader had transferred its leadership first, clients would not have noticed.
+  The leader's machine is shut down for maintenance, and no request succeeds until the other servers detect this two
+  seconds later. If the leader had transferred its leadership first, clients would not have been affected.
 system: {name: raft-kv, nodes: 5, options: {election-timeout: 2s..4s, heartbeat: 200ms}}
 duration: 16s
 workload: {name: register, clients: 8, rate: 200/s}

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: write-quorum
 description: >
-  Most servers of a file system restart at the same time, so new blocks are on one disk only, and that one breaks. With
+  Most servers of a file system restart at the same time, so new blocks are on only one disk, which then fails. With
   write-quorum set to 2, such appends wait, and no file is lost.
 system: {name: ring-fs, nodes: 8, options: {write-quorum: 1}}
 duration: 8s
