@@ -280,14 +280,14 @@ public final class ProgramTrials {
     void callsThatNeedTheRealMachineAreRefusedWithTheLineOfTheProgram() {
         String line = " (line)";
         String nativeCode =
-                ": native code is not simulated; use a library in Java, or run this part outside of the simulation";
+                ": native code is not simulated; use a pure Java library, or run this part outside the simulation";
         assertEquals(
                 List.of(
                         "asynchronous channels are not simulated; use a SocketChannel or a Socket" + line,
                         "a simulated program cannot start processes; make the other program a node, or call its main method"
                                 + line,
-                        "preferences are not simulated; use a file with properties" + line,
-                        "Unix sockets are not simulated; use a port of localhost" + line,
+                        "preferences are not simulated; use a properties file" + line,
+                        "Unix sockets are not simulated; use a port on localhost" + line,
                         "/lib/libexample.so" + nativeCode + line,
                         "example" + nativeCode + line),
                 run((self, all) -> stay(Facilities::escapes), SEED));
@@ -453,7 +453,7 @@ public final class ProgramTrials {
     void redisServerInMemoryLosesAcknowledgedWritesWhenItIsKilled() {
         AssertionError failure = assertThrows(AssertionError.class, () -> redis(0).run(Duration.ofSeconds(20)));
         assertTrue(
-                String.valueOf(failure.getMessage()).contains("answered nothing, although write"), failure::toString);
+                String.valueOf(failure.getMessage()).contains("returned nothing, although write"), failure::toString);
     }
 
     @Test
@@ -500,7 +500,7 @@ public final class ProgramTrials {
         AssertionError failure =
                 assertThrows(AssertionError.class, () -> mvStore(1, false).run(Duration.ofSeconds(10)));
         assertTrue(
-                String.valueOf(failure.getMessage()).contains("answered nothing, although write"), failure::toString);
+                String.valueOf(failure.getMessage()).contains("returned nothing, although write"), failure::toString);
     }
 
     private static Trial pair(long seed) {
@@ -673,7 +673,7 @@ public final class ProgramTrials {
     void storeInMemoryLosesAcknowledgedWritesWhenItIsKilled() {
         AssertionError failure = assertThrows(AssertionError.class, () -> store(0).run(Duration.ofSeconds(20)));
         assertTrue(
-                String.valueOf(failure.getMessage()).contains("answered nothing, although write"), failure::toString);
+                String.valueOf(failure.getMessage()).contains("returned nothing, although write"), failure::toString);
     }
 
     @Test

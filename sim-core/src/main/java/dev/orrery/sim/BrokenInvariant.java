@@ -17,7 +17,7 @@ public record BrokenInvariant(String invariant, Throwable thrown, long at, long 
     /** Returns the message of the violation: the exception, its origin, and the possible reasons. */
     String message() {
         return "the check threw " + describe(thrown)
-                + "; either the states of the servers are impossible, or the check has a bug";
+                + "; either the servers are in an impossible state, or the check has a bug";
     }
 
     /** Returns an exception and its origin: the first stack frame that is not in the JDK. */

@@ -17,7 +17,7 @@ public record Scrutiny(boolean keepGoing, int sweepEvery, int traceEvents, boole
     /** Creates a configuration after checking its numbers. */
     public Scrutiny {
         if (sweepEvery < 1) {
-            throw new IllegalArgumentException("interval of checks must be at least 1 event, not " + sweepEvery);
+            throw new IllegalArgumentException("check interval must be at least 1 event, not " + sweepEvery);
         }
         if (traceEvents < 0) {
             throw new IllegalArgumentException("number of traced events must not be negative, but is " + traceEvents);

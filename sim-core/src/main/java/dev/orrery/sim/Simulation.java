@@ -359,7 +359,7 @@ public final class Simulation {
     public void slow(NodeId id, long handlerNanos) {
         if (handlerNanos < 0) {
             throw new IllegalArgumentException(
-                    "duration of a handler must not be negative, but is " + handlerNanos + " ns");
+                    "handler duration must not be negative, but is " + handlerNanos + " ns");
         }
         world.lifecycle.slow(node(id), handlerNanos);
     }
@@ -677,7 +677,7 @@ public final class Simulation {
 
     private Trace requireTrace() {
         if (world.recorder == null) {
-            throw new IllegalStateException("this run has no trace: set Scrutiny.tracing");
+            throw new IllegalStateException("this run has no trace: enable it with Scrutiny.tracing");
         }
         return world.recorder.trace();
     }

@@ -83,7 +83,7 @@ final class ParanoiaTest {
         List<Long> log = new ArrayList<>(List.of(1L));
         Simulation simulation = sending(new Entries(1, log, new byte[0]), host -> log.add(2L), (host, message) -> {});
         assertEquals(
-                "Entries.entries was changed after n2 had sent it: a message belongs to all who hold it, so copy what changes later, such as with List.copyOf",
+                "Entries.entries was changed after n2 had sent it: the sender and the receivers share a message, so copy mutable data, for example with List.copyOf",
                 failure(simulation));
     }
 
@@ -94,7 +94,7 @@ final class ParanoiaTest {
                 host -> {},
                 (host, message) -> ((Entries) message).bytes()[99] = 1);
         assertEquals(
-                "Entries.bytes of n2 was changed by n1: a message belongs to all who hold it, so copy what changes later, such as with List.copyOf",
+                "Entries.bytes of n2 was changed by n1: the sender and the receivers share a message, so copy mutable data, for example with List.copyOf",
                 failure(simulation));
     }
 
@@ -146,7 +146,7 @@ final class ParanoiaTest {
             Throwable thrown = onAnotherThread(touches.get(i));
             assertNotNull(thrown, "touch " + i);
             assertTrue(
-                    String.valueOf(thrown.getMessage()).startsWith("thread 'stranger' touches a simulation of"),
+                    String.valueOf(thrown.getMessage()).startsWith("thread 'stranger' accessed a simulation that belongs to"),
                     thrown::toString);
         }
     }

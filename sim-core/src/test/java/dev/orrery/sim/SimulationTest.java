@@ -346,7 +346,7 @@ class SimulationTest {
     @Test
     void messagesThatCauseEverMoreMessagesEndTheRun() {
         String what = storm(2, 1, 20_000).what();
-        assertTrue(what.startsWith("events cause more events without end: more than 40,000 events are pending"), what);
+        assertTrue(what.startsWith("events keep causing more events: more than 40,000 events are pending"), what);
         assertTrue(what.matches("(?s).*most messages were [0-9,]+ Echo from n[12] to n[12].*"), what);
     }
 
@@ -371,7 +371,7 @@ class SimulationTest {
                     throw new IllegalStateException("impossible");
                 })));
         SimulationException thrown = assertThrows(SimulationException.class, () -> simulation.runUntil(SECOND));
-        assertEquals("seed 0x2A, at 1ms: n1 threw at timer alarm", thrown.getMessage());
+        assertEquals("seed 0x2A, at 1ms: n1 threw an exception while handling timer alarm", thrown.getMessage());
     }
 
     @Test

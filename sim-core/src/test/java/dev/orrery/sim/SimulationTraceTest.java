@@ -369,7 +369,7 @@ final class SimulationTraceTest {
         simulation.add("n2", host -> new Pinger(host, n1));
         SimulationException thrown = assertThrows(SimulationException.class, () -> simulation.runUntil(20 * MS));
         assertEquals("""
-                seed 0x2A, at 11ms: n1 threw at message Ping[number=1]; the last events were
+                seed 0x2A, at 11ms: n1 threw an exception while handling message Ping[number=1]; the last events were
                   0s n2 sets timer tick to 10ms
                   10ms n2's timer tick fires
                   10ms n2 sends Ping {"number":1} to n1

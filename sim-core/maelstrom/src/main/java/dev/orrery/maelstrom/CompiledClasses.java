@@ -70,7 +70,7 @@ final class CompiledClasses extends ClassLoader {
                     .getConstructor(Instance.class)
                     .newInstance(instance);
         } catch (ReflectiveOperationException broken) {
-            throw new IllegalStateException("the translated program cannot be loaded", broken);
+            throw new IllegalStateException("cannot load the translated program", broken);
         }
     }
 

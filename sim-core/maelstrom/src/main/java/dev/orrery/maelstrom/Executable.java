@@ -30,37 +30,37 @@ record Executable(Path file, List<String> interpreter) {
         try (InputStream in = Files.newInputStream(file)) {
             head = in.readNBytes(HEAD_BYTES);
         } catch (IOException missing) {
-            throw new ProgramException("the program cannot be read: " + file);
+            throw new ProgramException("cannot read the program: " + file);
         }
         String text = new String(head, StandardCharsets.UTF_8);
         List<String> interpreter = List.of();
         if (!text.startsWith("\177ELF")) {
             interpreter = interpreter(file, text.split("\n", 2)[0]);
         } else if (text.contains(GO)) {
-            throw new ProgramException("the program is in Go, and must be compiled to WebAssembly: " + file
-                    + "; in the folder of its source, run '" + WasmProgram.BUILD_GO + "', and then use node.wasm");
+            throw new ProgramException("a Go program must be compiled to WebAssembly: " + file + "; run '"
+                    + WasmProgram.BUILD_GO + "' in its source directory, and then use node.wasm");
         } else if (!text.contains("/ld-linux")) {
             throw new ProgramException("the program does not load the system's C library: " + file
                     + "; link it dynamically with glibc, or " + WasmProgram.BUILD);
         }
         if (!Files.isExecutable(file)) {
-            throw new ProgramException("the program cannot be executed; allow it with 'chmod +x " + file + "'");
+            throw new ProgramException("the program is not executable; run 'chmod +x " + file + "'");
         }
         return new Executable(file, interpreter);
     }
 
     private static List<String> interpreter(Path file, String firstLine) {
         if (!firstLine.startsWith("#!")) {
-            throw new ProgramException("the program has no first line such as #!/usr/bin/env python3: " + file);
+            throw new ProgramException("the program has no shebang line such as #!/usr/bin/env python3: " + file);
         }
         if (firstLine.endsWith("\r")) {
             throw new ProgramException(
-                    "the program has the line ends of Windows: " + file + "; save it with those of Unix");
+                    "the program has Windows line endings: " + file + "; save it with Unix line endings");
         }
         List<String> words = List.of(firstLine.substring(2).strip().split("\\s+", -1));
         if (!new File(words.get(0)).canExecute()) {
-            throw new ProgramException("the interpreter '" + words.get(0) + "' in the first line of " + file
-                    + " does not exist; install it, or write a line such as #!/usr/bin/env python3");
+            throw new ProgramException("the interpreter '" + words.get(0) + "' in the shebang line of " + file
+                    + " does not exist; install it, or use a line such as #!/usr/bin/env python3");
         }
         return words;
     }

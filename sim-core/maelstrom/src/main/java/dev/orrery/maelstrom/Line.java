@@ -21,14 +21,15 @@ record Line(String kind, String contents) implements SelfDescribingMessage {
         JsonNode line = JsonTrees.read(text);
         if (!line.isObject()) {
             throw new ProgramException(
-                    "wrote a line to its standard output that is not a JSON object; write each message on one line, and"
-                            + " anything else to the standard error");
+                    "wrote a line to stdout that is not a JSON object; write each message on one line,"
+                            + " and all other output to stderr");
         }
         if (!line.path("src").isString()
                 || !line.path("dest").isString()
                 || !line.path("body").isObject()) {
             throw new ProgramException(
-                    "wrote a line that is not a message; it needs the names \"src\" and \"dest\", and an object \"body\"");
+                    "wrote a line that is not a message; it needs the fields \"src\" and \"dest\", and"
+                            + " an object \"body\"");
         }
         return line;
     }

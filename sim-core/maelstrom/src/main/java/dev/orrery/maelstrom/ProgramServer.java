@@ -28,7 +28,7 @@ abstract class ProgramServer implements Process {
     static final int MAX_WRITTEN_BYTES = 16 << 20;
 
     static final String ENDLESS =
-            "never waits for a message or a time; look for an endless loop, and sleep in a loop that waits for something";
+            "never waits for a message or a timer; look for an infinite loop, and sleep in any polling" + " loop";
 
     /** The time within which a program must answer its first messages. */
     private static final long INIT_NANOS = 5_000_000_000L;
@@ -62,14 +62,14 @@ abstract class ProgramServer implements Process {
         wake = host.timer("wake", this::run);
         initialized = host.timer("init-timeout", () -> {
             String type = greeting.element().kind();
-            throw failure("has not answered \"" + type + "\" within 5s; answer with \"" + type
-                    + "_ok\", end the line, and flush the standard output");
+            throw failure("did not respond to \"" + type + "\" within 5s; respond with \"" + type
+                    + "_ok\", end the line, and flush stdout");
         });
     }
 
     /** Returns the clause for a program that has ended. */
     static String ended(int status) {
-        return "has ended with status " + status + "; a server reads messages until its input ends";
+        return "exited with status " + status + "; a server must read messages until its input ends";
     }
 
     /** Adds a line to the standard input. */
@@ -117,7 +117,7 @@ abstract class ProgramServer implements Process {
 
     /** Returns the exception for a program that has ended or does not keep to the protocol. */
     final ProgramException failure(String what) {
-        return new ProgramException("the program of " + host.self() + " " + what
+        return new ProgramException("the program on " + host.self() + " " + what
                 + (lastLines.isEmpty() ? "" : "\nits last lines:\n  " + String.join("\n  ", lastLines)));
     }
 
@@ -188,7 +188,7 @@ abstract class ProgramServer implements Process {
         }
         if (!type.equals(asked.kind() + "_ok")) {
             throw failure(
-                    "answered \"" + asked.kind() + "\" with \"" + type + "\"; the type must be \"" + asked.kind()
+                    "responded to \"" + asked.kind() + "\" with \"" + type + "\"; the type must be \"" + asked.kind()
                             + "_ok\"",
                     text);
         }

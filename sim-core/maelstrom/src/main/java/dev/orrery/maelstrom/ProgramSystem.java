@@ -26,16 +26,17 @@ import tools.jackson.databind.node.ObjectNode;
 abstract class ProgramSystem implements SystemProvider {
     /** The end of the description of each such system. */
     static final String PROTOCOL =
-            "They speak the protocol of Maelstrom: messages as lines of JSON on standard input and output. The services lin-kv, seq-kv, lww-kv"
-                    + " and lin-tso are there.";
+            "They use the Maelstrom protocol: one JSON message per line on stdin and stdout. The"
+                    + " services lin-kv, seq-kv, lww-kv and lin-tso are available.";
 
     private static final Option<String> PROGRAM = Option.text(
             "program",
             "",
-            "The file of the program that each server runs. A relative path begins in the working directory.");
+            "Path of the program that each server runs. A relative path is resolved against the working"
+                    + " directory.");
 
     private static final Option<String> ARGUMENTS =
-            Option.text("arguments", "", "The arguments of the program, separated by spaces.");
+            Option.text("arguments", "", "Program arguments, separated by spaces.");
 
     private static final Option<String> TOPOLOGY = Option.choice(
             "topology",
@@ -43,12 +44,14 @@ abstract class ProgramSystem implements SystemProvider {
             Arrays.stream(Topology.values())
                     .map(each -> each.name().toLowerCase(Locale.ROOT))
                     .toList(),
-            "The neighbours that each server is told in a message 'topology'. In a grid, a line or a tree they are few; with total, all others.");
+            "Neighbours that each server receives in the 'topology' message: a few in a grid, line or"
+                    + " tree, or all other servers with total.");
 
     private static final Option<String> ISOLATION = Option.parsed(
             "isolation",
             "strict-serializable",
-            "The isolation level that its transactions promise, such as snapshot-isolation or read-committed.",
+            "Isolation level that the program's transactions guarantee, such as snapshot-isolation or"
+                    + " read-committed.",
             text -> IsolationLevel.named(text)
                     .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not an isolation level"))
                     .name());
@@ -133,7 +136,7 @@ abstract class ProgramSystem implements SystemProvider {
     public final @Nullable String objection(int servers, Options options) {
         try {
             if (options.get(PROGRAM).isEmpty()) {
-                throw new ProgramException("'program' is missing: the file that each server runs");
+                throw new ProgramException("'program' is missing: specify the file that each server runs");
             }
             check(Path.of(options.get(PROGRAM)), options);
             return null;

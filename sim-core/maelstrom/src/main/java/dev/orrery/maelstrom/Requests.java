@@ -26,8 +26,8 @@ final class Requests {
         List<String> sent = types.getOrDefault(client, List.of());
         JsonNode id = body.path("in_reply_to");
         if (!id.isNumber() || id.asDouble() < 1 || id.asDouble() > sent.size()) {
-            return "answered a request that " + client
-                    + " has not sent; \"in_reply_to\" must be the \"msg_id\" of the request";
+            return "responded to a request that " + client
+                    + " did not send; \"in_reply_to\" must be the \"msg_id\" of the request";
         }
         return objectionToAnswer(sent.get((int) id.asDouble() - 1), body);
     }
@@ -38,7 +38,7 @@ final class Requests {
             return lack(body, "code", JsonNode::isIntegralNumber, "a number such as 11");
         }
         if (!type.equals(request + "_ok")) {
-            return "answered \"" + request + "\" with \"" + type + "\"; the type must be \"" + request
+            return "responded to \"" + request + "\" with \"" + type + "\"; the type must be \"" + request
                     + "_ok\" or \"error\"";
         }
         return switch (request) {
@@ -46,9 +46,10 @@ final class Requests {
             case "read" ->
                 body.has("messages") || body.has("value")
                         ? null
-                        : "left the result out of an answer; it needs \"value\", or for broadcast \"messages\"";
+                        : "omitted the result from a response; it needs \"value\", or \"messages\" for"
+                                + " broadcast";
             case "txn" -> lack(body, "txn", JsonNode::isArray, "the list of steps");
-            case "send" -> lack(body, "offset", JsonNode::isIntegralNumber, "a whole number");
+            case "send" -> lack(body, "offset", JsonNode::isIntegralNumber, "an integer");
             case "poll" -> lack(body, "msgs", JsonNode::isObject, "an object with a list for each key");
             case "list_committed_offsets" ->
                 lack(body, "offsets", JsonNode::isObject, "an object with a number for each key");
@@ -59,6 +60,6 @@ final class Requests {
     private static @Nullable String lack(JsonNode body, String field, Predicate<JsonNode> isProper, String expected) {
         return isProper.test(body.path(field))
                 ? null
-                : "left the result out of an answer; \"" + field + "\" must be " + expected;
+                : "omitted the result from a response; \"" + field + "\" must be " + expected;
     }
 }

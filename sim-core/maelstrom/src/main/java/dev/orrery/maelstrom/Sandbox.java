@@ -24,15 +24,16 @@ record Sandbox(List<String> command, List<Path> readable) {
                     + "|error while loading");
 
     static final String CURE =
-            "a script has no network, writes only to its working directory, and reads only its own folder and installed software: allow another"
-                    + " folder with --readable DIR, or with the option 'readable' in a scenario";
+            "a script has no network access, can write only to its working directory, and can read only"
+                    + " its own directory and installed software: allow another directory with --readable DIR, or"
+                    + " with the option 'readable' in a scenario";
 
     private static final int NOT_LOADED = 125;
 
     private static final List<String> SHELL = List.of(
             "/bin/sh",
             "-c",
-            "echo 'scripts need glibc, and a temporary folder from which libraries can be loaded' >&2; exit "
+            "echo 'scripts need glibc, and a temporary directory from which libraries can be loaded'" + " >&2; exit "
                     + NOT_LOADED);
 
     private static @Nullable Boolean limitsFiles;

@@ -87,9 +87,10 @@ final class ScriptServer extends ProgramServer {
             throw failure(
                     told.equals(ScriptProcess.ENDLESS)
                             ? ENDLESS
-                            : "has waited for " + ScriptProcess.STUCK_AFTER.toSeconds()
-                                    + "s of real time for something that cannot be simulated, such as another process; a program that does"
-                                    + " not use the system's C library, as one in Go, must be compiled to WebAssembly");
+                            : "was blocked for " + ScriptProcess.STUCK_AFTER.toSeconds()
+                                    + "s of real time on something that cannot be simulated, such as another"
+                                    + " process; a program that does not use the system's C library, such as a Go"
+                                    + " program, must be compiled to WebAssembly");
         }
         log.write(process.log());
         output.write(process.output());

@@ -20,8 +20,8 @@ public final class ScriptSystem extends ProgramSystem {
     private static final Option<String> READABLE = Option.text(
             "readable",
             "",
-            "Further files and folders that the program may read, separated by colons. It may always read its own folder, its interpreter and"
-                    + " the folders of the system.");
+            "Additional files and directories that the program may read, separated by colons. It can"
+                    + " always read its own directory, its interpreter and the system directories.");
 
     /** The folder for the files of all runs of this process, which is deleted at its end; null before the first run. */
     private static @Nullable Path work;
@@ -30,9 +30,10 @@ public final class ScriptSystem extends ProgramSystem {
     public ScriptSystem() {
         super(
                 "script",
-                "Servers in Python or another language whose programs begin with the line #!, and native programs that load glibc. "
-                        + PROTOCOL
-                        + " Each is a real process, which has no network and writes only to a folder of its own.");
+                "Servers in Python or another scripting language with a #! line, and native programs"
+                        + " that load glibc. " + PROTOCOL
+                        + " Each server is a real process that has no network access and can write only to its own"
+                        + " directory.");
     }
 
     @Override
@@ -44,8 +45,9 @@ public final class ScriptSystem extends ProgramSystem {
     public @Nullable String doubt(Options options) {
         return libraryName() == null || Sandbox.limitsFiles()
                 ? null
-                : "this Linux has no Landlock, so the script can read and write your files; run only scripts that you trust, or use Linux"
-                        + " 5.13 or later with Landlock enabled";
+                : "this Linux kernel does not support Landlock, so the script can read and write your"
+                        + " files; run only scripts that you trust, or use Linux 5.13 or later with Landlock"
+                        + " enabled";
     }
 
     /** Returns the name of the library for this machine; null if there is none. */
@@ -65,7 +67,7 @@ public final class ScriptSystem extends ProgramSystem {
                 Runtime.getRuntime().addShutdownHook(new Thread(() -> Folders.delete(created)));
                 work = created;
             } catch (IOException full) {
-                throw new UncheckedIOException("cannot create a temporary folder", full);
+                throw new UncheckedIOException("cannot create a temporary directory", full);
             }
         }
         return work;
@@ -101,7 +103,7 @@ public final class ScriptSystem extends ProgramSystem {
         }
         for (Path path : readable(options)) {
             if (Files.notExists(path)) {
-                throw new ProgramException("'readable' names " + path + ", which does not exist");
+                throw new ProgramException("'readable' lists " + path + ", which does not exist");
             }
         }
     }
@@ -117,7 +119,7 @@ public final class ScriptSystem extends ProgramSystem {
         try {
             run = Folders.createIn(work(), "run");
         } catch (IOException full) {
-            throw new UncheckedIOException("cannot create a folder for the servers", full);
+            throw new UncheckedIOException("cannot create a directory for the servers", full);
         }
         return (host, surroundings) -> new ScriptServer(host, sandbox, folder(run, host), surroundings);
     }
@@ -127,7 +129,7 @@ public final class ScriptSystem extends ProgramSystem {
         try {
             return Files.createDirectories(run.resolve(node.name()));
         } catch (IOException full) {
-            throw new UncheckedIOException("cannot create a folder for " + node, full);
+            throw new UncheckedIOException("cannot create a directory for " + node, full);
         }
     }
 }

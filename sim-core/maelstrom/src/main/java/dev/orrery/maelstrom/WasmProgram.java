@@ -50,17 +50,17 @@ record WasmProgram(CompiledClasses classes) {
         try {
             bytes = Files.readAllBytes(file);
         } catch (IOException missing) {
-            throw new ProgramException("the program cannot be read: " + file);
+            throw new ProgramException("cannot read the program: " + file);
         }
         if (!Arrays.equals(MAGIC, Arrays.copyOf(bytes, MAGIC.length))) {
             throw new ProgramException("the program is not WebAssembly: " + file + "; " + BUILD
-                    + " A script needs a first line such as #!/usr/bin/env python3.");
+                    + " A script needs a shebang line such as #!/usr/bin/env python3.");
         }
         CompiledClasses classes;
         try {
             classes = new CompiledClasses(bytes);
         } catch (ChicoryException broken) {
-            throw new ProgramException("the program is damaged, or uses an extension of WebAssembly such as SIMD: "
+            throw new ProgramException("the program is corrupt, or uses a WebAssembly extension such as SIMD: "
                     + file + ": " + broken.getMessage() + "; " + BUILD);
         }
         WasmModule module = classes.module();
@@ -68,8 +68,8 @@ record WasmProgram(CompiledClasses classes) {
                 .filter(needed -> !needed.module().equals(SYSTEM) || !(needed instanceof FunctionImport))
                 .findFirst()
                 .ifPresent(needed -> {
-                    throw new ProgramException("the program needs '" + needed.name() + "' of '" + needed.module()
-                            + "', which is not a part of WASI: " + file + "; " + BUILD);
+                    throw new ProgramException("the program imports '" + needed.name() + "' from '" + needed.module()
+                            + "', which is not part of WASI: " + file + "; " + BUILD);
                 });
         if (module.memorySection().isEmpty()
                 || IntStream.range(0, module.exportSection().exportCount())

@@ -53,19 +53,20 @@ final class WasmServer extends ProgramServer {
         } catch (ChicoryInterruptedException endless) {
             how = ENDLESS;
         } catch (ChicoryException trap) {
-            how = "has crashed: " + trap.getMessage();
+            how = "crashed: " + trap.getMessage();
         } catch (IndexOutOfBoundsException outside) {
-            how = "has crashed: it used an address outside its memory";
+            how = "crashed: out-of-bounds memory access";
         } catch (OutOfMemoryError full) {
             how =
-                    "needs more memory than Java has left; look for data that grows without end, or set JAVA_TOOL_OPTIONS=-Xmx8g";
+                    "needs more memory than the JVM has left; look for data that grows without bound, or"
+                            + " set JAVA_TOOL_OPTIONS=-Xmx8g";
         } catch (RuntimeException | StackOverflowError | LinkageError unexpected) {
-            how = "has crashed: " + unexpected;
+            how = "crashed: " + unexpected;
         }
         calls.flush();
         ending = memory.isExhausted()
                 ? "needs more than " + (WordMemory.MAX_BYTES >> 20)
-                        + " MB of memory; look for data that grows without end"
+                        + " MB of memory; look for data that grows without bound"
                 : how;
     }
 

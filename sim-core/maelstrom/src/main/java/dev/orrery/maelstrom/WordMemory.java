@@ -50,7 +50,7 @@ public final class WordMemory implements Memory {
         initialPages = limits.initialPages();
         maximumPages = Math.min(limits.maximumPages(), MAX_BYTES / PAGE_SIZE);
         if (pages > 0 || grow(initialPages) < 0) {
-            throw new ChicoryException("it needs several memories, or too large a one");
+            throw new ChicoryException("it needs multiple memories, or a memory that is too large");
         }
         return this;
     }
@@ -371,7 +371,7 @@ public final class WordMemory implements Memory {
     @Override
     @SuppressWarnings("removal") // The interface still demands it.
     public int waitOn(int at, long expected, long timeout) {
-        throw new ChicoryException("it waits for another thread, and WASI preview 1 has none");
+        throw new ChicoryException("it waits for another thread, and WASI preview 1 has no threads");
     }
 
     @Override

@@ -245,7 +245,7 @@ public final class Program {
             while (cause.getCause() != null) {
                 cause = cause.getCause();
             }
-            return cause == thrown ? "" : ", because of " + cause;
+            return cause == thrown ? "" : ", caused by " + cause;
         }
     }
 }

@@ -21,26 +21,27 @@ import org.jspecify.annotations.Nullable;
 /** The system {@code program}: servers and clients that are ordinary programs, named in a scenario by their classes. */
 public final class ProgramSystem implements SystemProvider {
     private static final Option<String> MAIN =
-            Option.text("main", "", "The class whose main method is a server, such as com.example.KvServer.");
+            Option.text("main", "", "Main class of the server, such as com.example.KvServer.");
 
     private static final Option<String> ARGUMENTS = Option.text(
             "arguments",
             "",
-            "The arguments of the main method, separated by spaces. {self} stands for the host name of the server, and"
-                    + " {servers} for those of all servers, separated by commas.");
+            "Arguments for the main method, separated by spaces. {self} expands to the server's host"
+                    + " name, and {servers} to a comma-separated list of all servers' host names.");
 
     private static final Option<String> CLIENT = Option.text(
             "client",
             "",
-            "The class that executes the operations of clients: a dev.orrery.programs.ProgramClients.Calls with a"
-                    + " constructor that takes the list of host names.");
+            "Class that executes client operations. It must implement"
+                    + " dev.orrery.programs.ProgramClients.Calls and have a constructor that takes the list of"
+                    + " host names.");
 
     private static final Option<String> INTERLEAVE = Option.choice(
             "interleave",
             "coarse",
             List.of("coarse", "fine"),
-            "When the threads of a server may change: coarse, only when one waits; fine, also between any two accesses to"
-                    + " fields.");
+            "Points at which a server can switch threads: coarse (only when a thread waits) or fine"
+                    + " (also between any two field accesses).");
 
     @Override
     public String name() {
@@ -49,7 +50,7 @@ public final class ProgramSystem implements SystemProvider {
 
     @Override
     public String description() {
-        return "An ordinary Java program with threads and sockets. It needs JDK 21 or later.";
+        return "An unmodified Java application that uses threads and sockets. Requires JDK 21 or later.";
     }
 
     @Override
@@ -63,18 +64,18 @@ public final class ProgramSystem implements SystemProvider {
             String name = options.get(option);
             if (name.isEmpty()) {
                 return "the option '" + option.name()
-                        + "' is missing: the name of a class, such as com.example.KvServer";
+                        + "' is missing: specify a class name, such as com.example.KvServer";
             }
             if (ProgramSystem.class.getClassLoader().getResource(name.replace('.', '/') + ".class") == null) {
                 return "the class " + name
-                        + " is not on the class path; set CLASSPATH to the folder or jar that has it";
+                        + " is not on the class path; set CLASSPATH to the directory or jar that contains it";
             }
         }
         Class<?> client = find(options.get(CLIENT));
         if (client != null && constructor(client) == null) {
             return "the class " + client.getName()
-                    + " must implement dev.orrery.programs.ProgramClients.Calls, and have a"
-                    + " constructor with a java.util.List, which gets the host names of the servers";
+                    + " must implement dev.orrery.programs.ProgramClients.Calls, and have a constructor that takes"
+                    + " a java.util.List of the servers' host names";
         }
         return null;
     }

@@ -26,8 +26,8 @@ final class ProgramSystemTest {
     @Test
     void classThatIsNoClientIsRefused() {
         assertEquals(
-                "the class com.example.KvServer must implement dev.orrery.programs.ProgramClients.Calls, and have a constructor with a"
-                        + " java.util.List, which gets the host names of the servers",
+                "the class com.example.KvServer must implement dev.orrery.programs.ProgramClients.Calls,"
+                        + " and have a constructor that takes a java.util.List of the servers' host names",
                 objection(KvServer.class.getName()));
     }
 }

@@ -64,7 +64,7 @@ public final class Availability implements HistoryCheck {
         if (!first.answered()) {
             return CheckResult.inconclusive(
                     NAME,
-                    "no client was answered after " + heal + ", but clients waited for only "
+                    "no client got a response after " + heal + ", but clients waited for only "
                             + Durations.brief(first.length()) + " of the " + allowed());
         }
         List<Outage> later = outages.subList(1, outages.size());
@@ -72,10 +72,12 @@ public final class Availability implements HistoryCheck {
         return CheckResult.pass(
                 NAME,
                 (isQuiet
-                                ? "the first request after " + heal + " was answered within "
-                                        + Durations.brief(first.length())
-                                : "the first answer came " + Durations.brief(first.to() - healedAt) + " after " + heal)
-                        + ", the others at most " + Durations.brief(Outages.longest(later)) + " apart; "
+                                ? "the first request after " + heal + " got a response "
+                                        + (first.length() == 0
+                                                ? "immediately"
+                                                : "within " + Durations.brief(first.length()))
+                                : "the first response arrived " + Durations.brief(first.to() - healedAt) + " after " + heal)
+                        + ", and later responses at most " + Durations.brief(Outages.longest(later)) + " apart; "
                         + allowed());
     }
 
@@ -83,8 +85,9 @@ public final class Availability implements HistoryCheck {
         String why = reason.between(outage.from(), outage.to());
         return CheckResult.fail(
                 NAME,
-                "no client was answered from " + Durations.format(outage.from()) + " to "
-                        + Durations.format(outage.to()) + (outage.answered() ? "" : " (then clients stopped waiting)")
+                "no client got a response from " + Durations.format(outage.from()) + " to "
+                        + Durations.format(outage.to())
+                        + (outage.answered() ? "" : " (then clients stopped waiting)")
                         + ", which is longer than the " + allowed() + " after the heal at "
                         + Durations.format(healedAt) + ": " + (why == null ? "the system gives no reason" : why),
                 oldestWaiting(outage, history));

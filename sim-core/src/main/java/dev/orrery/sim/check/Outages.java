@@ -72,7 +72,7 @@ public final class Outages {
     public static List<Outage> between(List<Operation> operations, long from, long to) {
         if (from < 0 || to < from) {
             throw new IllegalArgumentException(
-                    "the end " + to + " is before the beginning " + from + ", or one is negative");
+                    "the end " + to + " is before the start " + from + ", or one of them is negative");
         }
         return new Outages().sweep(operations, from, to);
     }

@@ -26,21 +26,21 @@ public record SearchBudget(long steps, long bytes, String moreSteps, String more
 
     /** The beginning of a message when the steps were spent. */
     public String stepsSpent() {
-        return "the budget of " + steps + " steps was spent";
+        return "the budget of " + steps + " steps was exhausted";
     }
 
     /** The beginning of a message when the memory was spent. */
     public String bytesSpent() {
-        return "the search's memory of " + (bytes >> 20) + " MB was spent";
+        return "the search reached its memory limit of " + (bytes >> 20) + " MB";
     }
 
     /** The advice when the steps were spent. */
     public String adviceForSteps() {
-        return "More steps may decide it" + (moreSteps.isEmpty() ? "" : ": " + moreSteps);
+        return "A larger step budget may give a verdict" + (moreSteps.isEmpty() ? "" : ": " + moreSteps);
     }
 
     /** The advice when the memory was spent; empty if there is none. */
     public String adviceForBytes() {
-        return moreBytes.isEmpty() ? "" : "More memory may decide it: " + moreBytes;
+        return moreBytes.isEmpty() ? "" : "More memory may give a verdict: " + moreBytes;
     }
 }

@@ -23,11 +23,11 @@ public record CpuConfig(
     /** Checks the numbers, and copies the map. */
     public CpuConfig {
         if (cores < 1 || cores > MAX_CORES) {
-            throw new IllegalArgumentException("number of cores must be from 1 to " + MAX_CORES + ", not " + cores);
+            throw new IllegalArgumentException("core count must be from 1 to " + MAX_CORES + ", not " + cores);
         }
         if (perKilobyteNanos < 0) {
             throw new IllegalArgumentException(
-                    "time for a kilobyte must be at least 0 ns, but is " + perKilobyteNanos + " ns");
+                    "time per kilobyte must be at least 0 ns, but is " + perKilobyteNanos + " ns");
         }
         if (queue < 1) {
             throw new IllegalArgumentException("queue must have room for at least 1 message, not " + queue);

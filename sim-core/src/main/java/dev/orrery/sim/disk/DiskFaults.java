@@ -33,7 +33,7 @@ public final class DiskFaults {
      */
     public void slow(long percent) {
         if (percent < 1) {
-            throw new IllegalArgumentException("latency must be at least 1 percent of the usual one, not " + percent);
+            throw new IllegalArgumentException("latency must be at least 1 percent of the normal latency, not " + percent);
         }
         boolean faster = percent < this.percent;
         this.percent = percent;

@@ -214,7 +214,7 @@ public final class WriteAheadLog {
 
     private void requireWhole() {
         if (damaged) {
-            throw new IllegalStateException(file + " is damaged: rewrite it before anything else");
+            throw new IllegalStateException(file + " is corrupt: rewrite it before you use it");
         }
     }
 

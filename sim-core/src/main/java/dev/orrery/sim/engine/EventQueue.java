@@ -259,7 +259,7 @@ public final class EventQueue {
             return freeSlots[--freeCount];
         }
         if (usedSlots == MAX_PENDING) {
-            throw new IllegalStateException("too many pending events: at most " + MAX_PENDING + " are possible");
+            throw new IllegalStateException("too many pending events: the maximum is " + MAX_PENDING);
         }
         if (usedSlots == payloads.length) {
             payloads = Arrays.copyOf(payloads, 2 * usedSlots);

@@ -122,7 +122,8 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
                                         * servers.stream()
                                                 .filter(Server::member)
                                                 .count()
-                ? Optional.of("the ratio for " + item + " depends on chance, because the stored replicas number only "
+                ? Optional.of("the ratio for " + item
+                        + " is dominated by chance, because the number of stored replicas is only "
                         + stored)
                 : Optional.empty();
     }

@@ -25,7 +25,7 @@ public record Bounds(
     /** Checks that no bound is negative. */
     public Bounds {
         if (depth < 0 || crashes < 0 || drops < 0 || duplicates < 0 || timers < 0 || maxStates < 1) {
-            throw new IllegalArgumentException("a bound must not be negative, and 'maxStates' must be at least 1");
+            throw new IllegalArgumentException("bounds must not be negative, and 'maxStates' must be at least 1");
         }
         states = Collections.unmodifiableMap(new LinkedHashMap<>(states));
     }

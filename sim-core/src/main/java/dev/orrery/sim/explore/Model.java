@@ -27,7 +27,8 @@ public record Model(
         invariants = List.copyOf(invariants);
         alike = alike.stream().map(List::copyOf).toList();
         if (nodes.isEmpty() || servers > nodes.size() || nodes.size() > MAX_NODES) {
-            throw new IllegalArgumentException("a model must have 1 to " + MAX_NODES + " nodes, servers among them");
+            throw new IllegalArgumentException("a model must have 1 to " + MAX_NODES
+                    + " nodes, including at least one server");
         }
     }
 

@@ -48,7 +48,7 @@ public sealed interface Step {
     static Step parse(String text) {
         if (!text.matches("(deliver|duplicate|drop|crash) [0-9]{1,9}|fire [0-9]{1,9} [0-9]{1,9} .+")) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is not a step: write one such as 'deliver 3', 'crash 0' or 'fire 0 0 election'");
+                    "'" + text + "' is not a step: use a step such as 'deliver 3', 'crash 0' or 'fire 0 0 election'");
         }
         String[] words = text.split(" ", 4);
         int subject = Integer.parseInt(words[1]);

@@ -17,8 +17,8 @@ public record Budget(int wiped, int damaged, int lost) {
 
     /** Creates a budget after checking its numbers. */
     public Budget {
-        require(wiped >= 0, "a number of wiped servers is at least 0, not " + wiped);
-        require(damaged >= -1, "a number of damaged servers is at least 0, not " + damaged);
-        require(lost >= -1, "a number of lost servers is at least 0, not " + lost);
+        require(wiped >= 0, "the number of wiped servers must be at least 0, not " + wiped);
+        require(damaged >= -1, "the number of damaged servers must be at least 0, not " + damaged);
+        require(lost >= -1, "the number of lost servers must be at least 0, not " + lost);
     }
 }

@@ -71,7 +71,7 @@ public sealed interface ClockFault extends FaultAction {
     record Drift(long ppm) implements ClockFault {
         /** Creates a fault after checking the drift. */
         public Drift {
-            between(-500_000, 1_000_000, "a drift in ppm", ppm);
+            between(-500_000, 1_000_000, "the drift in ppm", ppm);
             require(ppm != 0, "drift must not be 0ppm");
         }
 

@@ -152,7 +152,7 @@ public sealed interface DiskFault extends FaultAction {
     record BitRot(int bits, @Nullable String file) implements DiskFault {
         /** Creates a fault after checking the number of bits. */
         public BitRot {
-            between(1, 1_000_000, "a number of bits", bits);
+            between(1, 1_000_000, "the number of bits", bits);
         }
 
         @Override
@@ -181,8 +181,8 @@ public sealed interface DiskFault extends FaultAction {
                     .distinct()
                     .sorted()
                     .collect(Collectors.joining(", "));
-            return choices.refuse("no synced byte to rot" + (file == null ? "" : " in " + file) + " on " + target
-                    + (files.isEmpty() ? "; no server has any" : "; servers have some in " + files));
+            return choices.refuse("no synced bytes to corrupt" + (file == null ? "" : " in " + file) + " on " + target
+                    + (files.isEmpty() ? "; no server has any" : "; servers have synced bytes in " + files));
         }
     }
 

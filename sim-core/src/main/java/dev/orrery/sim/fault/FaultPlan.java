@@ -25,7 +25,7 @@ public record FaultPlan(
         for (PlannedFault planned : faults) {
             require(
                     heal == null || !(planned.timing() instanceof Timing.At at) || at.time() <= heal.at(),
-                    "a " + planned.fault().kind() + " is planned for a time after the heal");
+                    "a " + planned.fault().kind() + " is scheduled after the heal");
         }
     }
 }

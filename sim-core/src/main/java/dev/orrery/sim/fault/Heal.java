@@ -19,8 +19,8 @@ public record Heal(long at, List<String> core, long convergeWithin) {
 
     /** Creates a heal after checking its numbers. */
     public Heal {
-        notNegative("the time of the heal", at);
+        notNegative("the heal time", at);
         core = List.copyOf(core);
-        someTime("the time to converge within", convergeWithin);
+        someTime("the convergence time", convergeWithin);
     }
 }

@@ -161,6 +161,6 @@ public sealed interface MembershipFault extends FaultAction {
     }
 
     private static void checkName(@Nullable String name) {
-        require(name == null || !name.isBlank(), "the name of a node must not be empty");
+        require(name == null || !name.isBlank(), "a node name must not be empty");
     }
 }

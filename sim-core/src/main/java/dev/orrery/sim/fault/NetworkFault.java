@@ -64,15 +64,15 @@ public sealed interface NetworkFault extends Fault {
             require(
                     (shape == Shape.GROUPS) != groups.isEmpty(),
                     shape == Shape.GROUPS
-                            ? "the shape groups needs at least one group"
-                            : "only the shape groups takes groups");
-            require(groups.stream().noneMatch(List::isEmpty), "a group of a partition names at least one node");
+                            ? "the shape 'groups' needs at least one group"
+                            : "only the shape 'groups' accepts groups");
+            require(groups.stream().noneMatch(List::isEmpty), "each group of a partition must contain at least one node");
             require(
                     shape != Shape.ZONE || target.zone() != null,
-                    "the shape zone needs a target with a zone to cut off");
+                    "the shape 'zone' needs a target that specifies the zone to partition");
             require(
                     shape != Shape.MAJORITIES_RING || direction == Direction.BOTH,
-                    "the direction of a majorities-ring must be both, because no side is cut off");
+                    "the direction of a majorities-ring must be 'both', because it has no isolated side");
         }
 
         /** Creates a partition that drops messages in both directions. */

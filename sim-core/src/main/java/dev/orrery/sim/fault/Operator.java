@@ -129,7 +129,7 @@ final class Operator {
             int all = refusals + (latest == null ? 0 : 1);
             return all == 0
                     ? "no server acted on " + name + " " + subject
-                    : name + " " + subject + " was refused " + Counted.times(all) + ": "
+                    : name + " " + subject + " was rejected " + Counted.times(all) + ": "
                             + (latest == null ? reason : latest);
         }
     }

@@ -17,9 +17,9 @@ public record PlannedFault(
         Fault fault, Timing timing, @Nullable DurationRange length) {
     /** Creates a planned fault after checking that its parts are consistent. */
     public PlannedFault {
-        require(length == null || fault.lasts(), fault.kind() + " happens at once and takes no length");
+        require(length == null || fault.lasts(), fault.kind() + " is instantaneous and cannot have a duration");
         require(
                 !fault.target().reporter() || timing instanceof Timing.When,
-                "only a fault that waits for a report can hit the reporter");
+                "only a fault that is triggered by a report can target the reporter");
     }
 }

@@ -158,7 +158,7 @@ public sealed interface ProcessFault extends FaultAction {
             Behaviour kill = behaviour(
                             "kill", " killed" + when + loss, moment, (fault, node) -> fault.simulation.kill(node, disk))
                     .watched(fault -> fault.ineffectiveIf(() -> moment != null && fault.armed == fault.nodes.size()
-                            ? Resolved.names(fault.nodes) + " never reached the moment "
+                            ? Resolved.names(fault.nodes) + " never reached the crash point "
                                     + moment.name().toLowerCase(Locale.ROOT).replace('_', '-')
                             : null));
             return disk == CrashPolicy.WIPE ? kill.damaging(Degree.WIPED) : kill;
@@ -224,7 +224,7 @@ public sealed interface ProcessFault extends FaultAction {
         /** Creates a fault after checking its numbers. */
         public Slow {
             between(2, 1_000_000, "a factor", factor);
-            between(1, 1_000_000_000L, "the cost of a handler in nanoseconds", cost);
+            between(1, 1_000_000_000L, "the handler cost in nanoseconds", cost);
         }
 
         @Override

@@ -45,12 +45,12 @@ public record Target(
         nodes = List.copyOf(nodes);
         int selectors =
                 (nodes.isEmpty() ? 0 : 1) + (zone == null ? 0 : 1) + (role == null ? 0 : 1) + (reporter ? 1 : 0);
-        require(selectors <= 1, "a target names nodes, a zone, a role or the reporter, not more than one of them");
-        require(nodes.stream().distinct().count() == nodes.size(), "a target names each node once, not " + nodes);
+        require(selectors <= 1, "a target must specify only one of nodes, a zone, a role or the reporter");
+        require(nodes.stream().distinct().count() == nodes.size(), "a target must list each node only once, not " + nodes);
         switch (mode) {
-            case FIXED -> require(value >= 1, "the mode fixed needs a value of at least 1, not " + value);
-            case FIXED_PERCENT -> between(0, 100, "the value of the mode fixed-percent", value);
-            case ONE, ALL, MINORITY, MAJORITY -> require(value == 0, "only fixed and fixed-percent take a value");
+            case FIXED -> require(value >= 1, "the mode 'fixed' needs a value of at least 1, not " + value);
+            case FIXED_PERCENT -> between(0, 100, "the value of the mode 'fixed-percent'", value);
+            case ONE, ALL, MINORITY, MAJORITY -> require(value == 0, "only the modes 'fixed' and 'fixed-percent' take a value");
         }
     }
 

@@ -36,8 +36,8 @@ public sealed interface Timing {
         /** Creates a timing after checking the numbers. */
         public Every {
             someTime("a period", period.min());
-            notNegative("a first time", first);
-            between(1, WITHOUT_END, "a number of times", times);
+            notNegative("the start time", first);
+            between(1, WITHOUT_END, "the repeat count", times);
         }
 
         /** Creates an unlimited repetition that begins after one period, the longest of its range. */
@@ -54,7 +54,7 @@ public sealed interface Timing {
     record When(Trigger trigger) implements Timing {
         /** Creates a timing after checking that there is a trigger. */
         public When {
-            require(trigger != null, "when needs a trigger");
+            require(trigger != null, "'when' needs a trigger");
         }
     }
 }

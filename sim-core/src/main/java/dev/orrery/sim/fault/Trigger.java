@@ -35,14 +35,14 @@ public record Trigger(Source source, String name, @Nullable Condition condition,
 
     /** Creates a trigger after checking its parameters. */
     public Trigger {
-        require(!name.isBlank(), "a trigger names what to wait for");
+        require(!name.isBlank(), "a trigger must specify what to wait for");
         require(source != Source.ROLE || condition == null, "a role has no number to compare");
         require(
                 source != Source.EVENT
                         || condition == null
                         || !condition.field().isEmpty(),
-                "a condition on an event names the field to compare");
-        between(1, Long.MAX_VALUE, "a number of times", times);
+                "a condition on an event must specify the field to compare");
+        between(1, Long.MAX_VALUE, "the occurrence count", times);
     }
 
     /** Returns a trigger that fires once, at the first note with a name. */

@@ -111,7 +111,7 @@ final class EdnParser {
         goPastTag();
         requireMore("a value is expected");
         if (++depth > MAX_DEPTH) {
-            throw error(at, "values are nested more than " + MAX_DEPTH + " deep");
+            throw error(at, "values are nested more than " + MAX_DEPTH + " levels deep");
         }
         int start = at;
         char c = text.charAt(at);
@@ -123,7 +123,7 @@ final class EdnParser {
             case '#' -> text.startsWith("#:", at) ? map(goPastNamespace()) : text.startsWith("##", at) ? word() : set();
             case ':' -> keyword();
             case '\\' -> character();
-            case ']', ')', '}' -> throw error(start, "'" + c + "' closes nothing");
+            case ']', ')', '}' -> throw error(start, "unmatched '" + c + "'");
             default -> wordValue();
         };
         depth--;
@@ -148,7 +148,7 @@ final class EdnParser {
             }
             string.append(c == '\\' ? escaped(at - 1) : c);
         }
-        throw error(start, "a string is never closed");
+        throw error(start, "unterminated string");
     }
 
     private char escaped(int start) throws UnreadableHistoryException {
@@ -191,7 +191,7 @@ final class EdnParser {
     private Map<@Nullable Object, @Nullable Object> map(@Nullable String namespace) throws UnreadableHistoryException {
         int start = at;
         if (!goPast('{')) {
-            throw error(start, "a map is expected after the namespace of its keys");
+            throw error(start, "expected a map after the namespace prefix");
         }
         Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
         while (!goPast('}')) {
@@ -199,7 +199,7 @@ final class EdnParser {
             int place = at;
             Object key = qualified(value(), namespace);
             if (map.containsKey(key)) {
-                throw error(place, "the map has this key twice");
+                throw error(place, "duplicate key in map");
             }
             if (place() < end && text.charAt(at) == '}') {
                 throw error(place, "the key has no value");
@@ -224,7 +224,7 @@ final class EdnParser {
     private Set<@Nullable Object> set() throws UnreadableHistoryException {
         int start = at++;
         if (at == end || text.charAt(at) != '{') {
-            throw error(start, "'#' begins neither a set nor a tag");
+            throw error(start, "'#' must start a set or a tag");
         }
         at++;
         Set<@Nullable Object> set = new LinkedHashSet<>();
@@ -232,7 +232,7 @@ final class EdnParser {
             requireClosed(start);
             int place = at;
             if (!set.add(value())) {
-                throw error(place, "the set has this element twice");
+                throw error(place, "duplicate element in set");
             }
         }
         return Collections.unmodifiableSet(set);
@@ -368,7 +368,7 @@ final class EdnParser {
 
     private void requireMore(String otherwise) throws UnreadableHistoryException {
         if (at == end) {
-            throw error(at, "the text ends where " + otherwise);
+            throw error(at, "the input ends where " + otherwise);
         }
     }
 

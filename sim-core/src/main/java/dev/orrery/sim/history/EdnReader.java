@@ -72,7 +72,8 @@ public final class EdnReader {
             if ((inVector && parser.goPast(']')) || (inList && parser.goPast(')'))) {
                 if (!parser.atEnd()) {
                     throw parser.error(
-                            parser.place(), "something follows the " + (inVector ? "vector" : "list") + " of events");
+                            parser.place(), "unexpected text after the " + (inVector ? "vector" : "list")
+                                    + " of events");
                 }
                 return events;
             }
@@ -95,7 +96,7 @@ public final class EdnReader {
             }
         }
         if (!parser.goPast(']') || !event.has("f")) {
-            throw parser.error(start, "an event is a map, in braces, or a vector [process type f value]");
+            throw parser.error(start, "an event must be a map in braces, or a vector [process type f value]");
         }
         latest = event;
         return event;
@@ -111,7 +112,7 @@ public final class EdnReader {
         int start = parser.place();
         parser.goPastNamespace();
         if (!parser.goPast('{')) {
-            throw parser.error(timePlace, "an event is a map, in braces");
+            throw parser.error(timePlace, "an event must be a map in braces");
         }
         RecordedEvent event = new RecordedEvent(start, latest);
         while (!parser.goPast('}')) {
@@ -120,7 +121,7 @@ public final class EdnReader {
             }
             int keyPlace = parser.place();
             if (!(parser.value() instanceof Keyword key)) {
-                throw parser.error(keyPlace, "the keys of an event are keywords, such as :type");
+                throw parser.error(keyPlace, "the keys of an event must be keywords, such as :type");
             }
             int place = parser.place();
             if (parser.goPast('}')) {

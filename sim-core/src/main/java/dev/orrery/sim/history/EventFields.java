@@ -227,7 +227,8 @@ final class EventFields {
                 if (event.has(other)) {
                     throw text.error(
                             event.placeOf(other),
-                            "this event has '" + other + "', but others have '" + field(role) + "'; use one name");
+                            "this event has '" + other + "', but others have '" + field(role)
+                                    + "'; use the same name in all events");
                 }
             }
         }

@@ -82,7 +82,8 @@ record EventFiles(List<RecordedEvent> events, boolean hasClock, Reading reading)
                 if (time.isEmpty() && !recorded.isEmpty()) {
                     throw text.error(
                             recorded.get(0).place(),
-                            "the events of this file have no times, so they cannot be joined with those of other files");
+                            "the events in this file have no timestamps, so they cannot be merged with"
+                                    + " other files");
                 }
                 separateProcesses(file, events);
             }
@@ -118,7 +119,8 @@ record EventFiles(List<RecordedEvent> events, boolean hasClock, Reading reading)
             if ((since1970 && isRelative) || (isUnknown && scales.size() > 1)) {
                 throw text.error(
                         text.files().get(text.files().size() - 1).begin(),
-                        "the times of the files cannot be compared: some count from 1970, or their unit is unknown");
+                        "the files' timestamps cannot be compared: only some count from 1970, or their"
+                                + " unit is unknown");
             }
         }
 

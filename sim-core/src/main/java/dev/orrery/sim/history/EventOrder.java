@@ -49,7 +49,8 @@ final class EventOrder {
                 throw text.error(
                         sorted.get(i).placeOf(INDEX),
                         "the index " + index(sorted.get(i))
-                                + " repeats, as in joined logs, and there are no times to order" + " the events");
+                                + " occurs more than once, as in merged logs, and there are no timestamps to order"
+                                + " the events");
             }
         }
         requireConsistentTimes(text, sorted);
@@ -77,8 +78,8 @@ final class EventOrder {
             if (before != null && compare(time, before) < 0) {
                 throw text.error(
                         event.placeOf(EventTimes.FIELD),
-                        "by :index this operation began after another one had ended, but by its time it ended before that"
-                                + " one began; remove the field that is wrong");
+                        "by :index this operation started after another one had ended, but by timestamp"
+                                + " it ended before that one started; remove the incorrect field");
             }
             Number begin = beginOfOpen.remove(process);
             latestBegin = begin != null && compare(begin, latestBegin) > 0 ? begin : latestBegin;
@@ -172,9 +173,9 @@ final class EventOrder {
         if (last != null && invocation && compare(time, last.time()) < 0) {
             throw text.error(
                     event.placeOf("time"),
-                    "process " + EdnWriter.plainText(process) + " begins an operation at " + time
+                    "process " + EdnWriter.plainText(process) + " starts an operation at " + time
                             + ", before its last event at " + last.time()
-                            + "; give each client a :process of its own, or each event an :index");
+                            + "; give each client its own :process, or each event an :index");
         }
         ofProcess.add(new Timed(
                 event,

@@ -71,7 +71,7 @@ final class EventTimes {
                             event.placeOf(FIELD),
                             ":" + name
                                     + (dates
-                                            ? " is not a date, unlike those of other events"
+                                            ? " is not a date, although it is in other events"
                                             : " is not a number of nanoseconds"));
                 }
                 fractions |= time instanceof BigDecimal;
@@ -128,7 +128,7 @@ final class EventTimes {
         if (different != null && common != null) {
             throw text.error(
                     different.placeOf(FIELD),
-                    "this " + name + " is in another unit than the first one, which is in " + common);
+                    "this " + name + " uses a different unit than the first one, which is in " + common);
         }
         // Integers of this size in Jepsen's field are nanoseconds in the second second of a run.
         boolean isRelative = "s".equals(common) && name.equals(FIELD) && !fractions;

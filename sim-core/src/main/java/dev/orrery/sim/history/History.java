@@ -268,7 +268,7 @@ public final class History {
         }
         requireName(f);
         if (intendedAt < 0 || intendedAt > at) {
-            throw refused("an operation invoked at " + at + " cannot be intended for " + intendedAt);
+            throw refused("an operation invoked at " + at + " cannot have the intended time " + intendedAt);
         }
         requireNotBefore(at);
         requireFree(process);
@@ -344,7 +344,7 @@ public final class History {
      */
     public void tookEffect(int operation, long place) {
         if (place < 0) {
-            throw new IllegalArgumentException("the place of an operation must not be negative: " + place);
+            throw new IllegalArgumentException("the position of an operation must not be negative: " + place);
         }
         if (get(operation).index() >= places.length) {
             int before = places.length;
@@ -454,7 +454,7 @@ public final class History {
 
     private void requireNotBefore(long at) {
         if (at < lastAt) {
-            throw refused("time " + at + " is before " + lastAt + ", which was appended already");
+            throw refused("time " + at + " is before " + lastAt + ", which has already been appended");
         }
     }
 
@@ -465,7 +465,7 @@ public final class History {
             isName &= (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
         }
         if (!isName) {
-            throw refused("'" + f + "' is not a name of lower-case letters, digits and hyphens");
+            throw refused("'" + f + "' must consist of lower-case letters, digits and hyphens");
         }
     }
 

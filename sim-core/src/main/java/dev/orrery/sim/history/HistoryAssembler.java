@@ -304,8 +304,9 @@ public final class HistoryAssembler {
         if (candidates.size() > 1) {
             throw text.error(
                     event.place(),
-                    candidates.size() + " operations " + f
-                            + " are open, and the event has no :process to tell which of them" + " it completes");
+                    candidates.size() + " " + f
+                            + " operations are open, and the event has no :process to identify which one it"
+                            + " completes");
         }
         if (candidates.isEmpty()) {
             throw text.error(event.place(), "no " + f + " is open, and the event has no :process");
@@ -331,7 +332,7 @@ public final class HistoryAssembler {
             }
             throw text.error(
                     event.placeOf(isApart ? JepsenEvent.ANSWER : "value"),
-                    "a cas answers true or false, not " + EdnWriter.text(value));
+                    "a cas must return true or false, not " + EdnWriter.text(value));
         }
         if (isApart) {
             return value;
@@ -382,7 +383,7 @@ public final class HistoryAssembler {
         if (event.get(name) instanceof Long number && number >= 0) {
             return number;
         }
-        throw text.error(event.placeOf(name), ":" + name + " is not a number of at least 0");
+        throw text.error(event.placeOf(name), ":" + name + " is not a non-negative number");
     }
 
     private static String who(RecordedEvent event) {

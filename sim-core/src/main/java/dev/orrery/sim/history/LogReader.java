@@ -88,8 +88,9 @@ public final class LogReader {
             } else if (BEGUN.matcher(text).region(start, end).matches()) {
                 throw source.error(
                         start,
-                        "an event is process, :invoke, :ok, :fail or :info, :operation and value, with tabs between; the process"
-                                + " is a number, or a keyword such as :nemesis");
+                        "an event must consist of tab-separated fields: process, type (:invoke, :ok,"
+                                + " :fail or :info), :operation and value; the process is a number, or a keyword"
+                                + " such as :nemesis");
             }
             start = lineEnd + 1;
         }
@@ -140,7 +141,8 @@ public final class LogReader {
         if (next < end && !mayHaveError && !(certain && inColumns && valueEnd == columnEnd)) {
             throw source.error(
                     next,
-                    "one value is expected after :" + event.word("f") + "; put a text of several words in quotes");
+                    "expected one value after :" + event.word("f")
+                            + "; put quotes around a string that contains spaces");
         }
         if (next < end) {
             event.add("error", error(next, end), next);

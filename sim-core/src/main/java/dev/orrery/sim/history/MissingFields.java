@@ -83,7 +83,8 @@ final class MissingFields {
                 if (ignored.contains(name) && !elsewhere.contains(name)) {
                     throw text.error(
                             event.placeOf(name),
-                            "no " + first.word("f") + " has a value; if it is '" + name + "', call this field 'value'");
+                            "no " + first.word("f") + " has a value; if the value is in '" + name
+                                    + "', rename that field to 'value'");
                 }
             }
         }
@@ -120,8 +121,8 @@ final class MissingFields {
             if (looksLikeTime && decreased != null) {
                 throw text.error(
                         decreased.placeOf(name),
-                        "these seem to be joined logs, but their events have no known time; if it is '" + name
-                                + "', call this field 'time'");
+                        "these look like merged logs, but their events have no recognized timestamp; if"
+                                + " it is in '" + name + "', rename that field to 'time'");
             }
         }
     }

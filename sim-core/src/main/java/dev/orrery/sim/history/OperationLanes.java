@@ -99,7 +99,7 @@ final class OperationLanes {
             }
             Object end = operation.size() > 1 ? time(operation.get(1)) : NEVER;
             if (end instanceof Number time && EventOrder.compare(time, start) < 0) {
-                throw text.error(operation.get(1).placeOf(EventTimes.FIELD), "the operation ends before it begins");
+                throw text.error(operation.get(1).placeOf(EventTimes.FIELD), "the operation ends before it starts");
             }
             if (lane == ends.size()) {
                 ends.add(end);

@@ -35,11 +35,11 @@ public record Reading(
         if (!time.isEmpty()) {
             parts.add(from("time", time) + scale());
         } else if (order.isEmpty()) {
-            parts.add("order of the text (no times)");
+            parts.add("file order (no timestamps)");
         }
         parts.add(process.isEmpty() ? "no process" : from("process", process));
         parts.add(operation.isEmpty() ? "no operation names" : from("operation", operation));
-        parts.add(answer.isEmpty() ? "no answers" : from("answer", answer));
+        parts.add(answer.isEmpty() ? "no responses" : from("response", answer));
         String rest = ignored.size() > MAX_NAMED ? " and " + (ignored.size() - MAX_NAMED) + " more" : "";
         return String.join(", ", parts)
                 + (ignored.isEmpty()
@@ -53,7 +53,7 @@ public record Reading(
 
     private String scale() {
         return switch (unit) {
-            case "" -> " in an unknown unit, so only compared";
+            case "" -> " in an unknown unit (used only for ordering)";
             case "date" -> " as a date";
             default -> time.endsWith(unit) ? "" : " in " + unit;
         };

@@ -71,7 +71,7 @@ final class RecordedProcesses {
         if (name instanceof Long process && process >= 0 && process <= Integer.MAX_VALUE) {
             return process.intValue();
         }
-        throw text.error(event.placeOf("process"), "a process is a number from 0 to " + Integer.MAX_VALUE);
+        throw text.error(event.placeOf("process"), "a process must be a number from 0 to " + Integer.MAX_VALUE);
     }
 
     /** Returns the name of the client to which an event belongs. */

@@ -87,8 +87,9 @@ final class RequestLog {
             if (!AMBIGUOUS.contains(name)) {
                 throw text.error(
                         other.placeOf(column),
-                        "this " + column + " is not a known outcome; write ok, fail, timeout, true, false or an HTTP"
-                                + " status, or rename the column to ignore it");
+                        "this " + column
+                                + " is not a known outcome; use ok, fail, timeout, true, false or an HTTP status,"
+                                + " or rename the column to ignore it");
             }
         }
         return null;

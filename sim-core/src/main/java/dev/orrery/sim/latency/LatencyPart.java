@@ -5,10 +5,10 @@ public enum LatencyPart {
     CLIENT_QUEUE("client queue", "The request was due, but its client was busy or had no connection."),
     NETWORK("network", "Messages were in transit, or held back by a link."),
     CPU_QUEUE("CPU queue", "Messages waited for a free core, or for a slow server."),
-    CPU_SERVICE("CPU service", "A core worked on a message."),
+    CPU_SERVICE("CPU service", "A core was processing a message."),
     DISK("disk", "Reads, writes and syncs ran, or waited for earlier ones."),
     LEADER_OR_LOCK(
-            "leader or lock", "The request waited until its leader was elected, or for a lock that others held."),
+            "leader or lock", "The request waited for a leader election, or for a lock that another client held."),
     RETRIES("retries", "Attempts that failed, timed out or were redirected, and the backoff after them."),
     TIMERS("timers", "A process waited for its own timer, such as a heartbeat, a commit wait or the client's work."),
     PAUSE("pause", "A process on the path was paused."),

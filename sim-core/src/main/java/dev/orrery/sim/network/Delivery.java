@@ -34,7 +34,7 @@ public record Delivery(
             throw new IllegalArgumentException("delay must not be negative");
         }
         if (after == null && again != null) {
-            throw new IllegalArgumentException("a lost message cannot arrive a second time");
+            throw new IllegalArgumentException("a lost message cannot be duplicated");
         }
     }
 

@@ -136,7 +136,7 @@ public sealed interface LinkCondition {
     record Late(Distribution by, long jitter) implements Impairment {
         /** Creates a condition after checking the jitter. */
         public Late {
-            check(jitter >= 0, "a jitter must be at least 0, not " + Durations.format(jitter));
+            check(jitter >= 0, "jitter must be at least 0, not " + Durations.format(jitter));
         }
 
         @Override
@@ -164,8 +164,8 @@ public sealed interface LinkCondition {
 
         /** Creates a condition after checking its numbers. */
         public Narrow {
-            check(rate >= 1 && rate <= 1L << 40, "a rate must be from 1 to 2^40 bytes per second, not " + rate);
-            check(queue >= 0 && queue <= 1L << 40, "a queue must be from 0 to 2^40 bytes, not " + queue);
+            check(rate >= 1 && rate <= 1L << 40, "rate must be from 1 to 2^40 bytes per second, not " + rate);
+            check(queue >= 0 && queue <= 1L << 40, "queue size must be from 0 to 2^40 bytes, not " + queue);
         }
 
         @Override

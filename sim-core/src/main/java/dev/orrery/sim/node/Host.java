@@ -104,7 +104,7 @@ public interface Host {
      * @throws UnsupportedOperationException if this host cannot boot a process again, which is the default
      */
     default void exit(long restartNanos) {
-        throw new UnsupportedOperationException("this host cannot boot a process again");
+        throw new UnsupportedOperationException("this host cannot restart a process");
     }
 
     /**

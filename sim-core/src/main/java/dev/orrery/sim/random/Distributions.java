@@ -64,7 +64,7 @@ final class Distributions {
 
         Normal {
             Parameters.atLeast(0, "a mean", middle);
-            Parameters.atLeast(0, "a standard deviation", stddev);
+            Parameters.atLeast(0, "the standard deviation", stddev);
         }
 
         @Override
@@ -173,8 +173,8 @@ final class Distributions {
 
     record Bimodal(long fast, long slow, Probability slowShare) implements Distribution {
         Bimodal {
-            Parameters.atLeast(0, "a fast value", fast);
-            Parameters.inOrder("a fast value", fast, "the slow one", slow);
+            Parameters.atLeast(0, "the fast value", fast);
+            Parameters.inOrder("the fast value", fast, "the slow value", slow);
         }
 
         @Override
@@ -203,11 +203,11 @@ final class Distributions {
         Empirical(long... quantiles) {
             this.quantiles = quantiles.clone();
             if (quantiles.length == 0) {
-                throw new IllegalArgumentException("an empirical distribution has at least one quantile");
+                throw new IllegalArgumentException("an empirical distribution needs at least one quantile");
             }
             Parameters.atLeast(0, "a quantile", quantiles[0]);
             for (int i = 1; i < quantiles.length; i++) {
-                Parameters.inOrder("a quantile", quantiles[i - 1], "the next one", quantiles[i]);
+                Parameters.inOrder("a quantile", quantiles[i - 1], "the next quantile", quantiles[i]);
             }
         }
 

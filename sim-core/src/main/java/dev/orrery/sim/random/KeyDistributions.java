@@ -12,7 +12,7 @@ final class KeyDistributions {
 
     record Uniform(int count) implements KeyDistribution {
         Uniform {
-            Parameters.atLeast(1, "a count of keys", count);
+            Parameters.atLeast(1, "the key count", count);
         }
 
         @Override
@@ -42,8 +42,8 @@ final class KeyDistributions {
         }
 
         static Zipfian of(int count) {
-            Parameters.atLeast(1, "a count of keys", count);
-            Parameters.inOrder("a count of keys", count, "the maximum for a distribution by rank", MAX_RANKED_KEYS);
+            Parameters.atLeast(1, "the key count", count);
+            Parameters.inOrder("the key count", count, "the maximum for a rank-based distribution", MAX_RANKED_KEYS);
             double[] sums = new double[count];
             double sum = 0;
             for (int key = 0; key < count; key++) {
@@ -121,7 +121,7 @@ final class KeyDistributions {
         private final long[] ends;
 
         Named(List<String> names, List<Long> weights) {
-            Parameters.atLeast(1, "a count of keys", names.size());
+            Parameters.atLeast(1, "the key count", names.size());
             if (names.size() != weights.size()) {
                 throw new IllegalArgumentException(names.size() + " keys have " + weights.size() + " weights");
             }
@@ -171,9 +171,9 @@ final class KeyDistributions {
 
     record Hotspot(int count, int hot, Probability hotShare) implements KeyDistribution {
         Hotspot {
-            Parameters.atLeast(1, "a count of keys", count);
-            Parameters.atLeast(1, "a count of hot keys", hot);
-            Parameters.inOrder("a count of hot keys", hot, "that of all", count);
+            Parameters.atLeast(1, "the key count", count);
+            Parameters.atLeast(1, "the hot key count", hot);
+            Parameters.inOrder("the hot key count", hot, "the total key count", count);
         }
 
         @Override

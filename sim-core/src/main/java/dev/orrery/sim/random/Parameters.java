@@ -13,7 +13,7 @@ final class Parameters {
     static void inOrder(String lowerName, long lower, String upperName, long upper) {
         if (lower > upper) {
             throw new IllegalArgumentException(
-                    lowerName + " must not be above " + upperName + ": " + lower + " is above " + upper);
+                    lowerName + " must not exceed " + upperName + ": " + lower + " is greater than " + upper);
         }
     }
 }

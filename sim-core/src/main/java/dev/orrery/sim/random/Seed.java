@@ -21,7 +21,8 @@ public record Seed(long value) {
         }
         if (!digits.matches(hex ? "[0-9a-f]+(_+[0-9a-f]+)*" : "[0-9]+(_+[0-9]+)*")) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is not a seed: write a number from 0 to 18446744073709551615, or 0x and 16 digits");
+                    "'" + text + "' is not a seed: use a number from 0 to 18446744073709551615, or 0x and 16 hex"
+                            + " digits");
         }
         try {
             return new Seed(Long.parseUnsignedLong(digits.replace("_", ""), hex ? 16 : 10));

@@ -49,8 +49,8 @@ enum EventKind {
             case TIMER -> "timer " + ((HostTimer) payload).name;
             case COMPLETION -> "the completion of a disk operation";
             case REFUSAL -> "the refusal of " + ((MessageRouter.Refused) payload).message();
-            case DAMAGE -> "a damaged message";
-            case LINK -> "housekeeping of the network";
+            case DAMAGE -> "a corrupted message";
+            case LINK -> "network housekeeping";
             case WAKING -> "the next event in its backlog";
         };
     }

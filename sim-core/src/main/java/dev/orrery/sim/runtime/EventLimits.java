@@ -86,7 +86,7 @@ public final class EventLimits {
         if (eventsAtInstant > budget) {
             throw failures.create(
                     node.id + " handled more than " + budget
-                            + " events without virtual time advancing, the last of them\n  "
+                            + " events without virtual time advancing, most recently\n  "
                             + String.join("\n  ", lastEvents),
                     null);
         }
@@ -115,7 +115,7 @@ public final class EventLimits {
     private void end(long limit, String how, Node node, EventKind kind, Object payload) {
         String links = network.busiest(NAMED_LINKS).stream().map(this::words).collect(Collectors.joining(", "));
         throw failures.create(
-                "events cause more events without end: more than " + Counted.of(limit, "event") + " " + how
+                "events keep causing more events: more than " + Counted.of(limit, "event") + " " + how
                         + ", the last of them on " + node.id + ": " + kind.describe(payload)
                         + (links.isEmpty() ? "" : "; most messages were " + links),
                 null);

@@ -174,13 +174,13 @@ final class Incarnation implements Host {
     public void exit(long restartNanos, String reason) {
         if (restartNanos < 0) {
             throw new IllegalArgumentException(
-                    "delay of the restart must not be negative, but is " + restartNanos + " ns");
+                    "restart delay must not be negative, but is " + restartNanos + " ns");
         }
         if (isOver()) {
             return;
         }
         if (node.incarnation != this) {
-            throw new IllegalStateException("a process cannot exit in its constructor: do it in start()");
+            throw new IllegalStateException("a process cannot exit in its constructor: exit in start()");
         }
         if (wait != null && wait.isWaiting()) {
             wait.defer(() -> exit(restartNanos, reason));

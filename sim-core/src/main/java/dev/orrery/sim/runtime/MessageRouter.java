@@ -189,7 +189,8 @@ public final class MessageRouter implements NetworkListener {
         String changed = seals.changed(message);
         if (changed != null) {
             throw new IllegalStateException(changed + " " + change
-                    + ": a message belongs to all who hold it, so copy what changes later, such as with List.copyOf");
+                    + ": the sender and the receivers share a message, so copy mutable data, for example with"
+                    + " List.copyOf");
         }
     }
 

@@ -84,7 +84,7 @@ public final class NodeLifecycle {
             invariants.booted(booted);
             booted.process.start();
         } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
-            throw failures.thrown(node.id, "its boot", thrown);
+            throw failures.thrown(node.id, "startup", thrown);
         }
         node.handled();
         touch("boot", node);
@@ -122,7 +122,7 @@ public final class NodeLifecycle {
             }
             running.process.stop();
         } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
-            throw failures.thrown(node.id, "its stop", thrown);
+            throw failures.thrown(node.id, "shutdown", thrown);
         }
         node.stopDisk();
         end(node, "stop", /* isMachineUp= */ true);
@@ -347,7 +347,7 @@ public final class NodeLifecycle {
         try {
             running.process.dispose();
         } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
-            throw failures.thrown(running.node.id, "its end", thrown);
+            throw failures.thrown(running.node.id, "termination", thrown);
         }
     }
 

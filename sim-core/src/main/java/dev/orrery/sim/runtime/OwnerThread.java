@@ -9,8 +9,8 @@ public final class OwnerThread {
     public void check() {
         if (Thread.currentThread() != owner) {
             throw new IllegalStateException("thread '" + Thread.currentThread().getName()
-                    + "' touches a simulation of thread '" + owner.getName()
-                    + "': the timing of other threads would make runs differ");
+                    + "' accessed a simulation that belongs to thread '" + owner.getName()
+                    + "': using other threads would make runs nondeterministic");
         }
     }
 }

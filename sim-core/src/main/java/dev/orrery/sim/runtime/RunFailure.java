@@ -25,7 +25,7 @@ public abstract class RunFailure extends RuntimeException {
 
         /** Creates the exception for a node whose handler of an event threw another one. */
         default RunFailure thrown(NodeId node, String event, Throwable cause) {
-            return create(node + " threw at " + event, cause);
+            return create(node + " threw an exception while handling " + event, cause);
         }
     }
 }

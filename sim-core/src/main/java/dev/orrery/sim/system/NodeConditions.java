@@ -191,7 +191,7 @@ public final class NodeConditions implements Observer {
                     + (stopped.isEmpty() ? "" : ": " + stopped);
         }
         int part = period.first().largestPart(group);
-        return (part == 1 ? "no two of " : "only " + part + " of ") + group.size() + " servers reached each other "
+        return (part == 1 ? "no two of " : "only " + part + " of ") + group.size() + " servers could reach each other "
                 + span(period, to);
     }
 

@@ -103,7 +103,7 @@ public final class Option<T> {
     private static DurationRange rangeAboveZero(String text) {
         DurationRange range = DurationRange.parse(text);
         if (range.min() == 0) {
-            throw new IllegalArgumentException("'" + text + "' must begin above 0");
+            throw new IllegalArgumentException("'" + text + "' must start above 0");
         }
         return range;
     }
@@ -121,12 +121,12 @@ public final class Option<T> {
     public static Option<Long> count(String name, long initial, long min, long max, String description) {
         return new Option<>(name, new Form.Count(min, max), Long.toString(initial), description, text -> {
             if (!WHOLE_NUMBER.matcher(text).matches()) {
-                throw new IllegalArgumentException("'" + text + "' is not a whole number");
+                throw new IllegalArgumentException("'" + text + "' is not an integer");
             }
             long number = Long.parseLong(text);
             if (number < min || number > max) {
                 throw new IllegalArgumentException(
-                        "'" + text + "' is out of range: " + name + " is from " + min + " to " + max);
+                        "'" + text + "' is out of range: " + name + " must be from " + min + " to " + max);
             }
             return number;
         });
@@ -138,9 +138,9 @@ public final class Option<T> {
             case "true", "True", "TRUE" -> true;
             case "false", "False", "FALSE" -> false;
             case "yes", "Yes", "on", "On", "1" ->
-                throw new IllegalArgumentException("'" + text + "' is neither true nor false: write true");
+                throw new IllegalArgumentException("'" + text + "' is neither true nor false: use true");
             case "no", "No", "off", "Off", "0" ->
-                throw new IllegalArgumentException("'" + text + "' is neither true nor false: write false");
+                throw new IllegalArgumentException("'" + text + "' is neither true nor false: use false");
             default -> throw new IllegalArgumentException("'" + text + "' is neither true nor false");
         });
     }

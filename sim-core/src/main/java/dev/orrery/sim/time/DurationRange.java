@@ -13,7 +13,7 @@ public record DurationRange(long min, long max) {
     public DurationRange {
         if (min < 0 || min > max) {
             throw new IllegalArgumentException("'" + Durations.format(min) + DOTS + Durations.format(max)
-                    + "' is not a range: the shorter duration comes first");
+                    + "' is not a range: the shorter duration must come first");
         }
     }
 
@@ -36,7 +36,7 @@ public record DurationRange(long min, long max) {
         long min = Durations.parse(text.substring(0, dots).strip());
         long max = Durations.parse(text.substring(dots + DOTS.length()).strip());
         if (min > max) {
-            throw new IllegalArgumentException("'" + text + "' is not a range: write the shorter duration first");
+            throw new IllegalArgumentException("'" + text + "' is not a range: put the shorter duration first");
         }
         return new DurationRange(min, max);
     }

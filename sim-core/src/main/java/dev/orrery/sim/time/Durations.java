@@ -37,10 +37,10 @@ public final class Durations {
     public static long parse(String text) {
         if (text.length() > MAX_LENGTH) {
             throw new IllegalArgumentException(
-                    "a duration of " + text.length() + " characters is too long: at most " + MAX_LENGTH);
+                    "a duration of " + text.length() + " characters is too long: the maximum is " + MAX_LENGTH);
         }
         if (text.startsWith("-") && PART.matcher(text.substring(1)).lookingAt()) {
-            throw bad(text, "is negative: a duration is at least 0");
+            throw bad(text, "is negative: a duration must be at least 0");
         }
         Matcher part = PART.matcher(text);
         BigDecimal nanos = BigDecimal.ZERO;
@@ -48,21 +48,21 @@ public final class Durations {
         int end = 0;
         while (end < text.length() || before == null) {
             if (!part.find(end) || part.start() != end) {
-                throw bad(text, "is not a duration: write a number and a unit, such as 10ms");
+                throw bad(text, "is not a duration: use a number and a unit, such as 10ms");
             }
             Unit unit = unit(text, part.group(2));
             if (before != null && unit.compareTo(before) <= 0) {
-                throw bad(text, "is not a duration: write the larger unit first, such as 1m30s");
+                throw bad(text, "is not a duration: put the larger unit first, such as 1m30s");
             }
             nanos = nanos.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit.nanos)));
             before = unit;
             end = part.end();
         }
         if (nanos.compareTo(MAX_NANOS) > 0) {
-            throw bad(text, "is too long: at most " + format(Long.MAX_VALUE) + ", 292 years");
+            throw bad(text, "is too long: the maximum is " + format(Long.MAX_VALUE) + " (292 years)");
         }
         if (nanos.stripTrailingZeros().scale() > 0) {
-            throw bad(text, "is finer than 1ns: a duration is a whole number of nanoseconds");
+            throw bad(text, "is finer than 1ns: a duration must be an integer number of nanoseconds");
         }
         return nanos.longValueExact();
     }
@@ -127,15 +127,14 @@ public final class Durations {
         if (word.isEmpty()) {
             throw bad(
                     text,
-                    "has no unit: write one of ns us ms s m h, such as " + text.strip() + "ms or " + text.strip()
-                            + "s");
+                    "has no unit: add one of ns us ms s m h, such as " + text.strip() + "ms or " + text.strip() + "s");
         }
         for (Unit unit : Unit.values()) {
             if (unit.word.equals(word) || unit.alsoWritten.contains(" " + word.toLowerCase(Locale.ROOT) + " ")) {
                 return unit;
             }
         }
-        throw bad(text, "has the unknown unit '" + word + "': write one of ns us ms s m h");
+        throw bad(text, "has the unknown unit '" + word + "': use one of ns us ms s m h");
     }
 
     /** Returns the unit for a duration that is not 0. Minutes and hours only if whole, since a fraction may have endless decimals. */

@@ -39,7 +39,7 @@ public final class Trace {
      */
     public void streamTo(TraceHeader header, OutputStream out, TraceExecutor writing) {
         if (log.first() > 1) {
-            throw new IllegalStateException("the first " + leftOut() + " events of the trace are gone");
+            throw new IllegalStateException("the first " + leftOut() + " events of the trace were discarded");
         }
         TraceWriter writer = new TraceWriter(log.first(), header, out);
         log.whenRemoved(removed -> writing.execute(writer.part(removed)));
@@ -58,7 +58,7 @@ public final class Trace {
      */
     public long endStream(long at, long events, long digest) {
         if (stream == null) {
-            throw new IllegalStateException("no trace is streamed");
+            throw new IllegalStateException("the trace is not being streamed");
         }
         writing.await();
         return stream.end(log, at, events, digest);
@@ -184,7 +184,7 @@ public final class Trace {
     private long requireHeld(long id) {
         if (!log.has(id)) {
             throw new IllegalArgumentException(
-                    "event " + id + " is not in memory: " + first() + " to " + last() + " are");
+                    "event " + id + " is not in memory: only events " + first() + " to " + last() + " are");
         }
         return id;
     }

@@ -100,7 +100,7 @@ public sealed interface Load {
         public Stage {
             if (length <= 0) {
                 throw new IllegalArgumentException(
-                        "length of a stage must be greater than 0, not " + Durations.format(length));
+                        "stage duration must be greater than 0, not " + Durations.format(length));
             }
         }
     }

@@ -12,7 +12,7 @@ public record OperationId(String client, long number) {
     /** Creates an identity after checking the number. */
     public OperationId {
         if (number < 1) {
-            throw new IllegalArgumentException("number of an operation must be at least 1, not " + number);
+            throw new IllegalArgumentException("operation number must be at least 1, not " + number);
         }
     }
 
@@ -24,7 +24,8 @@ public record OperationId(String client, long number) {
     public static OperationId parse(String text) {
         if (!text.matches("c[1-9][0-9]{0,5}/[1-9][0-9]{0,17}")) {
             throw new IllegalArgumentException(
-                    "'" + text + "' names no operation: write a client and a number, as c1/3 for its third");
+                    "'" + text + "' is not an operation ID: use a client and a number, such as c1/3 for the third"
+                            + " operation of c1");
         }
         int slash = text.indexOf('/');
         return new OperationId(text.substring(0, slash), Long.parseLong(text.substring(slash + 1)));

@@ -25,12 +25,12 @@ public final class OperationMix {
             long share = part.getValue();
             if (share < 0 || share > MAX_PARTS) {
                 throw new IllegalArgumentException(
-                        "parts of " + part.getKey() + " must be from 0 to " + MAX_PARTS + ", not " + share);
+                        "weight of " + part.getKey() + " must be from 0 to " + MAX_PARTS + ", not " + share);
             }
             sum += share;
         }
         if (sum == 0) {
-            throw new IllegalArgumentException("at least one operation of a mix must have more than 0 parts");
+            throw new IllegalArgumentException("at least one operation in a mix must have a weight greater than 0");
         }
         this.total = sum;
     }

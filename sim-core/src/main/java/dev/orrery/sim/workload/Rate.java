@@ -20,7 +20,7 @@ public record Rate(long count, long per) {
     public Rate {
         if (count < 1 || per < 1) {
             throw new IllegalArgumentException(
-                    "a rate of " + count + " in " + Durations.format(per) + " is not above 0");
+                    "a rate of " + count + " in " + Durations.format(per) + " must be greater than 0");
         }
     }
 
@@ -34,8 +34,8 @@ public record Rate(long count, long per) {
         if (!words.matches()) {
             Matcher number = NUMBER.matcher(text);
             throw new IllegalArgumentException(
-                    "'" + text + "' is not a rate: write a whole number, a slash and a unit of time, such as "
-                            + (number.lookingAt() ? number.group() : "200") + "/s, or 30/m for a slow one");
+                    "'" + text + "' is not a rate: use an integer, a slash and a time unit, such as "
+                            + (number.lookingAt() ? number.group() : "200") + "/s, or 30/m for a low rate");
         }
         long count = Long.parseLong(words.group(1));
         if (count == 0) {

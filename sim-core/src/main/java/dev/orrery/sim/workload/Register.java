@@ -21,7 +21,8 @@ public final class Register implements WorkloadProvider {
             2_000_000,
             1,
             1_000_000_000_000L,
-            "The maximum number of steps of the search for a legal order; beyond it the verdict is inconclusive.");
+            "Maximum number of steps in the search for a legal order. If the search needs more, the"
+                    + " verdict is inconclusive.");
 
     @Override
     public String name() {
@@ -30,8 +31,8 @@ public final class Register implements WorkloadProvider {
 
     @Override
     public String description() {
-        return "Clients read, write, compare-and-set and delete independent registers, one for each key. Every value is"
-                + " written once in a run, so that the value of a read identifies the write.";
+        return "Clients read, write, compare-and-set and delete independent registers, one per key. Each value"
+                + " is written only once per run, so the value that a read returns identifies the write.";
     }
 
     @Override
@@ -62,13 +63,14 @@ public final class Register implements WorkloadProvider {
     public List<Check> checks(Options options) {
         return List.of(new Check.OnHistory(
                 "linearizable",
-                "For each key there is one order of all operations that explains every answer, and in which an operation that"
-                        + " completed before another one was invoked comes first (Herlihy and Wing, 1990). An operation of"
-                        + " unknown outcome may have taken effect at any time after its invocation, or never. A violation"
-                        + " means that a client saw a stale, lost or invented value. The result lists a few operations that"
-                        + " are illegal by themselves, and the mistake in each order of them; explanation in result.json has"
-                        + " the same as data. If the system reports where its operations took effect, that order is tried"
-                        + " first, and accepted only if it explains every answer; --blind ignores it.",
+                "For each key, a single order of all operations explains every response and respects"
+                        + " real time: an operation that completed before another was invoked comes first (Herlihy"
+                        + " and Wing, 1990). An operation with an unknown outcome may have taken effect at any"
+                        + " time after its invocation, or never. A violation means that a client saw a stale, lost"
+                        + " or invented value. The result lists a few operations that are illegal on their own,"
+                        + " and why each order of them fails. The same data is in result.json under explanation."
+                        + " If the system reports where its operations took effect, that order is tried first, and"
+                        + " accepted only if it explains every response. --blind ignores the reported order.",
                 () -> new LinearizabilityCheck(new KeyValueModel(), options.get(STEPS))));
     }
 

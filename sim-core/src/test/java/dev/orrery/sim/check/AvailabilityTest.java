@@ -27,7 +27,7 @@ class AvailabilityTest {
         assertEquals(
                 CheckResult.pass(
                         "availability",
-                        "the first answer came 312ms after the heal at 50s, the others at most 1.5s apart; 5s allowed"),
+                        "the first response arrived 312ms after the heal at 50s, and later responses at most 1.5s apart; 5s allowed"),
                 check());
         assertEquals(List.of(), asked);
     }
@@ -41,8 +41,8 @@ class AvailabilityTest {
         assertEquals(
                 CheckResult.fail(
                         "availability",
-                        "no client was answered from 50s to 1m (then clients stopped waiting), which is longer than the 5s"
-                                + " allowed after the heal at 50s: no leader",
+                        "no client got a response from 50s to 1m (then clients stopped waiting), which"
+                                + " is longer than the 5s allowed after the heal at 50s: no leader",
                         List.of(1)),
                 check());
         assertEquals(List.of("50000..60000"), asked);
@@ -66,8 +66,8 @@ class AvailabilityTest {
 
         assertEquals(Outcome.FAIL, result.outcome());
         assertEquals(
-                "no client was answered from 50s to 55.001s, which is longer than the 5s allowed after the heal at 50s: no"
-                        + " leader",
+                "no client got a response from 50s to 55.001s, which is longer than the 5s allowed after"
+                        + " the heal at 50s: no leader",
                 result.message());
     }
 
@@ -95,8 +95,8 @@ class AvailabilityTest {
                 .message();
 
         assertEquals(
-                "no client was answered from 50s to 1m (then clients stopped waiting), which is longer than the 5s allowed"
-                        + " after the heal at 50s: the system gives no reason",
+                "no client got a response from 50s to 1m (then clients stopped waiting), which is longer"
+                        + " than the 5s allowed after the heal at 50s: the system gives no reason",
                 message);
     }
 
@@ -116,7 +116,7 @@ class AvailabilityTest {
         assertEquals(
                 CheckResult.inconclusive(
                         "availability",
-                        "no client was answered after the heal at 50s, but clients waited for only 1s of the 5s allowed"),
+                        "no client got a response after the heal at 50s, but clients waited for only 1s of the 5s allowed"),
                 check());
     }
 

@@ -29,34 +29,34 @@ class FaultRecordsTest {
     @Test
     void targetHasOnlyOneSelection() {
         refused(
-                "a target names nodes, a zone, a role or the reporter, not more than one of them",
+                "a target must specify only one of nodes, a zone, a role or the reporter",
                 () -> new Target(List.of("n1"), null, "leader", false, Target.Mode.ALL, 0));
-        refused("a target names each node once, not [n1, n1]", () -> Target.nodes("n1", "n1"));
+        refused("a target must list each node only once, not [n1, n1]", () -> Target.nodes("n1", "n1"));
     }
 
     @Test
     void onlyFixedModesHaveAValue() {
         refused(
-                "only fixed and fixed-percent take a value",
+                "only the modes 'fixed' and 'fixed-percent' take a value",
                 () -> new Target(List.of(), null, null, false, Target.Mode.MINORITY, 1));
         refused(
-                "the mode fixed needs a value of at least 1, not 0",
+                "the mode 'fixed' needs a value of at least 1, not 0",
                 () -> new Target(List.of(), null, null, false, Target.Mode.FIXED, 0));
         refused(
-                "the value of the mode fixed-percent must be from 0 to 100, not 101",
+                "the value of the mode 'fixed-percent' must be from 0 to 100, not 101",
                 () -> new Target(List.of(), null, null, false, Target.Mode.FIXED_PERCENT, 101));
     }
 
     @Test
     void shapeOfAPartitionRequiresItsParameters() {
-        refused("the shape groups needs at least one group", () -> new Partition(Shape.GROUPS, Target.one()));
+        refused("the shape 'groups' needs at least one group", () -> new Partition(Shape.GROUPS, Target.one()));
         refused(
-                "only the shape groups takes groups",
+                "only the shape 'groups' accepts groups",
                 () -> new Partition(
                         Shape.HALVES, Target.one(), Links.Direction.BOTH, Block.DROP, List.of(List.of("n1"))));
-        refused("the shape zone needs a target with a zone to cut off", () -> new Partition(Shape.ZONE, Target.one()));
+        refused("the shape 'zone' needs a target that specifies the zone to partition", () -> new Partition(Shape.ZONE, Target.one()));
         refused(
-                "the direction of a majorities-ring must be both, because no side is cut off",
+                "the direction of a majorities-ring must be 'both', because it has no isolated side",
                 () -> new Partition(Shape.MAJORITIES_RING, Target.all(), Links.Direction.TO, Block.DROP, List.of()));
     }
 
@@ -69,7 +69,7 @@ class FaultRecordsTest {
     @Test
     void instantFaultHasNoLength() {
         refused(
-                "disk-bit-rot happens at once and takes no length",
+                "disk-bit-rot is instantaneous and cannot have a duration",
                 () -> new PlannedFault(new DiskFault.BitRot(1, null).on(Target.one()), new Timing.At(0), SECOND));
         assertDoesNotThrow(() -> new PlannedFault(new ProcessFault.Pause().on(Target.one()), new Timing.At(0), SECOND));
     }
@@ -77,7 +77,7 @@ class FaultRecordsTest {
     @Test
     void onlyATriggeredFaultCanHitTheReporter() {
         refused(
-                "only a fault that waits for a report can hit the reporter",
+                "only a fault that is triggered by a report can target the reporter",
                 () -> new PlannedFault(new ProcessFault.Pause().on(Target.ofReport()), new Timing.At(0), SECOND));
     }
 
@@ -85,7 +85,7 @@ class FaultRecordsTest {
     void faultAfterTheHealIsRejected() {
         PlannedFault late = new PlannedFault(new ProcessFault.Pause().on(Target.one()), new Timing.At(11), SECOND);
         refused(
-                "a pause is planned for a time after the heal",
+                "a pause is scheduled after the heal",
                 () -> new FaultPlan(List.of(late), null, new Heal(10, List.of(), 1)));
     }
 

@@ -267,8 +267,8 @@ class NodeFaultTest {
         assertEquals(List.of(), cluster.faults.executed());
         assertEquals(
                 List.of(
-                        "disk-bit-rot at 0s: no synced byte to rot on one of servers; no server has any",
-                        "disk-bit-rot at 1s: no synced byte to rot in ledger on n1; servers have some in log"),
+                        "disk-bit-rot at 0s: no synced bytes to corrupt on one of servers; no server has any",
+                        "disk-bit-rot at 1s: no synced bytes to corrupt in ledger on n1; servers have synced bytes in log"),
                 cluster.faults.neverFired());
     }
 

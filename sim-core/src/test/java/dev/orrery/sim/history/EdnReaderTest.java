@@ -295,35 +295,35 @@ final class EdnReaderTest {
 
     @Test
     void invalidEdnIsRejectedWithItsPlace() {
-        assertRejected("line 1, column 1: an event is a map, in braces", "42");
+        assertRejected("line 1, column 1: an event must be a map in braces", "42");
         assertRejected("line 2, column 1: '{' is never closed", "{:type :info, :f :x, :process :nemesis}\n{:type :ok");
         assertRejected("line 1, column 9: '[' is never closed", "{:value [1 2");
-        assertRejected("line 1, column 9: a string is never closed", "{:value \"abc");
+        assertRejected("line 1, column 9: unterminated string", "{:value \"abc");
         assertRejected("line 1, column 11: \\q is not an escape sequence", "{:value \"a\\q\"}");
         assertRejected("line 1, column 10: \\u needs four hexadecimal digits", "{:value \"\\u12\"}");
-        assertRejected("line 1, column 9: ')' closes nothing", "{:value )}");
+        assertRejected("line 1, column 9: unmatched ')'", "{:value )}");
         assertRejected("line 1, column 9: '12x' is not a number", "{:value 12x}");
         assertRejected("line 1, column 9: a keyword has no name", "{:value : }");
-        assertRejected("line 1, column 9: '#' begins neither a set nor a tag", "{:value #[1]}");
-        assertRejected("line 1, column 13: the set has this element twice", "{:value #{1 1}}");
-        assertRejected("line 1, column 15: the map has this key twice", "{:value {:a 1 :a 2}}");
+        assertRejected("line 1, column 9: '#' must start a set or a tag", "{:value #[1]}");
+        assertRejected("line 1, column 13: duplicate element in set", "{:value #{1 1}}");
+        assertRejected("line 1, column 15: duplicate key in map", "{:value {:a 1 :a 2}}");
         assertRejected("line 1, column 10: the key has no value", "{:value {:a}}");
         assertRejected("line 1, column 12: the key has no value", "{:type :ok :value }");
-        assertRejected("line 1, column 13: a map is expected after the namespace of its keys", "{:value #:a [1]}");
-        assertRejected("line 1, column 8: the text ends where a value is expected", "{:value");
+        assertRejected("line 1, column 13: expected a map after the namespace prefix", "{:value #:a [1]}");
+        assertRejected("line 1, column 8: the input ends where a value is expected", "{:value");
         assertRejected("line 1, column 1: '[' is never closed", "[");
-        assertRejected("line 1, column 4: something follows the vector of events", "[] {}");
-        assertRejected("line 1, column 209: values are nested more than 200 deep", "{:value " + "[".repeat(500));
+        assertRejected("line 1, column 4: unexpected text after the vector of events", "[] {}");
+        assertRejected("line 1, column 209: values are nested more than 200 levels deep", "{:value " + "[".repeat(500));
     }
 
     @Test
     void columnsCountCharactersNotCodeUnits() {
-        assertRejected("line 2, column 12: ')' closes nothing", "{:value 1}\n{:é \"𝄞\" :b )}");
+        assertRejected("line 2, column 12: unmatched ')'", "{:value 1}\n{:é \"𝄞\" :b )}");
     }
 
     @Test
     void invalidEventIsRejectedWithItsPlace() {
-        assertRejected("line 1, column 2: the keys of an event are keywords, such as :type", "{\"type\" :ok}");
+        assertRejected("line 1, column 2: the keys of an event must be keywords, such as :type", "{\"type\" :ok}");
         assertRejected("line 1, column 13: the event has :type twice", "{:type :ok, :type :ok}");
         assertRejected(
                 "line 1, column 1: the event has no :type, such as :invoke or :ok, nor a start and an end",
@@ -331,7 +331,7 @@ final class EdnReaderTest {
         assertRejected("line 1, column 8: :type is not a keyword", "{:type 1}");
         assertRejected("line 1, column 1: no read is open, and the event has no :process", "{:type :ok :f :read}");
         assertRejected(
-                "line 1, column 34: a process is a number from 0 to 2147483647",
+                "line 1, column 34: a process must be a number from 0 to 2147483647",
                 "{:type :invoke :f :read :process -1}");
         assertRejected(
                 "line 1, column 42: :time is not a number of nanoseconds",

@@ -29,7 +29,7 @@ final class EventFieldsTest {
         assertEquals(3, history.get(0).process());
         assertEquals(15_000, history.get(0).completedAt() - history.get(0).invokedAt());
         assertEquals(
-                "time from ts-us, process from client-id, operation from method, answer from result; ignored: host",
+                "time from ts-us, process from client-id, operation from method, response from result; ignored: host",
                 text(history));
     }
 
@@ -45,7 +45,7 @@ final class EventFieldsTest {
         assertEquals("time in ms", timeOf("1767261600000", "1767261600002"));
         assertEquals("time in s", timeOf("1767261600.5", "1767261601.5"));
         assertEquals("time in ns", timeOf("5", "7"));
-        assertEquals("time in an unknown unit, so only compared", timeOf("5.5", "7.5"));
+        assertEquals("time in an unknown unit (used only for ordering)", timeOf("5.5", "7.5"));
         assertEquals("time as a date", timeOf("#inst \"2026-01-01T10:00:00Z\"", "\"2026-01-01 12:00:01,5 +0200\""));
     }
 
@@ -57,7 +57,7 @@ final class EventFieldsTest {
 
     @Test
     void timesInTwoUnitsAreRejected() {
-        assertRejected("line 2, column 42: this time is in another unit than the first one, which is in ms", """
+        assertRejected("line 2, column 42: this time uses a different unit than the first one, which is in ms", """
                 {:process 0 :type :invoke :f :read :time 1767261600000}
                 {:process 0 :type :ok :f :read     :time 1767261600000000}
                 """);
@@ -114,8 +114,8 @@ final class EventFieldsTest {
     @Test
     void completionWithoutProcessOfOneOfTwoReadsIsRejected() {
         assertRejected(
-                "line 3, column 1: 2 operations read are open, and the event has no :process to tell which of them it"
-                        + " completes",
+                "line 3, column 1: 2 read operations are open, and the event has no :process to identify"
+                        + " which one it completes",
                 """
                 {:type :invoke :f :read}
                 {:type :invoke :f :read}
@@ -125,7 +125,7 @@ final class EventFieldsTest {
 
     @Test
     void twoNamesOfTheProcessAreRejected() {
-        assertRejected("line 2, column 10: this event has 'thread', but others have 'process'; use one name", """
+        assertRejected("line 2, column 10: this event has 'thread', but others have 'process'; use the same name in all events", """
                 {:process 0 :type :invoke :f :read}
                 {:thread 1 :type :invoke :f :read}
                 """);
@@ -133,7 +133,7 @@ final class EventFieldsTest {
 
     @Test
     void answerInAnUnknownFieldIsRejected() {
-        assertRejected("line 2, column 42: no read has a value; if it is 'got', call this field 'value'", """
+        assertRejected("line 2, column 42: no read has a value; if the value is in 'got', rename that field to 'value'", """
                 {:process 0 :type :invoke :f :read :n 1}
                 {:process 0 :type :ok :f :read :n 1 :got 1}
                 """);
@@ -142,8 +142,8 @@ final class EventFieldsTest {
     @Test
     void joinedLogsWithAnUnknownTimeAreRejected() {
         assertRejected(
-                "line 3, column 42: these seem to be joined logs, but their events have no known time; if it is 'tick',"
-                        + " call this field 'time'",
+                "line 3, column 42: these look like merged logs, but their events have no recognized"
+                        + " timestamp; if it is in 'tick', rename that field to 'time'",
                 """
                 {:process 0 :type :invoke :f :read :tick 5}
                 {:process 0 :type :ok :f :read     :tick 6}
@@ -160,7 +160,7 @@ final class EventFieldsTest {
         assertEquals(
                 false,
                 EdnReader.read(cas + ":value [1 2] :result false}").get(0).output());
-        assertRejected("line 1, column 86: a cas answers true or false, not 7", cas + ":value 7}");
+        assertRejected("line 1, column 86: a cas must return true or false, not 7", cas + ":value 7}");
     }
 
     private static void assertRejected(String message, String text) {

@@ -78,7 +78,7 @@ final class EventOrderTest {
         UnreadableHistoryException refused =
                 assertThrows(UnreadableHistoryException.class, () -> EdnReader.read(logs.replaceAll(":time \\d+", "")));
         assertEquals(
-                "line 3, column 9: the index 0 repeats, as in joined logs, and there are no times to order the events",
+                "line 3, column 9: the index 0 occurs more than once, as in merged logs, and there are no timestamps to order the events",
                 refused.getMessage());
     }
 
@@ -92,8 +92,8 @@ final class EventOrderTest {
                 """));
 
         assertEquals(
-                "line 4, column 47: by :index this operation began after another one had ended, but by its time it ended"
-                        + " before that one began; remove the field that is wrong",
+                "line 4, column 47: by :index this operation started after another one had ended, but by"
+                        + " timestamp it ended before that one started; remove the incorrect field",
                 refused.getMessage());
     }
 
@@ -107,8 +107,8 @@ final class EventOrderTest {
                 """));
 
         assertEquals(
-                "line 3, column 42: process 0 begins an operation at 12, before its last event at 20; give each client a"
-                        + " :process of its own, or each event an :index",
+                "line 3, column 42: process 0 starts an operation at 12, before its last event at 20;"
+                        + " give each client its own :process, or each event an :index",
                 refused.getMessage());
     }
 

@@ -99,7 +99,7 @@ class HistoryTest {
         assertEquals(2, history.events().size());
         assertEquals(9, history.lastAt());
         refuses("time 8 is before 9", () -> history.fault("kill", "n1", 8));
-        refuses("'Kill' is not a name", () -> history.fault("Kill", "n1", 9));
+        refuses("'Kill' must consist of", () -> history.fault("Kill", "n1", 9));
     }
 
     @Test
@@ -108,16 +108,16 @@ class HistoryTest {
 
         refuses("time 4 is before 5", () -> history.ok(read, null, 4));
         refuses("time 4 is before 5", () -> history.invoke(1, "read", null, null, 4, 4));
-        refuses("cannot be intended for 7", () -> history.invoke(1, "read", null, null, 7, 6));
-        refuses("cannot be intended for -1", () -> history.invoke(1, "read", null, null, -1, 6));
+        refuses("cannot have the intended time 7", () -> history.invoke(1, "read", null, null, 7, 6));
+        refuses("cannot have the intended time -1", () -> history.invoke(1, "read", null, null, -1, 6));
     }
 
     @Test
     void invalidNamesAndProcessesAreRejected() {
         refuses("process -1 is negative", () -> history.invoke(-1, "read", null, null, 0, 0));
-        refuses("'Read' is not a name", () -> history.invoke(0, "Read", null, null, 0, 0));
-        refuses("'' is not a name", () -> history.invoke(0, "", null, null, 0, 0));
-        refuses("'a b' is not a name", () -> history.invoke(0, "a b", null, null, 0, 0));
+        refuses("'Read' must consist of", () -> history.invoke(0, "Read", null, null, 0, 0));
+        refuses("'' must consist of", () -> history.invoke(0, "", null, null, 0, 0));
+        refuses("'a b' must consist of", () -> history.invoke(0, "a b", null, null, 0, 0));
         assertEquals(0, history.size());
     }
 

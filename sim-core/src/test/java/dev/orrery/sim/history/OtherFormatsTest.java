@@ -51,7 +51,7 @@ final class OtherFormatsTest {
         UnreadableHistoryException refused =
                 assertThrows(UnreadableHistoryException.class, () -> EdnReader.read("[0 :invoke :write 1]\n[0 :ok]"));
         assertEquals(
-                "line 2, column 1: an event is a map, in braces, or a vector [process type f value]",
+                "line 2, column 1: an event must be a map in braces, or a vector [process type f value]",
                 refused.getMessage());
     }
 

@@ -174,21 +174,21 @@ class DistributionTest {
     void invalidParametersAreRejected() {
         refuses("a constant must be at least 0, not -1", () -> Distribution.constant(-1));
         refuses("a minimum must be at least 0, not -1", () -> Distribution.uniform(-1, 1));
-        refuses("3 is above 2", () -> Distribution.uniform(3, 2));
+        refuses("3 is greater than 2", () -> Distribution.uniform(3, 2));
         refuses("a mean must be at least 0, not -1", () -> Distribution.normal(-1, 1));
-        refuses("a standard deviation must be at least 0, not -1", () -> Distribution.normal(1, -1));
+        refuses("the standard deviation must be at least 0, not -1", () -> Distribution.normal(1, -1));
         refuses("a mean must be at least 0, not -1", () -> Distribution.exponential(-1));
         refuses("a median must be at least 1, not 0", () -> Distribution.lognormal(0, 5));
-        refuses("a median must not be above the p99: 3 is above 2", () -> Distribution.lognormal(3, 2));
+        refuses("a median must not exceed the p99: 3 is greater than 2", () -> Distribution.lognormal(3, 2));
         refuses("a minimum must be at least 1, not 0", () -> Distribution.pareto(0, 1));
         for (double alpha : new double[] {0, -1, Double.NaN, Double.POSITIVE_INFINITY}) {
             refuses("alpha must be greater than 0, not " + alpha, () -> Distribution.pareto(1, alpha));
         }
-        refuses("a fast value must be at least 0, not -1", () -> Distribution.bimodal(-1, 1, Probability.NEVER));
-        refuses("2 is above 1", () -> Distribution.bimodal(2, 1, Probability.NEVER));
+        refuses("the fast value must be at least 0, not -1", () -> Distribution.bimodal(-1, 1, Probability.NEVER));
+        refuses("2 is greater than 1", () -> Distribution.bimodal(2, 1, Probability.NEVER));
         refuses("at least one quantile", Distribution::empirical);
         refuses("a quantile must be at least 0, not -1", () -> Distribution.empirical(-1, 1));
-        refuses("2 is above 1", () -> Distribution.empirical(2, 1));
+        refuses("2 is greater than 1", () -> Distribution.empirical(2, 1));
     }
 
     private static void refuses(String reason, Runnable making) {

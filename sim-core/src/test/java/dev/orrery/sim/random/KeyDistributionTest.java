@@ -113,13 +113,13 @@ class KeyDistributionTest {
 
     @Test
     void invalidParametersAreRejected() {
-        refuses("a count of keys must be at least 1, not 0", () -> KeyDistribution.uniform(0));
-        refuses("a count of keys must be at least 1, not 0", () -> KeyDistribution.zipfian(0));
-        refuses("a count of keys must be at least 1, not -1", () -> KeyDistribution.latest(-1));
-        refuses("16777217 is above 16777216", () -> KeyDistribution.zipfian(16_777_217));
-        refuses("a count of keys must be at least 1, not 0", () -> KeyDistribution.hotspot(0, 0, FOUR_IN_FIVE));
-        refuses("a count of hot keys must be at least 1, not 0", () -> KeyDistribution.hotspot(5, 0, FOUR_IN_FIVE));
-        refuses("6 is above 5", () -> KeyDistribution.hotspot(5, 6, FOUR_IN_FIVE));
+        refuses("the key count must be at least 1, not 0", () -> KeyDistribution.uniform(0));
+        refuses("the key count must be at least 1, not 0", () -> KeyDistribution.zipfian(0));
+        refuses("the key count must be at least 1, not -1", () -> KeyDistribution.latest(-1));
+        refuses("16777217 is greater than 16777216", () -> KeyDistribution.zipfian(16_777_217));
+        refuses("the key count must be at least 1, not 0", () -> KeyDistribution.hotspot(0, 0, FOUR_IN_FIVE));
+        refuses("the hot key count must be at least 1, not 0", () -> KeyDistribution.hotspot(5, 0, FOUR_IN_FIVE));
+        refuses("6 is greater than 5", () -> KeyDistribution.hotspot(5, 6, FOUR_IN_FIVE));
     }
 
     private static List<KeyDistribution> ofEveryKind(int count) {

@@ -59,10 +59,10 @@ final class OptionsTest {
     void invalidValueIsRejectedWithTheReason() {
         assertEquals("'0s' must be greater than 0", refusal("heartbeat", "0s"));
         assertEquals(
-                "'3ms..1ms' is not a range: write the shorter duration first", refusal("election-timeout", "3ms..1ms"));
-        assertEquals("'0' is out of range: max-entries is from 1 to 1000", refusal("max-entries", "0"));
-        assertEquals("'1.5' is not a whole number", refusal("max-entries", "1.5"));
-        assertEquals("'yes' is neither true nor false: write true", refusal("pre-vote", "yes"));
+                "'3ms..1ms' is not a range: put the shorter duration first", refusal("election-timeout", "3ms..1ms"));
+        assertEquals("'0' is out of range: max-entries must be from 1 to 1000", refusal("max-entries", "0"));
+        assertEquals("'1.5' is not an integer", refusal("max-entries", "1.5"));
+        assertEquals("'yes' is neither true nor false: use true", refusal("pre-vote", "yes"));
         assertEquals("'lease' must be one of log, local", refusal("reads", "lease"));
     }
 

@@ -43,8 +43,8 @@ class DurationsTest {
         "10, has no unit",
         "1.5, has no unit",
         "10d, unknown unit 'd'",
-        "30s1m, write the larger unit first",
-        "1s 1s, write the larger unit first",
+        "30s1m, put the larger unit first",
+        "1s 1s, put the larger unit first",
         "1m30, has no unit",
         "10MS, unknown unit 'MS'",
         "1e3s, unknown unit 'e'",
@@ -61,7 +61,7 @@ class DurationsTest {
         "9223372036854775808ns, too long",
         "2562048h, too long",
         "٣s, is not a duration",
-        "10000000000000000000000000000000000000000s, at most 40"
+        "10000000000000000000000000000000000000000s, the maximum is 40"
     })
     void errorMessageNamesTheProblem(String text, String reason) {
         String message = String.valueOf(assertThrows(IllegalArgumentException.class, () -> Durations.parse(text))

@@ -51,7 +51,7 @@ public final class Hooks {
 
     /** The advice for a program that needs native code. */
     public static final String NATIVE_CODE =
-            "native code is not simulated; use a library in Java, or run this part outside of the simulation";
+            "native code is not simulated; use a pure Java library, or run this part outside the" + " simulation";
 
     private static final int ENTROPY_BYTES = 20;
 

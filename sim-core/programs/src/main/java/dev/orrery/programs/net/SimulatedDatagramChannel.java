@@ -55,7 +55,7 @@ final class SimulatedDatagramChannel extends DatagramChannel implements Simulate
 
         @Override
         public MembershipKey block(InetAddress source) {
-            throw new UnsupportedOperationException("packets of a group cannot be filtered by their source");
+            throw new UnsupportedOperationException("multicast packets cannot be filtered by source");
         }
 
         @Override
@@ -92,7 +92,7 @@ final class SimulatedDatagramChannel extends DatagramChannel implements Simulate
 
     @Override
     public MembershipKey join(InetAddress group, NetworkInterface by, InetAddress source) {
-        throw new UnsupportedOperationException("packets of a group cannot be filtered by their source");
+        throw new UnsupportedOperationException("multicast packets cannot be filtered by source");
     }
 
     @Override

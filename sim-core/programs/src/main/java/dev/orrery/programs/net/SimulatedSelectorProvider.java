@@ -35,7 +35,7 @@ final class SimulatedSelectorProvider extends SelectorProvider {
 
     private static void requireInternet(ProtocolFamily family) {
         if (family == StandardProtocolFamily.UNIX) {
-            throw Hooks.refusal("Unix sockets are not simulated; use a port of localhost");
+            throw Hooks.refusal("Unix sockets are not simulated; use a port on localhost");
         }
     }
 

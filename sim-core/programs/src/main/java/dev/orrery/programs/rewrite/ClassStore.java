@@ -97,7 +97,7 @@ final class ClassStore {
             }
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException unwritable) {
-            System.err.println("orrery: cannot keep rewritten classes for the next run: " + unwritable);
+            System.err.println("orrery: cannot cache rewritten classes for the next run: " + unwritable);
         }
     }
 }

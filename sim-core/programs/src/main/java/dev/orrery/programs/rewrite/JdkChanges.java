@@ -81,10 +81,10 @@ final class JdkChanges {
                     "asynchronous channels are not simulated; use a SocketChannel or a Socket"),
             Map.entry(
                     "java/util/prefs/Preferences.userRoot",
-                    "preferences are not simulated; use a file with properties"),
+                    "preferences are not simulated; use a properties file"),
             Map.entry(
                     "java/util/prefs/Preferences.systemRoot",
-                    "preferences are not simulated; use a file with properties"),
+                    "preferences are not simulated; use a properties file"),
             Map.entry("java/rmi/registry/LocateRegistry.createRegistry", REMOTE_CALLS),
             Map.entry("java/rmi/registry/LocateRegistry.getRegistry", REMOTE_CALLS),
             Map.entry("sun/rmi/server/UnicastServerRef.exportObject", REMOTE_CALLS),
@@ -97,16 +97,17 @@ final class JdkChanges {
             Map.entry("sun/nio/ch/sctp/SctpNet.socket", SOCKETS),
             Map.entry(
                     "com/sun/management/internal/HotSpotDiagnostic.dumpHeap",
-                    "a simulated program cannot write its heap to a file; use jcmd on the process of the test"),
+                    "a simulated program cannot write a heap dump; use jcmd on the test process"),
             Map.entry(
                     "com/sun/management/internal/DiagnosticCommandImpl.invoke",
-                    "a simulated program cannot command the virtual machine; use jcmd on the process of the test"),
+                    "a simulated program cannot send diagnostic commands to the JVM; use jcmd on the"
+                            + " test process"),
             Map.entry(
                     "com/sun/tools/attach/VirtualMachine.attach",
-                    "a simulated program cannot attach to a virtual machine; install agents in the process of the test"),
+                    "a simulated program cannot attach to a JVM; install agents in the test process"),
             Map.entry(
                     "jdk/jfr/FlightRecorder.getFlightRecorder",
-                    "a simulated program cannot start a recording; start one for the process of the test"));
+                    "a simulated program cannot start a recording; start one for the test process"));
 
     /** The classes whose monitors programs also use, or in which their threads wait. */
     private static final List<String> MONITORED = List.of(

@@ -45,8 +45,8 @@ public final class ProgramAgent {
             throws IOException, UnmodifiableClassException, ReflectiveOperationException {
         if (Runtime.version().feature() < 21) {
             // Earlier JDKs have no continuations.
-            System.err.println("orrery: simulated programs need JDK 21 or later; this is "
-                    + Runtime.version().feature() + ", where their tests will fail");
+            System.err.println("orrery: simulated programs need JDK 21 or later; this is JDK "
+                    + Runtime.version().feature() + ", so their tests will fail");
             return;
         }
         instrumentation.appendToBootstrapClassLoaderSearch(new JarFile(hooks().toFile()));
@@ -107,7 +107,8 @@ public final class ProgramAgent {
                             ? "simulated programs need JDK 21 or later, and this is JDK "
                                     + Runtime.version().feature()
                             : "the agent for simulated programs could not be loaded (" + refusal
-                                    + "): add -javaagent:…/orrery-programs.jar to the options of the virtual machine, in Maven to Surefire's argLine");
+                                    + "): add -javaagent:…/orrery-programs.jar to the JVM options (in Maven, to"
+                                    + " Surefire's argLine)");
         }
     }
 
@@ -121,7 +122,7 @@ public final class ProgramAgent {
                 String path = HOOK_PACKAGE + name + ".class";
                 try (InputStream in = ProgramAgent.class.getClassLoader().getResourceAsStream(path)) {
                     if (in == null) {
-                        throw new IOException(path + " is missing in the agent's jar");
+                        throw new IOException(path + " is missing from the agent's jar");
                     }
                     write(jar, path, in.readAllBytes());
                 }

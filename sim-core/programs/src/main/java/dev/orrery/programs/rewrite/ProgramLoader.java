@@ -160,8 +160,8 @@ public final class ProgramLoader extends ClassLoader {
                 && !isShared(captured.getClass().getName())
                 && !captured.getClass().isArray()) {
             throw new IllegalArgumentException(
-                    "a program cannot take " + captured.getClass().getName()
-                            + " from its test, since it has classes of its own; give it texts and numbers");
+                    "a program cannot capture " + captured.getClass().getName()
+                            + " from its test, because it loads its own classes; pass only strings and numbers");
         }
         return captured;
     }

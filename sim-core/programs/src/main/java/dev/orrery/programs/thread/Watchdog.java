@@ -73,8 +73,8 @@ final class Watchdog {
         intervals = now == null || steps != lastSteps ? 0 : intervals + 1;
         lastSteps = steps;
         if (now != null && intervals == MAX_INTERVALS) {
-            System.err.println("orrery: thread '" + now + "' has run for " + MAX_INTERVALS + " seconds of real time"
-                    + " without a call that waits, or a debugger has stopped it:\n"
+            System.err.println("orrery: thread '" + now + "' has run for " + MAX_INTERVALS
+                    + " seconds of real time without a blocking call, or a debugger has stopped it:\n"
                     + Arrays.stream(carrier.getStackTrace())
                             .takeWhile(frame -> !frame.getClassName().equals(Threads.class.getName()))
                             .map(frame -> "\tat " + frame)

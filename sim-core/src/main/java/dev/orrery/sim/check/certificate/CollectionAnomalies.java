@@ -45,10 +45,10 @@ record CollectionAnomalies(Conflict conflict) {
         String brought =
                 value + " was " + OperationText.pastParticiple(writer.f()) + " " + OperationText.times(writers.size());
         return takers.size() == 2
-                ? brought + ", by " + OperationText.name(writer) + ", and answered twice, to "
+                ? brought + ", by " + OperationText.name(writer) + ", and returned twice, to "
                         + OperationText.nameAndClient(takers.get(0)) + " and to "
                         + OperationText.nameAndClient(takers.get(1))
-                : brought + ", and answered " + OperationText.times(takers.size()) + ", the last time to "
+                : brought + ", and returned " + OperationText.times(takers.size()) + ", the last time to "
                         + OperationText.nameAndClient(takers.get(takers.size() - 1));
     }
 
@@ -71,10 +71,9 @@ record CollectionAnomalies(Conflict conflict) {
                 Operation brought = writer.operation();
                 return Optional.of(new Diagnosis(
                         Anomaly.OUT_OF_TURN,
-                        OperationText.nameAndClient(taker) + " answered " + taker.output() + ", although " + other
+                        OperationText.nameAndClient(taker) + " returned " + taker.output() + ", although " + other
                                 + ", which " + OperationText.name(brought) + " had "
-                                + OperationText.pastParticiple(brought.f())
-                                + precedence() + ", was still there"));
+                                + OperationText.pastParticiple(brought.f()) + precedence() + ", was still there"));
             }
         }
         return Optional.empty();
@@ -95,10 +94,12 @@ record CollectionAnomalies(Conflict conflict) {
                 if (there.size() > 1 && mustRemain(value, there)) {
                     return Optional.of(new Diagnosis(
                             Anomaly.LOST_VALUE,
-                            OperationText.nameAndClient(taker) + " answered nothing, although " + value + " had been "
+                            OperationText.nameAndClient(taker) + " returned nothing, although " + value
+                                    + " had been "
                                     + OperationText.pastParticiple(
-                                            writer.operation().f()) + " " + OperationText.times(there.size())
-                                    + " before it began, and removed fewer times"));
+                                            writer.operation().f())
+                                    + " " + OperationText.times(there.size())
+                                    + " before it started, and removed fewer times"));
                 }
             }
         }
@@ -129,7 +130,7 @@ record CollectionAnomalies(Conflict conflict) {
     private String precedence() {
         return conflict.kind() instanceof QueueModel
                 ? " earlier"
-                : conflict.kind() instanceof StackModel ? " later" : " and which is less";
+                : conflict.kind() instanceof StackModel ? " later" : " and which is smaller";
     }
 
     /** Whether a value was added more often than it can have been removed before the wrong answer. */
@@ -162,9 +163,8 @@ record CollectionAnomalies(Conflict conflict) {
                 String f = writers.get(0).operation().f();
                 return Optional.of(new Diagnosis(
                         Anomaly.DUPLICATE_VALUE,
-                        OperationText.nameAndClient(read) + " answered " + OperationText.value(read.output()) + " with "
-                                + element
-                                + " in it " + OperationText.times(there) + ", which was "
+                        OperationText.nameAndClient(read) + " returned " + OperationText.value(read.output())
+                                + " with " + element + " in it " + OperationText.times(there) + ", which was "
                                 + OperationText.pastParticiple(f) + " only "
                                 + OperationText.times(brought)));
             }
@@ -186,13 +186,10 @@ record CollectionAnomalies(Conflict conflict) {
                 Operation first = lates.get(0).operation();
                 return Optional.of(new Diagnosis(
                         Anomaly.OUT_OF_TURN,
-                        OperationText.nameAndClient(read) + " answered " + OperationText.value(list) + " with " + early
-                                + " before "
-                                + late
-                                + ", although " + OperationText.nameAndClient(first) + " had "
-                                + OperationText.pastParticiple(first.f()) + " "
-                                + late + " before "
-                                + OperationText.name(earlies.get(0).operation()) + " began"));
+                        OperationText.nameAndClient(read) + " returned " + OperationText.value(list) + " with "
+                                + early + " before " + late + ", although " + OperationText.nameAndClient(first)
+                                + " had " + OperationText.pastParticiple(first.f()) + " " + late + " before "
+                                + OperationText.name(earlies.get(0).operation()) + " started"));
             }
         }
         return Optional.empty();
@@ -209,10 +206,9 @@ record CollectionAnomalies(Conflict conflict) {
             if (earlier.precedes(conflict.illegal()) && !isPrefix(before, list)) {
                 return Optional.of(new Diagnosis(
                         isPrefix(list, before) ? Anomaly.STALE_READ : Anomaly.OUT_OF_TURN,
-                        OperationText.nameAndClient(read) + " answered " + OperationText.value(list) + " after "
-                                + OperationText.nameAndClient(earlier.operation()) + " had answered "
-                                + OperationText.value(before)
-                                + ", with which a list that only grows still begins"));
+                        OperationText.nameAndClient(read) + " returned " + OperationText.value(list) + " after "
+                                + OperationText.nameAndClient(earlier.operation()) + " had returned "
+                                + OperationText.value(before) + ", which must remain a prefix of an append-only list"));
             }
         }
         return Optional.empty();

@@ -39,7 +39,7 @@ record CountingAnomalies(Conflict conflict) {
                 ? Optional.empty()
                 : diagnosis(
                         Anomaly.WRONG_COUNT,
-                        "answered " + OperationText.value(operation.output()) + ", although the count was "
+                        "returned " + OperationText.value(operation.output()) + ", although the count was "
                                 + (min == max ? "" + min : "between " + min + " and " + max)
                                 + (isRead ? " then" : " after it"));
     }
@@ -56,9 +56,9 @@ record CountingAnomalies(Conflict conflict) {
                 .findFirst()
                 .flatMap(other -> diagnosis(
                         Anomaly.WRONG_COUNT,
-                        "answered " + OperationText.value(operation.output()) + ", as "
+                        "returned " + OperationText.value(operation.output()) + ", as "
                                 + OperationText.nameAndClient(other)
-                                + " had, although each of them added to the count"));
+                                + " had, although both of them increased the count"));
     }
 
     /** A semaphore without owners refused a permit that was certainly available, or granted one that cannot have been. */
@@ -88,8 +88,8 @@ record CountingAnomalies(Conflict conflict) {
         if (isRefused && added > taken) {
             return diagnosis(
                     Anomaly.WRONG_REFUSAL,
-                    "was refused, although " + added + " permits had been added before it began, and at most " + taken
-                            + " taken");
+                    "was rejected, although " + added + " permits had been added before it started, and at most "
+                            + taken + " taken");
         }
         return isRefused || taken <= added
                 ? Optional.empty()
@@ -112,7 +112,7 @@ record CountingAnomalies(Conflict conflict) {
                 conflict, semaphore::wanted, other -> other.client().equals(client));
         if (isRefused) {
             return own.min() >= wanted
-                    ? diagnosis(Anomaly.WRONG_REFUSAL, "was refused, although " + client + " held " + own.min())
+                    ? diagnosis(Anomaly.WRONG_REFUSAL, "was rejected, although " + client + " held " + own.min())
                     : Optional.empty();
         }
         return own.max() < wanted
@@ -129,7 +129,7 @@ record CountingAnomalies(Conflict conflict) {
         return inUse + wanted <= semaphore.permits()
                 ? diagnosis(
                         Anomaly.WRONG_REFUSAL,
-                        "was refused " + permits(wanted) + ", although "
+                        "was denied " + permits(wanted) + ", although "
                                 + (inUse == 0
                                         ? "none was held"
                                         : "no more than " + inUse + " of " + semaphore.permits()
@@ -159,7 +159,7 @@ record CountingAnomalies(Conflict conflict) {
                 .toList();
         return diagnosis(
                 Anomaly.TOO_MANY_PERMITS,
-                "was given " + wanted + " of " + semaphore.permits() + " permits, although "
+                "was granted " + wanted + " of " + semaphore.permits() + " permits, although "
                         + String.join(" and ", holders));
     }
 

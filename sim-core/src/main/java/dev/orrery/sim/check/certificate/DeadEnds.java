@@ -121,16 +121,16 @@ final class DeadEnds<S> {
         String given = OperationText.value(operation.output());
         String expected = model.expectedAnswer(state, operation);
         if (expected != null) {
-            return "should have answered " + expected + ", not " + given;
+            return "should have returned " + expected + ", not " + given;
         }
         for (Object other : likelyAnswers(state, operation)) {
             if (operation.outcome() == Outcome.OK && isLegal(state, operation.withOutput(other))) {
                 return Boolean.FALSE.equals(other) && operation.output() == null
-                        ? "would have been refused"
-                        : "should have answered " + OperationText.value(other) + ", not " + given;
+                        ? "would have been rejected"
+                        : "should have returned " + OperationText.value(other) + ", not " + given;
             }
         }
-        return operation.output() == null ? "cannot happen" : "could not have answered " + given;
+        return operation.output() == null ? "cannot happen" : "could not have returned " + given;
     }
 
     /** The answers to try, the likeliest first. */

@@ -41,9 +41,8 @@ record Diagnosis(Anomaly anomaly, String sentence) {
                     Anomaly.NO_ORDER,
                     OperationText.nameAndClient(operation)
                             + (operation.input() == null ? "" : " (" + OperationText.invocation(operation) + ")")
-                            + " answered "
-                            + OperationText.value(operation.output())
-                            + "; in a legal order of the operations before it, the answer is " + expected);
+                            + " returned " + OperationText.value(operation.output())
+                            + "; in a legal order of the preceding operations, it returns " + expected);
         }
         return recognizers(conflict)
                 .map(Supplier::get)
@@ -113,7 +112,7 @@ record Diagnosis(Anomaly anomaly, String sentence) {
         Operation operation = conflict.illegal().operation();
         String answer = operation.output() == null && operation.input() != null
                 ? ""
-                : ", which answered " + OperationText.value(operation.output());
+                : ", which returned " + OperationText.value(operation.output());
         boolean findsNothing = operation.output() == null
                 && operation.input() == null
                 && conflict.model().isReadOnly(operation);
@@ -121,16 +120,16 @@ record Diagnosis(Anomaly anomaly, String sentence) {
             return new Diagnosis(
                     Anomaly.LOST_VALUE,
                     OperationText.nameAndClient(operation) + " found nothing, but there was " + initial(begun)
-                            + " from the beginning, and no operation had changed that");
+                            + " initially, and no operation had changed that");
         }
         if (conflict.minimal().size() == 1) {
             return new Diagnosis(
-                    Anomaly.NO_ORDER, OperationText.nameAndClient(operation) + answer + ", can never have happened");
+                    Anomaly.NO_ORDER, OperationText.nameAndClient(operation) + answer + ", cannot have happened");
         }
         return new Diagnosis(
                 Anomaly.NO_ORDER,
                 "no order of these " + conflict.minimal().size()
-                        + " operations explains all their answers: none gets past "
+                        + " operations explains all their responses: none gets past "
                         + OperationText.nameAndClient(operation) + answer
                         + (state.isEmpty() ? "" : "; before it, the state is " + OperationText.shortened(state)));
     }

@@ -126,7 +126,7 @@ public final class Explainer {
                 }
                 prefix = finding.order();
             }
-            throw new IllegalArgumentException("the operations to be explained have a legal order");
+            throw new IllegalArgumentException("the operations to explain have a legal order");
         }
 
         /** Finds the first illegal return by bisection: once illegal, a growing prefix of the history stays illegal. */

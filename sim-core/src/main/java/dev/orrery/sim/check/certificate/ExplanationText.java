@@ -46,7 +46,7 @@ public final class ExplanationText {
         lines.add(object + explanation.sentence());
         lines.addAll(table());
         if (explanation.operations().size() > 1 && !explanation.attempts().isEmpty()) {
-            lines.add("no order explains all their answers:");
+            lines.add("no order explains all their responses:");
             Map<List<Object>, List<Attempt>> alike = new LinkedHashMap<>();
             explanation
                     .attempts()
@@ -68,8 +68,8 @@ public final class ExplanationText {
         return attempts < 2
                 ? ""
                 : attempts == 2
-                        ? "; the other order of these fails too"
-                        : "; " + (attempts - 1) + " other orders of these fail too";
+                        ? "; the other order of these operations also fails"
+                        : "; " + (attempts - 1) + " other orders of these operations also fail";
     }
 
     private List<String> table() {
@@ -99,7 +99,7 @@ public final class ExplanationText {
 
     private String description(Operation operation) {
         return isPending(operation) && operation.outcome() == Operation.Outcome.OK
-                ? OperationText.invocation(operation) + ": not answered yet"
+                ? OperationText.invocation(operation) + ": no response yet"
                 : OperationText.invocationAndResponse(operation);
     }
 
@@ -121,12 +121,12 @@ public final class ExplanationText {
     private String refusals(Attempt attempt) {
         StringBuilder text = new StringBuilder();
         if (attempt.order().isEmpty()) {
-            text.append("initially it is ");
+            text.append("initially the state is ");
         } else {
             text.append("after ")
                     .append(OperationText.names(
                             attempt.order().stream().map(history::get).toList()))
-                    .append(" it is ");
+                    .append(" the state is ");
         }
         text.append(OperationText.shortened(attempt.state()));
         String separator = ": ";

@@ -42,7 +42,7 @@ public final class LinearizationVerifier {
         for (Interval interval : object) {
             int index = interval.operation().index();
             if (interval.isAnswered() && !ordered.get(index)) {
-                return "operation " + index + " was answered, but is missing";
+                return "operation " + index + " completed, but is missing";
             }
             ordered.clear(index);
         }
@@ -68,7 +68,7 @@ public final class LinearizationVerifier {
         for (Interval interval : order) {
             S next = model.step(state, interval.operation());
             if (next == null) {
-                return "operation " + interval.operation().index() + " cannot have its answer in state "
+                return "operation " + interval.operation().index() + " cannot return its result in state "
                         + model.describe(state);
             }
             state = next;

@@ -36,7 +36,7 @@ record LockAnomalies(Conflict conflict) {
                     ? when(
                             own.min() > 0,
                             Anomaly.WRONG_REFUSAL,
-                            "was refused, although " + (hasNoOwner ? "the lock was held" : client + " held the lock"))
+                            "was rejected, although " + (hasNoOwner ? "the lock was held" : client + " held the lock"))
                     : when(
                             own.max() <= 0,
                             Anomaly.UNHELD_RELEASE,
@@ -51,13 +51,13 @@ record LockAnomalies(Conflict conflict) {
                         others.max() <= 0 && own.max() < maxHolds,
                         Anomaly.WRONG_REFUSAL,
                         own.max() <= 0
-                                ? "was refused, although the lock was free"
-                                : "was refused, although no other client held the lock and " + client
+                                ? "was rejected, although the lock was free"
+                                : "was rejected, although no other client held the lock and " + client
                                         + " may acquire it again")
                 : when(
                         own.min() >= maxHolds,
                         Anomaly.SECOND_ENTRY,
-                        "was given the lock, although " + client + " held it "
+                        "was granted the lock, although " + client + " held it "
                                 + (maxHolds == 1 ? "already" : OperationText.times(maxHolds) + " already"));
     }
 
@@ -115,10 +115,9 @@ record LockAnomalies(Conflict conflict) {
             if (greatest != null && fence(greatest) >= fence(later) && !isHeld) {
                 return Optional.of(new Diagnosis(
                         Anomaly.FENCE_REGRESSION,
-                        OperationText.nameAndClient(later.operation()) + " was given fence " + fence(later)
-                                + ", although "
-                                + OperationText.nameAndClient(greatest.operation())
-                                + " had been given " + fence(greatest) + " before it began"));
+                        OperationText.nameAndClient(later.operation()) + " got fencing token " + fence(later)
+                                + ", although " + OperationText.nameAndClient(greatest.operation())
+                                + " had received " + fence(greatest) + " before it started"));
             }
         }
         return Optional.empty();
@@ -191,9 +190,9 @@ record LockAnomalies(Conflict conflict) {
         Interval release = one.release();
         String until = release == null
                 ? "never released it"
-                : "began to release it only later, with " + OperationText.name(release.operation());
-        return other.client() + " was given the lock by " + OperationText.name(other) + ", although " + holder.client()
-                + " had held it since " + OperationText.name(holder) + ", and " + until;
+                : "did not start to release it until " + OperationText.name(release.operation());
+        return other.client() + " was granted the lock by " + OperationText.name(other) + ", although "
+                + holder.client() + " had held it since " + OperationText.name(holder) + ", and " + until;
     }
 
     /** The holds in the order of acquisition. */

@@ -56,7 +56,7 @@ public final class OperationText {
     static String invocationAndResponse(Operation operation) {
         String words = invocation(operation);
         if (operation.outcome() != Outcome.OK) {
-            return words + (operation.outcome() == Outcome.FAIL ? ": failed" : ": never answered");
+            return words + (operation.outcome() == Outcome.FAIL ? ": failed" : ": no response");
         }
         if (!RegisterStep.all(operation.output()).isEmpty()) {
             return operation.f() + " " + value(operation.output());
@@ -138,7 +138,7 @@ public final class OperationText {
     /** The response of an operation that found a value: {@code answered 1}, or {@code answered true, so it found 1}. */
     static String response(Operation operation, Object found) {
         Object output = operation.output();
-        String answered = "answered " + value(output);
+        String answered = "returned " + value(output);
         return output instanceof Collection<?>
                 ? answered + " with " + found + " in it"
                 : found.equals(output) ? answered : answered + ", so it found " + found;

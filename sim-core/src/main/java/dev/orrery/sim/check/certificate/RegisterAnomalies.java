@@ -31,7 +31,7 @@ record RegisterAnomalies(Conflict conflict) {
         for (Interval later : conflict.answered()) {
             if (replaces(later, read) && later.precedes(conflict.illegal()) && everyWriterPrecedes(later, read)) {
                 return stale(answered + ", which " + OperationText.nameAndClient(later.operation())
-                        + replaced(later.operation()) + " before the " + read.f() + " began");
+                        + replaced(later.operation()) + " before the " + read.f() + " started");
             }
         }
         for (Interval earlier : conflict.answered()) {
@@ -40,14 +40,15 @@ record RegisterAnomalies(Conflict conflict) {
                     && conflict.model().isReadOnly(other)
                     && findsOneValue(other)
                     && !OperationValues.observed(other).equals(OperationValues.observed(read))) {
-                return stale(answered + " after " + OperationText.nameAndClient(other) + " had answered "
+                return stale(answered + " after " + OperationText.nameAndClient(other) + " had returned "
                         + OperationText.value(other.output()) + whyNewer(earlier, read));
             }
         }
         return latestChangeBefore(read)
                 .flatMap(later ->
-                        stale(answered + ", although " + OperationText.nameAndClient(later) + " had left " + left(later)
-                                + " before it began, and no operation can have changed it to " + value + " since"));
+                        stale(answered + ", although " + OperationText.nameAndClient(later) + " had left "
+                                + left(later) + " before it started, and no operation can have changed it to "
+                                + value + " since"));
     }
 
     /** The reason why the value that an operation found is newer than the one read now; empty if only the order of all tells it. */
@@ -60,7 +61,7 @@ record RegisterAnomalies(Conflict conflict) {
                         && conflict.model().isReadOnly(first.operation())
                         && OperationValues.observed(first.operation()).equals(OperationValues.observed(read)))
                 .findFirst()
-                .map(first -> ", which is newer, since " + OperationText.name(first.operation()) + " had answered "
+                .map(first -> ", which is newer, since " + OperationText.name(first.operation()) + " had returned "
                         + OperationText.value(first.operation().output()) + " before that")
                 .orElse("");
     }
@@ -78,8 +79,8 @@ record RegisterAnomalies(Conflict conflict) {
                 .reduce((first, last) -> last)
                 .map(earlier -> new Diagnosis(
                         Anomaly.LOST_VALUE,
-                        OperationText.nameAndClient(read) + " answered nothing after "
-                                + OperationText.nameAndClient(earlier.operation()) + " had answered "
+                        OperationText.nameAndClient(read) + " returned nothing after "
+                                + OperationText.nameAndClient(earlier.operation()) + " had returned "
                                 + OperationText.value(earlier.operation().output())));
     }
 
@@ -96,7 +97,7 @@ record RegisterAnomalies(Conflict conflict) {
                         && writers.stream().allMatch(writer -> writer.precedes(removal))) {
                     return stale(OperationText.nameAndClient(finder) + " " + OperationText.response(finder, value)
                             + ", which " + OperationText.nameAndClient(removed) + " had removed before the "
-                            + finder.f() + " began");
+                            + finder.f() + " started");
                 }
             }
         }
@@ -116,17 +117,17 @@ record RegisterAnomalies(Conflict conflict) {
                 .filter(interval -> !conflict.written(interval).equals(wanted))
                 .toList();
         if (wanted.isEmpty() && others.isEmpty()) {
-            return stale(OperationText.nameAndClient(refused) + " answered false, although there was nothing yet");
+            return stale(OperationText.nameAndClient(refused) + " returned false, although no value existed yet");
         }
         return conflict.answered().stream()
                 .filter(latest -> latest.precedes(conflict.illegal())
                         && conflict.written(latest).equals(wanted))
                 .filter(latest -> others.stream().allMatch(other -> other.precedes(latest)))
                 .findFirst()
-                .flatMap(latest -> stale(OperationText.nameAndClient(refused) + " answered false, although "
+                .flatMap(latest -> stale(OperationText.nameAndClient(refused) + " returned false, although "
                         + OperationText.nameAndClient(latest.operation()) + " had left "
                         + OperationText.value(change.from())
-                        + " before it began, and no operation can have changed it since"));
+                        + " before it started, and no operation can have changed it since"));
     }
 
     private static Optional<Diagnosis> stale(String sentence) {
@@ -146,7 +147,7 @@ record RegisterAnomalies(Conflict conflict) {
     }
 
     private static String replaced(Operation later) {
-        String how = later.f().equals("append") ? " had continued with " : " had replaced with ";
+        String how = later.f().equals("append") ? " had extended with " : " had replaced with ";
         return OperationValues.written(later).stream()
                 .findFirst()
                 .map(value -> how + value)
@@ -191,8 +192,8 @@ record RegisterAnomalies(Conflict conflict) {
                     String whose = OperationText.nameAndClient(writer.operation());
                     return Optional.of(new Diagnosis(
                             Anomaly.FRACTURED_READ,
-                            read(seen) + ", which " + whose + " wrote, but " + held(missed) + ", although that wrote "
-                                    + held(written) + " too"));
+                            read(seen) + ", which " + whose + " wrote, but " + held(missed)
+                                    + ", although that transaction also wrote " + held(written)));
                 }
             }
         }
@@ -209,7 +210,7 @@ record RegisterAnomalies(Conflict conflict) {
                             read.value() == null ? Anomaly.LOST_VALUE : Anomaly.STALE_READ,
                             read(read) + ", although " + OperationText.nameAndClient(earlier.operation())
                                     + (other.writes() ? " had written " : " had read ") + held(other)
-                                    + " before it began"));
+                                    + " before it started"));
                 }
             }
         }

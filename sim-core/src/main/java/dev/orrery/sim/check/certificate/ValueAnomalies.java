@@ -52,9 +52,9 @@ record ValueAnomalies(Conflict conflict) {
         Object first = values.get(0);
         String found = OperationText.nameAndClient(operation) + " "
                 + (conflict.kind() instanceof SetModel && operation.output() instanceof Collection<?>
-                        ? "holds " + OperationText.list(values)
+                        ? "contains " + OperationText.list(values)
                         : values.size() > 1
-                                ? "answered " + OperationText.value(operation.output()) + " with "
+                                ? "returned " + OperationText.value(operation.output()) + " with "
                                         + OperationText.list(values) + " in it"
                                 : OperationText.response(operation, first));
         for (Interval writer : conflict.object()) {
@@ -75,15 +75,15 @@ record ValueAnomalies(Conflict conflict) {
                                 ? found + " before any operation had " + OperationText.pastParticiple(refused.f())
                                         + " it"
                                 : found + ", which only " + OperationText.nameAndClient(refused) + " "
-                                        + OperationText.pastTense(refused.f()) + ", and that failed")
+                                        + OperationText.pastTense(refused.f()) + ", and that operation failed")
                         .orElse(found + ", which " + none + writingVerb())
                 + missingElements(finder);
     }
 
     private static String kind(Object value) {
         return value instanceof String
-                ? "a text"
-                : value instanceof Number ? "a number" : "neither a text nor a number";
+                ? "a string"
+                : value instanceof Number ? "a number" : "neither a string nor a number";
     }
 
     /** A clause about elements that a read of a set should also have contained; empty if there are none. */
@@ -108,7 +108,7 @@ record ValueAnomalies(Conflict conflict) {
         }
         return missing.isEmpty()
                 ? ""
-                : "; it lacks " + OperationText.list(missing) + ", which " + first
+                : "; it is missing " + OperationText.list(missing) + ", which " + first
                         + (missing.size() == 1 ? "" : " and others") + " had added";
     }
 
@@ -133,9 +133,8 @@ record ValueAnomalies(Conflict conflict) {
                     return Optional.of(new Diagnosis(
                             Anomaly.FUTURE_READ,
                             OperationText.nameAndClient(operation) + " " + OperationText.response(operation, value)
-                                    + ", but "
-                                    + OperationText.nameAndClient(late) + ", which " + OperationText.pastTense(late.f())
-                                    + " it, began only after that"));
+                                    + ", but " + OperationText.nameAndClient(late) + ", which "
+                                    + OperationText.pastTense(late.f()) + " it, did not start until later"));
                 }
             }
         }
@@ -157,18 +156,17 @@ record ValueAnomalies(Conflict conflict) {
                     if (conflict.model().overwrites(brought) && operation.output() instanceof Collection<?>) {
                         return Optional.of(new Diagnosis(
                                 Anomaly.STALE_READ,
-                                OperationText.nameAndClient(operation) + " answered "
-                                        + OperationText.value(operation.output())
-                                        + ", although " + OperationText.nameAndClient(brought)
-                                        + " had replaced all of it with "
-                                        + OperationText.list(conflict.written(writer)) + " before it began"));
+                                OperationText.nameAndClient(operation) + " returned "
+                                        + OperationText.value(operation.output()) + ", although "
+                                        + OperationText.nameAndClient(brought) + " had replaced all of it with "
+                                        + OperationText.list(conflict.written(writer)) + " before it started"));
                     }
                     return Optional.of(new Diagnosis(
                             Anomaly.LOST_VALUE,
-                            OperationText.nameAndClient(operation) + " " + missing(operation, value)
-                                    + ", although " + OperationText.nameAndClient(brought) + " had "
+                            OperationText.nameAndClient(operation) + " " + missing(operation, value) + ", although "
+                                    + OperationText.nameAndClient(brought) + " had "
                                     + OperationText.pastParticiple(brought.f()) + " " + value
-                                    + " before it began, and no operation removed it"));
+                                    + " before it started, and no operation removed it"));
                 }
             }
         }
@@ -176,7 +174,7 @@ record ValueAnomalies(Conflict conflict) {
     }
 
     private static String missing(Operation operation, Object value) {
-        String answered = "answered " + OperationText.value(operation.output());
+        String answered = "returned " + OperationText.value(operation.output());
         return operation.input() instanceof CompareAndSet
                 ? answered + ", so it found nothing"
                 : operation.output() instanceof Collection<?> ? answered + " without " + value : answered;

@@ -45,9 +45,9 @@ final class ConvergingCounter implements EventualProperty {
             if (!(read.operation().output() instanceof Number number) || !sums.contains(number)) {
                 return finals.isSettled()
                         ? wrong(finals.kind(), read.operation(), known, unknown, sums)
-                        : new Finding.Undecided(OperationText.name(read.operation()) + ", the last one, answered "
+                        : new Finding.Undecided(OperationText.name(read.operation()) + ", the last read, returned "
                                 + OperationText.value(read.operation().output()) + ", not " + sums
-                                + ", but the counter was still changing: read once more at the end");
+                                + ", but the counter was still changing: add a final read");
             }
         }
         if (finals.reads().isEmpty() && !changes.isEmpty()) {
@@ -61,12 +61,11 @@ final class ConvergingCounter implements EventualProperty {
         unknown.stream().limit(MAX_SHOWN).forEach(shown::add);
         return new Finding.Broken(
                 Anomaly.WRONG_COUNT,
-                "the " + kind + " " + OperationText.nameAndClient(read) + " answered "
-                        + OperationText.value(read.output())
-                        + ", although the acknowledged changes come to " + known
+                "the " + kind + " " + OperationText.nameAndClient(read) + " returned "
+                        + OperationText.value(read.output()) + ", although the acknowledged changes add up to " + known
                         + (unknown.isEmpty()
                                 ? ""
-                                : ", and with those of unknown outcome the count can only be " + sums),
+                                : ", and with the changes of unknown outcome the count can only be " + sums),
                 shown);
     }
 

@@ -37,7 +37,7 @@ final class ConvergingSet implements EventualProperty {
                 case "read" -> {}
                 default ->
                     throw new IllegalArgumentException("operation " + operation.index() + " is a " + operation.f()
-                            + ", which the check of a converging set does not support");
+                            + ", which the convergent set check does not support");
             }
         }
         for (Interval read : object.answered(ConvergingSet::isRead)) {
@@ -74,9 +74,9 @@ final class ConvergingSet implements EventualProperty {
             if (!missing.isEmpty()) {
                 return finals.isSettled()
                         ? missing(finals.kind(), read.operation(), missing)
-                        : new Finding.Undecided(OperationText.name(read.operation()) + ", the last one, lacks "
+                        : new Finding.Undecided(OperationText.name(read.operation()) + ", the last read, is missing "
                                 + OperationText.list(inputs(missing))
-                                + ", but elements were still being added: read once more at the end");
+                                + ", but elements were still being added: add a final read");
             }
         }
         if (finals.reads().isEmpty() && !adds.isEmpty()) {
@@ -91,22 +91,22 @@ final class ConvergingSet implements EventualProperty {
         Operation first = missing.get(0);
         return new Finding.Broken(
                 Anomaly.LOST_VALUE,
-                "the " + kind + " " + OperationText.nameAndClient(read) + " lacks "
+                "the " + kind + " " + OperationText.nameAndClient(read) + " is missing "
                         + OperationText.list(inputs(missing)) + ", although " + OperationText.nameAndClient(first)
-                        + " had been acknowledged before it began",
+                        + " had been acknowledged before it started",
                 shown);
     }
 
     private static Finding foreign(
             ObjectHistory object, Operation read, List<Object> foreign, Map<Object, List<Interval>> adds) {
         Object first = foreign.get(0);
-        String holds = OperationText.nameAndClient(read) + " holds " + OperationText.list(foreign) + ", ";
+        String holds = OperationText.nameAndClient(read) + " contains " + OperationText.list(foreign) + ", ";
         List<Interval> later = adds.getOrDefault(first, List.of());
         if (!later.isEmpty()) {
             Operation add = later.get(0).operation();
             return new Finding.Broken(
                     Anomaly.FUTURE_READ,
-                    holds + "but " + OperationText.nameAndClient(add) + " began only after that",
+                    holds + "but " + OperationText.nameAndClient(add) + " did not start until later",
                     List.of(read, add));
         }
         for (Operation failed : object.failed()) {
@@ -122,7 +122,8 @@ final class ConvergingSet implements EventualProperty {
 
     @Override
     public String evidence(long count) {
-        return "final reads hold " + Counted.of(count, "acknowledged element") + ", and nothing that was not added";
+        return "final reads contain " + Counted.of(count, "acknowledged element")
+                + ", and nothing that was not added";
     }
 
     private static List<Object> inputs(List<Operation> adds) {
@@ -148,7 +149,7 @@ final class ConvergingSet implements EventualProperty {
         if (read.output() instanceof Collection<?> elements) {
             return new LinkedHashSet<>(elements);
         }
-        throw new IllegalArgumentException("operation " + read.index() + ", a read of a set, has the answer "
-                + read.output() + ", which is not a collection");
+        throw new IllegalArgumentException("operation " + read.index() + " reads a set but returned " + read.output()
+                + ", which is not a collection");
     }
 }

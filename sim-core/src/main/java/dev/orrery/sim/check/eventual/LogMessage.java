@@ -25,7 +25,7 @@ record LogMessage(String log, @Nullable Long offset, Object value, Operation ope
         Object parts = operation.output() == null ? operation.input() : operation.output();
         for (List<?> part : parts(parts, SEND, operation)) {
             if (part.size() != 3 || part.get(1) == null || part.get(2) == null) {
-                throw wrong(operation, "a part is not [:send key message]");
+                throw wrong(operation, "a step is not [:send key message]");
             }
             Object sent = part.get(2);
             boolean hasOffset = operation.output() != null && sent instanceof List<?> pair && pair.size() == 2;
@@ -43,7 +43,7 @@ record LogMessage(String log, @Nullable Long offset, Object value, Operation ope
                 continue;
             }
             if (!(logs instanceof Map<?, ?> byLog)) {
-                throw wrong(operation, "a part is not [:poll {key [[offset message] …]}]");
+                throw wrong(operation, "a step is not [:poll {key [[offset message] …]}]");
             }
             for (Map.Entry<?, ?> log : byLog.entrySet()) {
                 for (Object pair : log.getValue() instanceof Collection<?> pairs ? pairs : List.of()) {
@@ -60,7 +60,7 @@ record LogMessage(String log, @Nullable Long offset, Object value, Operation ope
     private static LogMessage message(Operation operation, @Nullable Object log, List<?> pair) {
         Object value = pair.get(1);
         if (value == null || !(pair.get(0) == null || pair.get(0) instanceof Long)) {
-            throw wrong(operation, "a message is a number, the offset, and a value");
+            throw wrong(operation, "a message must have a numeric offset and a value");
         }
         return new LogMessage(text(log), (Long) pair.get(0), value, operation);
     }

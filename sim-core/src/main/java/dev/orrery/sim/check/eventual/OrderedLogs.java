@@ -31,7 +31,7 @@ final class OrderedLogs implements EventualProperty {
 
     @Override
     public String evidence(long count) {
-        return Counted.of(count, "polled message") + ", each in order, and none skipped or lost";
+        return Counted.of(count, "polled message") + ", all in order, with none skipped or lost";
     }
 
     @Override
@@ -49,8 +49,8 @@ final class OrderedLogs implements EventualProperty {
                 case "assign", "subscribe" -> {}
                 default -> {
                     if (!IGNORED.contains(operation.f())) {
-                        throw new IllegalArgumentException("operation " + operation.index() + " is a " + operation.f()
-                                + ", which the check of logs does not support");
+                        throw new IllegalArgumentException("operation " + operation.index() + " is a "
+                                + operation.f() + ", which the log check does not support");
                     }
                 }
             }
@@ -107,7 +107,7 @@ final class OrderedLogs implements EventualProperty {
                             List.of(message.operation(), poll.operation()));
                 }
                 open = new Finding.Undecided(OperationText.value(message.value()) + " in log " + log.key
-                        + " was acknowledged and never polled: poll at the end until nothing more comes");
+                        + " was acknowledged but never polled: at the end, poll until no messages are left");
             }
         }
         return open;
@@ -171,9 +171,8 @@ final class OrderedLogs implements EventualProperty {
                     if (same.size() > sends.getOrDefault(message.value(), 0)) {
                         return broken(
                                 Anomaly.DUPLICATE_VALUE,
-                                OperationText.value(message.value()) + " stands at offsets "
-                                        + same.get(0).offset() + " and "
-                                        + message.offset() + " of log " + key + ", but was sent "
+                                OperationText.value(message.value()) + " appears at offsets " + same.get(0).offset()
+                                        + " and " + message.offset() + " of log " + key + ", but was sent "
                                         + OperationText.times(same.size() - 1L),
                                 message,
                                 same.get(0));
@@ -310,12 +309,12 @@ final class OrderedLogs implements EventualProperty {
         private Finding.@Nullable Broken compared(LogMessage before, LogMessage message, boolean arePolled) {
             long from = before.offset() == null ? 0 : before.offset();
             long to = message.offset() == null ? 0 : message.offset();
-            String did = OperationText.nameAndClient(message.operation()) + (arePolled ? " returned" : " was given")
+            String did = OperationText.nameAndClient(message.operation()) + (arePolled ? " returned" : " was assigned")
                     + " offset " + to + " of log " + message.log();
             String earlier = before.operation().equals(message.operation())
                     ? " after offset " + from
                     : " after " + OperationText.name(before.operation()) + " had "
-                            + (arePolled ? "returned" : "been given") + " offset " + from;
+                            + (arePolled ? "returned" : "been assigned") + " offset " + from;
             if (to <= from) {
                 return new Finding.Broken(
                         to == from ? Anomaly.DUPLICATE_VALUE : Anomaly.OUT_OF_TURN,

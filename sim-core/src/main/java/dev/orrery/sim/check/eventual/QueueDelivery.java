@@ -73,8 +73,8 @@ final class QueueDelivery implements EventualProperty {
         Interval emptied = emptied(object);
         if (emptied == null) {
             return new Finding.Undecided(
-                    OperationText.list(values) + " was never dequeued, but the queue was not drained after the last"
-                            + " enqueue, so it may still hold " + (values.size() == 1 ? "that" : "them"));
+                    OperationText.list(values) + " was never dequeued, but the queue was not drained after the last enqueue, so it"
+                            + " may still contain " + (values.size() == 1 ? "that" : "them"));
         }
         List<Operation> shown = new ArrayList<>();
         lost.stream().limit(MAX_SHOWN).forEach(shown::add);
@@ -84,7 +84,7 @@ final class QueueDelivery implements EventualProperty {
                 Anomaly.LOST_VALUE,
                 OperationText.list(values) + " was never dequeued, although " + OperationText.nameAndClient(first)
                         + " was acknowledged, and " + OperationText.nameAndClient(emptied.operation())
-                        + " found the queue empty in the end",
+                        + " found the queue empty at the end",
                 shown);
     }
 
@@ -105,7 +105,7 @@ final class QueueDelivery implements EventualProperty {
             Operation enqueue = later.get(0).operation();
             return new Finding.Broken(
                     Anomaly.FUTURE_READ,
-                    answered + "but " + OperationText.nameAndClient(enqueue) + " began only after that",
+                    answered + "but " + OperationText.nameAndClient(enqueue) + " did not start until later",
                     List.of(take, enqueue));
         }
         for (Operation failed : object.failed()) {

@@ -29,7 +29,7 @@ final class UniqueIdentifiers implements EventualProperty {
             Operation operation = interval.operation();
             if (!operation.f().equals(GENERATE)) {
                 throw new IllegalArgumentException("operation " + operation.index() + " is a " + operation.f()
-                        + ", which the check of identifiers does not support");
+                        + ", which the unique ID check does not support");
             }
             if (interval.isAnswered()) {
                 receivers
@@ -57,7 +57,7 @@ final class UniqueIdentifiers implements EventualProperty {
 
     @Override
     public String evidence(long count) {
-        return Counted.of(count, "identifier") + ", all different";
+        return Counted.of(count, "identifier") + ", all unique";
     }
 
     @Override

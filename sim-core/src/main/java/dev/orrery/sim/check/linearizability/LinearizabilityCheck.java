@@ -190,7 +190,7 @@ public final class LinearizabilityCheck implements HistoryCheck {
         Linearization proof = verified.linearization();
         return CheckResult.pass(
                         NAME,
-                        Counted.of(answered, "answered operation") + " on " + Counted.of(objects.size(), "key")
+                        Counted.of(answered, "completed operation") + " on " + Counted.of(objects.size(), "key")
                                 + (answered == 1 ? " has" : " have") + " a legal order"
                                 + (namesIgnoredAnswers ? IgnoredAnswers.of(model, proof) : ""),
                         proof)
@@ -206,8 +206,8 @@ public final class LinearizabilityCheck implements HistoryCheck {
     private static String nothingAnswered(int operations) {
         return switch (operations) {
             case 0 -> "the history is empty";
-            case 1 -> "the only operation was not answered";
-            default -> "none of the " + operations + " operations was answered";
+            case 1 -> "the only operation got no response";
+            default -> "none of the " + operations + " operations got a response";
         };
     }
 
@@ -307,8 +307,8 @@ public final class LinearizabilityCheck implements HistoryCheck {
         Timeline timeline = search.timeline();
         int unknown = timeline.unknown.length;
         return keyName(timeline.operation(0).key()) + " (up to " + timeline.maxOpen() + " concurrent operations, "
-                + (unknown == 0 ? "no" : unknown) + " changes of unknown outcome; "
-                + search.farthest() + " of " + timeline.size() + " answers ordered)";
+                + (unknown == 0 ? "no" : unknown) + " updates of unknown outcome; " + search.farthest() + " of "
+                + timeline.size() + " responses ordered)";
     }
 
     /**

@@ -36,8 +36,9 @@ public final class SequentialCheck implements HistoryCheck {
 
     /** The guarantee in plain words. */
     public static final String DESCRIPTION =
-            "Sequential consistency: one order of all operations explains all answers. It keeps the order of each client's operations, but"
-                    + " need not agree with real time between clients, so a read may return an old value.";
+            "Sequential consistency: a single order of all operations explains all responses. The order"
+                    + " preserves each client's own order, but need not match real time across clients, so a read"
+                    + " may return a stale value.";
 
     /** The approximate memory for each visited configuration, in bytes. */
     private static final int BYTES_PER_CONFIGURATION = 400;
@@ -75,7 +76,7 @@ public final class SequentialCheck implements HistoryCheck {
         }
         int answered = history.count(Outcome.OK);
         if (answered == 0) {
-            return CheckResult.inconclusive(NAME, "no operation was answered, so there is nothing to check");
+            return CheckResult.inconclusive(NAME, "no operation got a response, so there is nothing to check");
         }
         Search<?> search = new Search<>(model, history);
         long maxSteps = Math.min(budget.steps(), budget.bytes() / BYTES_PER_CONFIGURATION);
@@ -83,13 +84,13 @@ public final class SequentialCheck implements HistoryCheck {
         if (found == null) {
             return CheckResult.inconclusive(
                     NAME,
-                    "the history is not linearizable, and the search for an order without real time was given up after "
-                            + maxSteps + " steps. " + budget.adviceForSteps());
+                    "the history is not linearizable, and the search for an order that ignores real time"
+                            + " gave up after " + maxSteps + " steps. " + budget.adviceForSteps());
         }
         return found
                 ? CheckResult.pass(
                                 NAME,
-                                Counted.of(answered, "answered operation")
+                                Counted.of(answered, "completed operation")
                                         + " have a legal order, but not in real time")
                         .notExercisedIf(LinearizabilityCheck.hasNoRead(history, model), LinearizabilityCheck.NO_READ)
                 : CheckResult.fail(NAME, search.explanation(), search.farthestStuck());
@@ -246,14 +247,14 @@ public final class SequentialCheck implements HistoryCheck {
         String explanation() {
             List<Operation> stuck = stuck();
             StringBuilder text = new StringBuilder(
-                    "no order that keeps the order of each client explains all answers: the longest one has " + most
+                    "no order that preserves each client's order explains all responses: the longest has " + most
                             + " of " + answered + ", and none of these can come next");
             for (Operation operation : stuck.subList(0, Math.min(MAX_LISTED, stuck.size()))) {
                 text.append("\n  ")
                         .append(OperationText.nameAndClient(operation))
-                        .append(" answered ")
+                        .append(" returned ")
                         .append(OperationText.value(operation.output()))
-                        .append(operation.key() == null ? ", where it is " : ", where key " + operation.key() + " is ")
+                        .append(operation.key() == null ? ", where the value is " : ", where key " + operation.key() + " is ")
                         .append(model.describe(state(farthest, Objects.requireNonNull(operation))));
             }
             return text.toString();

@@ -14,13 +14,13 @@ public final class EchoModel implements BundledModel<String> {
 
     @Override
     public String initial() {
-        return "a server without a state";
+        return "a stateless server";
     }
 
     @Override
     public @Nullable String step(String state, Operation operation) {
         if (!operation.f().equals(ECHO)) {
-            throw OperationReader.unsupported(operation, "server that echoes");
+            throw OperationReader.unsupported(operation, "echo server");
         }
         return OperationReader.allowsAnswer(operation, operation.input())
                         || OperationReader.requireInput(operation).equals(message(operation.output()))

@@ -22,20 +22,20 @@ public final class Models {
 
     /** Finds the models on the class path. */
     public Models() {
-        add("register", "A value, or none: read, write.", new KeyValueModel());
-        add("cas-register", "A value, or none: read, write, cas of a from and a to.", new KeyValueModel());
-        add("key-value", "A value for each key, or none: read, write, cas, delete.", new KeyValueModel());
-        add("multi-register", "Registers that a txn reads and writes together.", new MultiRegisterModel());
-        add("echo", "Messages that are answered with themselves: echo.", new EchoModel());
-        add(EtcdModel.NAME, "etcd's keys with revisions, in reports of its robustness tests.", new EtcdModel());
-        add("append", "A list: append, read of all of it, write of all of it.", new AppendModel());
-        add("text", "A text: append, get of all of it, put of all of it.", new TextModel());
+        add("register", "A single value, which may be absent: read, write.", new KeyValueModel());
+        add("cas-register", "A single value, which may be absent: read, write, cas [from to].", new KeyValueModel());
+        add("key-value", "An optional value for each key: read, write, cas, delete.", new KeyValueModel());
+        add("multi-register", "Registers that a txn reads and writes atomically.", new MultiRegisterModel());
+        add("echo", "A server that returns each request unchanged: echo.", new EchoModel());
+        add(EtcdModel.NAME, "etcd's keys and revisions, as recorded by its robustness tests.", new EtcdModel());
+        add("append", "A list: append, read (whole list), write (whole list).", new AppendModel());
+        add("text", "A string: append, get (whole string), put (whole string).", new TextModel());
         add("counter", "A number: add, increment or incr, decrement or decr, read or get.", new CounterModel());
-        add("set", "A set: add or broadcast, remove, contains, read of all of it.", new SetModel());
-        add("queue", "First in, first out: enqueue, dequeue, peek, drain.", new QueueModel());
-        add("deque", "Two ends: push-front, push-back, pop-front, pop-back, peek-front, peek-back.", new DequeModel());
-        add("stack", "Last in, first out: push, pop, peek.", new StackModel());
-        add("priority-queue", "Least out first: insert, poll, peek.", new PriorityQueueModel());
+        add("set", "A set: add or broadcast, remove, contains, read (whole set).", new SetModel());
+        add("queue", "A FIFO queue: enqueue, dequeue, peek, drain.", new QueueModel());
+        add("deque", "A double-ended queue: push-front, push-back, pop-front, pop-back, peek-front, peek-back.", new DequeModel());
+        add("stack", "A stack: push, pop, peek.", new StackModel());
+        add("priority-queue", "A priority queue, smallest value first: insert, poll, peek.", new PriorityQueueModel());
         add("mutex", "A lock without an owner: acquire, release.", new MutexModel());
         add("owner-mutex", "A lock that only its owner can release: acquire, release.", LockModel.ownerAware());
         add("reentrant-mutex", "A lock that its owner can acquire twice: acquire, release.", LockModel.reentrant());
@@ -44,8 +44,8 @@ public final class Models {
                 "reentrant-fenced-mutex",
                 "A lock with fencing tokens that its owner can acquire twice: acquire, release.",
                 LockModel.reentrantFenced());
-        add("semaphore", "Permits, by default two: acquire, release of a number of them.", new SemaphoreModel(2));
-        add("counting-semaphore", "Permits without owners, initially none: incr, decr.", new CountingSemaphoreModel());
+        add("semaphore", "A semaphore, with two permits by default: acquire or release a number of permits.", new SemaphoreModel(2));
+        add("counting-semaphore", "A semaphore without owners, initially with no permits: incr, decr.", new CountingSemaphoreModel());
         ServiceLoader.load(ModelProvider.class).forEach(provider -> byName.put(provider.name(), provider));
     }
 

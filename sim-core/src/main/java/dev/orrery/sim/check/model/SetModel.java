@@ -85,7 +85,7 @@ public final class SetModel implements BundledModel<PersistentBag> {
         if (operation.output() instanceof Collection<?> elements) {
             return elements;
         }
-        throw new IllegalArgumentException("operation " + operation.index() + ", a read of a set, has the answer "
+        throw new IllegalArgumentException("operation " + operation.index() + " reads a set but returned "
                 + operation.output() + ", which is not a collection");
     }
 }

@@ -140,7 +140,7 @@ final class CausalOrder {
         return bytes <= maxBytes
                 ? null
                 : "the causal order of " + Counted.of(log.transactions(), "operation") + " in "
-                        + Counted.of(sessions.size(), "session") + " takes more than " + (maxBytes >> 20)
+                        + Counted.of(sessions.size(), "session") + " needs more than " + (maxBytes >> 20)
                         + " MB. Check a shorter history, or one with fewer clients";
     }
 
@@ -209,7 +209,7 @@ final class CausalOrder {
         }
         return new SessionOrderCheck.Violation(
                 log.name(stuck.get(0))
-                        + " read a value that was written only after it was read: the causal order has a cycle",
+                        + " read a value that was not written until after the read: the causal order has a cycle",
                 stuck);
     }
 

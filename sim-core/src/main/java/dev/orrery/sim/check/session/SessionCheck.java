@@ -50,7 +50,8 @@ public final class SessionCheck implements HistoryCheck {
         int answered = history.count(Outcome.OK);
         if (answered == 0) {
             return CheckResult.inconclusive(
-                    name(), "none of the " + history.size() + " operations was answered, so there is nothing to check");
+                    name(), "none of the " + history.size()
+                            + " operations got a response, so there is nothing to check");
         }
         try {
             TransactionLog log = TransactionLog.of(history);
@@ -72,13 +73,13 @@ public final class SessionCheck implements HistoryCheck {
                     ? CheckResult.inconclusive(name(), doubt)
                     : CheckResult.pass(
                                     name(),
-                                    Counted.of(answered, "answered operation") + (answered == 1 ? " shows" : " show")
+                                    Counted.of(answered, "completed operation") + (answered == 1 ? " shows" : " show")
                                             + " no violation")
                             .notExercisedIf(!TransactionLog.hasCommittedRead(history), "no read completed")
                             .notExercisedIf(!hasPair(log), withoutPair());
         } catch (MalformedTransaction malformed) {
             return CheckResult.inconclusive(
-                    name(), "the history is not of registers or lists: " + malformed.getMessage());
+                    name(), "this is not a register or list history: " + malformed.getMessage());
         }
     }
 
@@ -93,7 +94,7 @@ public final class SessionCheck implements HistoryCheck {
         for (int micro = 0; micro < log.micros(); micro++) {
             boolean isList = log.value(micro) == null || log.value(micro) instanceof List;
             if (log.kind(micro) == Kind.WRITE || (log.kind(micro) == Kind.READ && !isList)) {
-                throw log.malformed(micro, "an append or the read of a list");
+                throw log.malformed(micro, "an append or a list read");
             }
         }
         return new ListVersions(log);

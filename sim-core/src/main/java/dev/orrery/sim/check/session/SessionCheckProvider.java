@@ -18,8 +18,8 @@ public final class SessionCheckProvider implements CheckProvider {
         return new Check.OnHistory(
                 guarantee.text(),
                 guarantee.description()
-                        + " A session is a client until the outcome of one of its operations is unknown. The history may"
-                        + " be of registers or of transactions on lists.",
+                        + " A session consists of a client's operations up to the first one with an unknown"
+                        + " outcome. Checks register histories and list transactions.",
                 () -> SessionCheck.of(guarantee));
     }
 }

@@ -12,19 +12,19 @@ import java.util.Optional;
 public enum SessionGuarantee {
     /** Reads see the last write of the session, or a newer one. */
     READ_YOUR_WRITES(
-            "read-your-writes", "A client that reads a key after it wrote there sees its last write or a later one."),
+            "read-your-writes", "A client that reads a key after writing it sees its own last write or a later one."),
     /** Reads never return an older version than before. */
     MONOTONIC_READS("monotonic-reads", "A client that reads a key twice never sees an older version the second time."),
     /** Writes take effect in the order in which the session wrote. */
-    MONOTONIC_WRITES("monotonic-writes", "The writes of a client to a key take effect in the order in which it wrote."),
+    MONOTONIC_WRITES("monotonic-writes", "A client's writes to a key take effect in the order in which it issued them."),
     /** Writes come after the versions that the session had read. */
     WRITES_FOLLOW_READS(
-            "writes-follow-reads", "A client's write to a key comes after the versions that it had read there."),
+            "writes-follow-reads", "A client's write to a key is ordered after the versions of that key that it has read."),
     /** A client that sees an effect also sees its causes. */
     CAUSAL(
             "causal",
-            "A client that sees a write also sees all that the writer had seen and written before, over all keys: a read never"
-                    + " returns a value that was overwritten in its causal past.");
+            "A client that sees a write also sees everything that the writer had read or written before,"
+                    + " on any key. A read never returns a value that was overwritten in its causal past.");
 
     private final String text;
     private final String description;

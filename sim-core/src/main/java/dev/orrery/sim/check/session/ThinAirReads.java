@@ -67,8 +67,8 @@ final class ThinAirReads {
         return Optional.of(new SessionOrderCheck.Violation(
                 found
                         + (log.hasFailed(writer)
-                                ? ", which only " + log.name(writer) + " wrote, and that failed"
-                                : ", which its client wrote only later"),
+                                ? ", which only " + log.name(writer) + " wrote, and that operation failed"
+                                : ", which its client did not write until later"),
                 writer == reader ? List.of(reader) : List.of(reader, writer)));
     }
 

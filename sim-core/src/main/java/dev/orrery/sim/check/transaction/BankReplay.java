@@ -140,7 +140,7 @@ final class BankReplay {
                             ? "the history has no transfers"
                             : "operation " + unknown.index() + ", " + unknown.f()
                                     + ", does not have the form {:from 1, :to 2, :amount 5}")
-                    + ", so only the totals could be checked: these are right");
+                    + ", so only the totals could be checked, and they are correct");
             return;
         }
         if (hasOrderInRealTime()) {
@@ -180,7 +180,7 @@ final class BankReplay {
                 .map(step -> name(step) + " moved " + moved(step))
                 .toList();
         return all.isEmpty()
-                ? "there was none"
+                ? "there were none"
                 : String.join(", ", all.subList(0, Math.min(MAX_LISTED, all.size())))
                         + (all.size() > MAX_LISTED ? " and " + (all.size() - MAX_LISTED) + " more" : "");
     }

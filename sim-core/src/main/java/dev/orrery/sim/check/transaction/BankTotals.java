@@ -16,8 +16,9 @@ public final class BankTotals implements HistoryCheck {
     public static final String NAME = "total";
 
     static final String DESCRIPTION =
-            "All reads of a bank find the same accounts with the same total, and none overdrawn. A violation means that a read was not a"
-                    + " snapshot, or that an update was lost. Single transfers are not looked at: serializable does that too.";
+            "Every read of the bank finds the same accounts with the same total, and no account is"
+                    + " overdrawn. A violation means that a read was not a snapshot, or that an update was lost."
+                    + " To check individual transfers too, use serializable.";
 
     @Override
     public String name() {
@@ -30,7 +31,7 @@ public final class BankTotals implements HistoryCheck {
         try {
             findings = BankAnomalies.ofTotals(history);
         } catch (MalformedTransaction malformed) {
-            return CheckResult.inconclusive(NAME, "this is not a history of a bank: " + malformed.getMessage());
+            return CheckResult.inconclusive(NAME, "this is not a bank history: " + malformed.getMessage());
         }
         List<Finding> found = findings.examples();
         if (!found.isEmpty()) {
@@ -40,7 +41,7 @@ public final class BankTotals implements HistoryCheck {
                 .filter(operation -> operation.f().equals("read") && operation.outcome() == Outcome.OK)
                 .count();
         return reads == 0
-                ? CheckResult.inconclusive(NAME, "no read was answered, so there is nothing to check")
+                ? CheckResult.inconclusive(NAME, "no read got a response, so there is nothing to check")
                 : CheckResult.pass(NAME, reads + " reads found the same total")
                         .notExercisedIf(reads == 1, "only one read completed");
     }

@@ -43,15 +43,17 @@ public final class InitializedRegisters implements HistoryCheck {
                     return CheckResult.inconclusive(
                             name(),
                             name + " wrote " + initial + " to " + ValueText.of(step.key())
-                                    + ", which is the initial value too, so it is unknown which of them a read found; try --model multi-register");
+                                    + ", which is also the initial value, so it is unknown which of them a read"
+                                    + " found; try --model multi-register");
                 }
             }
             for (RegisterStep step : steps(operation.output())) {
                 if (!step.writes() && step.value() == null) {
                     return CheckResult.fail(
                             name(),
-                            name + " read " + ValueText.of(step.key()) + " as nil, although each register had "
-                                    + initial + " at first, and none is ever removed",
+                            name + " read " + ValueText.of(step.key())
+                                    + " as nil, although each register initially held " + initial
+                                    + ", and registers are never removed",
                             List.of(operation.index()));
                 }
             }

@@ -19,7 +19,7 @@ public final class IsolationChecks implements CheckProvider {
         for (VisibilityCheck.Level level : VisibilityCheck.Level.values()) {
             checks.add(new Check.OnHistory(
                     level.text(),
-                    level.description() + " Checks histories of transactions on lists or registers.",
+                    level.description() + " Checks list and register transactions.",
                     () -> new VisibilityCheck(level)));
         }
         checks.add(new Check.OnHistory(BankTotals.NAME, BankTotals.DESCRIPTION, BankTotals::new));
@@ -34,8 +34,8 @@ public final class IsolationChecks implements CheckProvider {
         return new Check.OnHistory(
                 level.name(),
                 level.description()
-                        + " Checks histories of transactions on lists or registers, of single operations on registers, and of a"
-                        + " bank. Forbidden anomalies: " + refuting + ".",
+                        + " Checks list and register transactions, single register operations, and bank histories."
+                        + " Forbidden anomalies: " + refuting + ".",
                 () -> TransactionCheck.of(level));
     }
 }

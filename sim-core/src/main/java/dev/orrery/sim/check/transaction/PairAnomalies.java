@@ -50,12 +50,12 @@ final class PairAnomalies {
                             inserts ? Anomaly.G2 : Anomaly.G2_ITEM,
                             () -> name(first) + " and " + name(operation)
                                     + (inserts
-                                            ? " both inserted a row of the pair "
+                                            ? " both inserted a row into the pair "
                                             : " both withdrew from the pair of accounts ")
                                     + ValueText.of(pair)
                                     + (inserts
                                             ? ", after each had found none"
-                                            : ", which had enough for one of them only"),
+                                            : ", which had enough for only one of them"),
                             operation.index(),
                             first.index());
                 }

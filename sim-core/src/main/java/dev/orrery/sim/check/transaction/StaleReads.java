@@ -25,9 +25,9 @@ final class StaleReads implements HistoryCheck {
     static final String NAME = "no-stale-reads";
 
     static final String DESCRIPTION =
-            "A transaction reads every write that was confirmed before it was invoked, unless a later one has replaced it. A violation means that"
-                    + " a client found an old value although the new one had been confirmed. Checks histories of transactions on lists or"
-                    + " registers.";
+            "A transaction sees every write that was acknowledged before it started, unless a later"
+                    + " write has replaced it. A violation means that a client read a stale value. Checks list and"
+                    + " register transactions.";
 
     private static final int NONE = -1;
 
@@ -46,7 +46,7 @@ final class StaleReads implements HistoryCheck {
             log = TransactionLog.of(history);
         } catch (MalformedTransaction malformed) {
             return CheckResult.inconclusive(
-                    NAME, "this is not a history of lists or registers: " + malformed.getMessage());
+                    NAME, "this is not a list or register history: " + malformed.getMessage());
         }
         int reads = 0;
         boolean followsWrite = false;
@@ -74,8 +74,8 @@ final class StaleReads implements HistoryCheck {
         }
         return history.count(Outcome.OK) == 0
                 ? CheckResult.inconclusive(NAME, "no transaction has a known result, so there is nothing to check")
-                : CheckResult.pass(NAME, reads + " reads found all that was written before")
-                        .notExercisedIf(!followsWrite, "no read followed a confirmed write of its key");
+                : CheckResult.pass(NAME, reads + " reads saw all earlier writes")
+                        .notExercisedIf(!followsWrite, "no read followed an acknowledged write to its key");
     }
 
     /** Returns whether the transaction has written the key before it read it. */
@@ -93,8 +93,8 @@ final class StaleReads implements HistoryCheck {
         int writer = log.transactionOf(missed);
         return CheckResult.fail(
                 NAME,
-                log.name(reader) + " found an old value, " + log.describeMicro(read) + ", although " + log.name(writer)
-                        + " had confirmed " + log.describeMicro(missed) + " before",
+                log.name(reader) + " found a stale value, " + log.describeMicro(read) + ", although "
+                        + log.name(writer) + " had already committed " + log.describeMicro(missed),
                 List.of(reader, writer));
     }
 

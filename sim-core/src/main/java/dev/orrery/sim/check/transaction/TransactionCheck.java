@@ -106,8 +106,8 @@ public final class TransactionCheck implements HistoryCheck {
             return CheckResult.inconclusive(
                     name(),
                     (analysis.undecided().contains(Anomaly.WRONG_BALANCES)
-                                    ? "all totals are right, which the level 'total' checks, but no order of the transfers was"
-                                            + " found that explains all balances: "
+                                    ? "all totals are correct, which the level 'total' checks, but no"
+                                            + " order of the transfers was found that explains all balances: "
                                     : "the history does not show the order in which keys were written, and ")
                             + spent() + "; " + strongest(analysis));
         }
@@ -141,8 +141,8 @@ public final class TransactionCheck implements HistoryCheck {
     }
 
     private String spent() {
-        return "the search for an order that explains all reads spent its budget of " + budget.steps() + " steps or "
-                + (budget.bytes() >> 20) + " MB. " + budget.adviceForSteps()
+        return "the search for an order that explains all reads exhausted its budget of " + budget.steps()
+                + " steps or " + (budget.bytes() >> 20) + " MB. " + budget.adviceForSteps()
                 + (budget.adviceForBytes().isEmpty() ? "" : ". " + budget.adviceForBytes());
     }
 
@@ -174,7 +174,7 @@ public final class TransactionCheck implements HistoryCheck {
         return (strongest.isEmpty() ? "" : "strongest levels not refuted: " + names(strongest))
                 + (undecided.isEmpty()
                         ? ""
-                        : (strongest.isEmpty() ? "" : "; ") + "not decided, so ask for them: " + names(undecided));
+                        : (strongest.isEmpty() ? "" : "; ") + "undecided, so check them explicitly: " + names(undecided));
     }
 
     private static String names(List<IsolationLevel> levels) {

@@ -29,12 +29,14 @@ public final class VisibilityCheck implements HistoryCheck {
         /** Transactions see all writes of another one, or none. */
         READ_ATOMIC(
                 "read-atomic",
-                "A transaction that sees a write of another one sees all its writes, or later ones; and those of its own session before."),
+                "A transaction that sees one write of another transaction sees all of its writes, or"
+                        + " later ones. It also sees the earlier writes of its own session."),
         /** Transactions read snapshots, but may overwrite each other's updates. */
         PREFIX(
                 "prefix",
-                "Prefix consistency: each transaction reads a snapshot, the writes of a prefix of one order of all transactions. Unlike with"
-                        + " snapshot isolation, concurrent transactions may both replace the same value.");
+                "Prefix consistency: each transaction reads a snapshot that is a prefix of a single"
+                        + " order of all transactions. Unlike under snapshot isolation, concurrent transactions"
+                        + " may both overwrite the same value.");
 
         private final String text;
         private final String description;

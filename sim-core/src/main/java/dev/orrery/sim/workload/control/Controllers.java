@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
 /** The workload {@code controllers}: plans that some clients make, others put into force, and all others use. */
 public final class Controllers implements WorkloadProvider {
     private static final Option<Long> CONTROLLERS = Option.count(
-            "controllers", 2, 1, 1000, "The number of controllers, c2 and those after it. c1 makes the plans.");
+            "controllers", 2, 1, 1000, "Number of controllers, starting at c2. c1 creates the plans.");
 
     private static final Option<Long> KEEP = Option.count(
             "keep",
             5,
             1,
             1_000_000,
-            "The number of plans that a controller keeps, counted back from the one that it put into force.");
+            "Number of plans that a controller keeps, counting back from the plan that it activated.");
 
     @Override
     public String name() {
@@ -31,9 +31,10 @@ public final class Controllers implements WorkloadProvider {
 
     @Override
     public String description() {
-        return "c1 makes one plan after the other, as for the addresses of a service. Controllers read the newest, work for a while (a pause of"
-                + " the load), put it into force and delete old ones. All other clients look up the plan in force. Without cas in the mix,"
-                + " a controller does not notice that a newer plan came into force while it worked.";
+        return "c1 creates a series of plans, such as the DNS records of a service. Controllers read the newest"
+                + " plan, work for a while (the think time), activate the plan and delete old plans. All other"
+                + " clients look up the active plan. Without cas in the mix, a controller does not detect that a"
+                + " newer plan was activated while it worked.";
     }
 
     @Override
@@ -53,13 +54,14 @@ public final class Controllers implements WorkloadProvider {
         return List.of(
                 new Check.OnHistory(
                         "plan-exists",
-                        "Each client finds the plan that is in force. A violation means that a controller deleted it, since another one had put an"
-                                + " old plan into force again. For users, the service is gone.",
+                        "Every client finds the active plan. A violation means that one controller"
+                                + " deleted the plan after another had reactivated it although it was old. For"
+                                + " users, the service is down.",
                         PlanCheck::exists),
                 new Check.OnHistory(
                         "plan-never-older",
-                        "No client sees an older plan in force after a newer one. A violation means that a slow controller undid the work of"
-                                + " another one.",
+                        "No client sees an older plan become active after a newer one. A violation means"
+                                + " that a slow controller undid another controller's work.",
                         PlanCheck::neverOlder));
     }
 
@@ -68,7 +70,8 @@ public final class Controllers implements WorkloadProvider {
         long needed = options.get(CONTROLLERS) + 2;
         return clients >= needed
                 ? null
-                : "'controllers' needs " + needed + " clients: one makes the plans, and one uses them";
+                : "'controllers' needs " + needed
+                        + " clients, including one that creates the plans and one that uses them";
     }
 
     @Override

@@ -56,7 +56,7 @@ final class PlanCheck implements HistoryCheck {
                 "plan-exists",
                 PlanCheck::looksUpPlanInForce,
                 PlanCheck::missing,
-                "no client looked up a plan while it was in force");
+                "no client looked up a plan while it was active");
     }
 
     /** Creates the check that no client sees an older plan after a newer one. */
@@ -65,7 +65,7 @@ final class PlanCheck implements HistoryCheck {
                 "plan-never-older",
                 PlanCheck::hasSeenPlanBefore,
                 PlanCheck::older,
-                "no client read the plan in force twice");
+                "no client read the active plan twice");
     }
 
     @Override
@@ -95,7 +95,7 @@ final class PlanCheck implements HistoryCheck {
             }
         }
         return looks == 0
-                ? CheckResult.inconclusive(name, "no client has looked up a plan")
+                ? CheckResult.inconclusive(name, "no client looked up a plan")
                 : CheckResult.pass(name, "clients looked up plans in " + Counted.of(looks, "read"))
                         .notExercisedIf(!wasApplied, notExercised);
     }
@@ -133,7 +133,7 @@ final class PlanCheck implements HistoryCheck {
                 operation -> operation.f().equals("delete") && Objects.equals(look.key(), operation.key()));
         return Violation.of(
                 look.client() + " found nothing at " + Durations.brief(look.completedAt()) + ": " + who(put)
-                        + " put plan " + inForce + " into force, and " + who(deleted) + " deleted it",
+                        + " activated plan " + inForce + ", and " + who(deleted) + " deleted it",
                 look,
                 put,
                 deleted);
@@ -151,9 +151,9 @@ final class PlanCheck implements HistoryCheck {
                 return is >= was
                         ? null
                         : Violation.of(
-                                latest.client() + " saw plan " + is + " in force at "
+                                latest.client() + " saw plan " + is + " active at "
                                         + Durations.brief(latest.completedAt()) + ", after plan " + was + ": "
-                                        + who(put) + " put it there",
+                                        + who(put) + " activated it",
                                 latest,
                                 reads.get(before),
                                 put);

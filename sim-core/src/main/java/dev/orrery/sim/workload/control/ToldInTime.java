@@ -41,9 +41,9 @@ final class ToldInTime implements HistoryCheck {
 
         @Override
         public String toString() {
-            return client + " was not told for " + Durations.brief(nanos()) + " that key " + write.key() + " is "
-                    + write.input() + " since " + Durations.brief(write.completedAt())
-                    + (silent == 0 ? "" : ", and heard " + Counted.times(silent) + " that nothing had changed");
+            return client + " was not notified for " + Durations.brief(nanos()) + " that key " + write.key()
+                    + " has been " + write.input() + " since " + Durations.brief(write.completedAt())
+                    + (silent == 0 ? "" : ", and was told " + Counted.times(silent) + " that nothing had changed");
         }
     }
 
@@ -84,8 +84,8 @@ final class ToldInTime implements HistoryCheck {
             return CheckResult.fail(NAME, worst.toString(), worst.operations());
         }
         return told == 0
-                ? CheckResult.inconclusive(NAME, "no client was told of a change")
-                : CheckResult.pass(NAME, "clients were told of changes " + Counted.times(told));
+                ? CheckResult.inconclusive(NAME, "no client was notified of a change")
+                : CheckResult.pass(NAME, "clients were notified of changes " + Counted.times(told));
     }
 
     private static void answered(Operation answer, Watcher watcher, List<Delay> delays) {

@@ -26,13 +26,13 @@ public final class Watchers implements WorkloadProvider {
     private static final Option<Boolean> REQUIRE_LEADER = Option.flag(
             "require-leader",
             false,
-            "Whether a client leaves a server that has no leader, as etcd's clients do with WithRequireLeader. Otherwise that server goes on"
-                    + " saying that nothing has changed.");
+            "Whether a client disconnects from a server that has no leader, as etcd clients do with"
+                    + " WithRequireLeader. Otherwise that server keeps reporting that nothing has changed.");
 
     private static final Option<Long> TOLD_WITHIN = Option.duration(
             "told-within",
             "2s",
-            "The time within which each client must be told of a change, for the check told-in-time.");
+            "Maximum time until each client is notified of a change, for the told-in-time check.");
 
     @Override
     public String name() {
@@ -41,8 +41,8 @@ public final class Watchers implements WorkloadProvider {
 
     @Override
     public String description() {
-        return "c1 writes growing numbers to keys. All other clients watch one key each: a server answers when its own copy has changed, or after"
-                + " 5s.";
+        return "c1 writes increasing numbers to keys. Every other client watches one key. A server responds"
+                + " when its own replica changes, or after 5s.";
     }
 
     @Override
@@ -62,8 +62,8 @@ public final class Watchers implements WorkloadProvider {
     public List<Check> checks(Options options) {
         return List.of(new Check.OnHistory(
                 "told-in-time",
-                "Each client that watches a key is told of each change in time. A violation means that it worked with old values, and did not know"
-                        + " it.",
+                "Every client that watches a key is notified of each change in time. A violation means"
+                        + " that a client used stale values without knowing it.",
                 () -> new ToldInTime(options.get(TOLD_WITHIN))));
     }
 

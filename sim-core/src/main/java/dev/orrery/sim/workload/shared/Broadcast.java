@@ -10,7 +10,7 @@ public final class Broadcast extends SharedObject {
     public Broadcast() {
         super(
                 "broadcast",
-                "Clients send messages to be seen on all servers, and read those that a server has seen.",
+                "Clients broadcast messages to all servers, and read the messages that a server has" + " received.",
                 List.of("broadcast", READ),
                 eventual(EventualCheck::ofSets));
     }

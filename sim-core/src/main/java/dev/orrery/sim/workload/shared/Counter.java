@@ -10,7 +10,7 @@ public final class Counter extends SharedObject {
     public Counter() {
         super(
                 "pn-counter",
-                "Clients add -5 to 4 to one counter, and read it.",
+                "Clients add values from -5 to 4 to a single counter, and read it.",
                 List.of("increment", READ),
                 eventual(EventualCheck::ofCounters));
     }

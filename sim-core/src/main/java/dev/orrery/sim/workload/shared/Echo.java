@@ -10,9 +10,9 @@ public final class Echo extends SharedObject {
     public Echo() {
         super(
                 "echo",
-                "Clients send texts that the server sends back.",
+                "Clients send strings, and the server echoes them.",
                 List.of("echo"),
-                new Check.OnHistory("echo", "Each answer is the text that was sent.", EchoCheck::new));
+                new Check.OnHistory("echo", "Every response equals the string that was sent.", EchoCheck::new));
     }
 
     @Override

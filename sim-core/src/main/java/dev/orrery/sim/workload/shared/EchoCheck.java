@@ -27,13 +27,13 @@ final class EchoCheck implements HistoryCheck {
             if (!Objects.equals(operation.input(), operation.output())) {
                 return CheckResult.fail(
                         name(),
-                        operation.client() + " sent '" + operation.input() + "', and '" + operation.output()
-                                + "' came back",
+                        operation.client() + " sent '" + operation.input() + "', but received '" + operation.output()
+                                + "'",
                         List.of(operation.index()));
             }
         }
         return answered == 0
-                ? CheckResult.inconclusive(name(), "no request was answered")
-                : CheckResult.pass(name(), Counted.of(answered, "answer") + " repeated the question");
+                ? CheckResult.inconclusive(name(), "no request got a response")
+                : CheckResult.pass(name(), Counted.of(answered, "response") + " matched the request");
     }
 }

@@ -10,7 +10,7 @@ public final class GrowCounter extends SharedObject {
     public GrowCounter() {
         super(
                 "g-counter",
-                "Clients add 0 to 4 to one counter, and read it.",
+                "Clients add values from 0 to 4 to a single counter, and read it.",
                 List.of("increment", READ),
                 eventual(EventualCheck::ofCounters));
     }

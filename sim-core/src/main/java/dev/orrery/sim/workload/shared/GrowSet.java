@@ -10,7 +10,7 @@ public final class GrowSet extends SharedObject {
     public GrowSet() {
         super(
                 "g-set",
-                "Clients add elements to one set, and read it.",
+                "Clients add elements to a single set, and read it.",
                 List.of("add", READ),
                 eventual(EventualCheck::ofSets));
     }

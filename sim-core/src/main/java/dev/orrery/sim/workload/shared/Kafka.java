@@ -39,8 +39,8 @@ public final class Kafka implements WorkloadProvider {
 
     @Override
     public String description() {
-        return "Clients append messages to logs, one for each key, and poll them. Now and then, one of them turns to other logs, and begins where others"
-                + " have read.";
+        return "Clients append messages to logs, one per key, and poll them. Occasionally a client switches to"
+                + " other logs, and starts at the offsets that other clients have reached.";
     }
 
     @Override
@@ -61,8 +61,9 @@ public final class Kafka implements WorkloadProvider {
     public List<Check> checks(Options options) {
         return List.of(new Check.OnHistory(
                 "in-order",
-                "Each client polls the messages of a log in order, each once, and skips none. Once the load and the faults have ended, every"
-                        + " confirmed message has been polled. A violation means that a message is lost, or appears twice or too early.",
+                "Each client polls a log's messages in order, without duplicates or gaps. After the load"
+                        + " and the faults end, every acknowledged message has been polled. A violation means that"
+                        + " a message was lost, duplicated or delivered too early.",
                 EventualCheck::ofLogs));
     }
 

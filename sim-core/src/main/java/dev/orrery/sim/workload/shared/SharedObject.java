@@ -25,8 +25,9 @@ abstract class SharedObject implements WorkloadProvider {
     static final Option<Long> QUIET = Option.parsed(
             "quiet",
             "0s",
-            "The time without load and faults before each client reads for the last time. These reads must show everything that was"
-                    + " confirmed. With 0s, or if it leaves no time for the load, it is a third of the run but at most 10s.",
+            "Time without load or faults before each client's final read. Final reads must show every"
+                    + " acknowledged update. If this is 0s or leaves no time for the load, a third of the run is"
+                    + " used, up to 10s.",
             Durations::parse);
 
     private final String name;
@@ -48,9 +49,10 @@ abstract class SharedObject implements WorkloadProvider {
     static Check eventual(Supplier<HistoryCheck> make) {
         return new Check.OnHistory(
                 "eventual",
-                "Once the load and the faults have ended, each client reads all that was confirmed: every element of a set, the sum of a"
-                        + " counter. Changes of unknown outcome may be part of it or not; nothing else is. A violation means that confirmed"
-                        + " changes are lost or counted twice, or have not reached all servers in the quiet time.",
+                "After the load and the faults end, every client reads all acknowledged updates: every"
+                        + " element of a set, or the sum of a counter. Updates with an unknown outcome may be"
+                        + " included, but nothing else. A violation means that acknowledged updates were lost,"
+                        + " were counted twice, or did not reach all servers within the quiet time.",
                 make);
     }
 

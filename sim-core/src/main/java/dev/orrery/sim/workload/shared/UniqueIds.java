@@ -12,9 +12,9 @@ public final class UniqueIds extends SharedObject {
     public UniqueIds() {
         super(
                 "unique-ids",
-                "Clients ask for identifiers.",
+                "Clients request unique IDs.",
                 List.of("generate"),
-                new Check.OnHistory("unique", "No identifier is given out twice.", EventualCheck::ofIdentifiers));
+                new Check.OnHistory("unique", "No ID is issued twice.", EventualCheck::ofIdentifiers));
     }
 
     @Override

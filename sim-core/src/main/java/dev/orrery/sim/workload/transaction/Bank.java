@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The workload {@code bank} of Jepsen: transfers between accounts, and reads of all of them. The sum never changes. */
 public final class Bank extends TransactionWorkload {
-    private static final Option<Long> ACCOUNTS = Option.count("accounts", 8, 2, 1000, "The number of accounts.");
+    private static final Option<Long> ACCOUNTS = Option.count("accounts", 8, 2, 1000, "Number of accounts.");
 
     private static final Option<Long> MAX_AMOUNT =
-            Option.count("max-amount", 5, 1, 1_000_000, "The maximum amount of a transfer.");
+            Option.count("max-amount", 5, 1, 1_000_000, "Maximum amount of a transfer.");
 
     @Override
     public String name() {
@@ -29,8 +29,8 @@ public final class Bank extends TransactionWorkload {
 
     @Override
     public String description() {
-        return "Clients transfer money between accounts, and read all of them at once. What is written is computed"
-                + " from what was read, so that lost updates and reads that are no snapshot change the total.";
+        return "Clients transfer money between accounts, and read all accounts in one transaction. Writes are"
+                + " computed from reads, so lost updates and non-snapshot reads change the total.";
     }
 
     @Override

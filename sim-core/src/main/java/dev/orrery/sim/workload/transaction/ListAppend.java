@@ -14,7 +14,7 @@ public final class ListAppend extends RandomTransactions {
             32,
             1,
             100_000,
-            "The approximate number of elements after which a new key takes the place of a list, since reads grow with it.");
+            "Approximate list length at which a new key replaces a list, which keeps reads small.");
 
     @Override
     public String name() {

@@ -12,7 +12,7 @@ import java.util.List;
 /** The workload {@code long-fork} of Jepsen: each key is written once, and groups of keys are read. */
 public final class LongFork extends TransactionWorkload {
     private static final Option<Long> GROUP =
-            Option.count("group", 2, 2, 100, "The number of keys that are read together.");
+            Option.count("group", 2, 2, 100, "Number of keys that are read together.");
 
     @Override
     public String name() {
@@ -21,8 +21,9 @@ public final class LongFork extends TransactionWorkload {
 
     @Override
     public String description() {
-        return "Each key is written once, by a transaction of its own, and groups of keys are read in one. Finds reads that"
-                + " disagree on the order of two writes, which parallel snapshot isolation allows.";
+        return "Each key is written once, in a separate transaction, and each group of keys is read in one"
+                + " transaction. Finds reads that disagree on the order of two writes, which parallel snapshot"
+                + " isolation allows.";
     }
 
     @Override

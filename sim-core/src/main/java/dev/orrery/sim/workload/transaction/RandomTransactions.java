@@ -16,27 +16,28 @@ import org.jspecify.annotations.Nullable;
 /** A workload whose transactions consist of random reads and writes. */
 abstract class RandomTransactions extends TransactionWorkload {
     static final Option<Long> MAX_STEPS =
-            Option.count("max-steps", 4, 1, 1000, "The maximum number of reads and writes in a transaction.");
+            Option.count("max-steps", 4, 1, 1000, "Maximum number of reads and writes in a transaction.");
 
     static final Option<Long> READS =
-            Option.count("reads", 50, 0, 100, "The percentage of reads among the steps of a transaction.");
+            Option.count("reads", 50, 0, 100, "Percentage of a transaction's steps that are reads.");
     private static final Option<Long> RANGES = Option.count(
             "ranges",
             0,
             0,
             100,
-            "The percentage of reads that read all keys between two (rp), and so may meet phantoms.");
+            "Percentage of reads that are range reads (rp), which can encounter phantoms.");
     private static final Option<DurationRange> PAUSE = Option.delay(
             "pause",
             "0s",
-            "The planned time from one step of an interactive transaction to the next, or to its end. After a step that has waited"
-                    + " longer, the next is sent at once. With 0s, the client sends all steps together.");
+            "Planned time between the steps of an interactive transaction, and before its end. If a step"
+                    + " takes longer, the next step is sent immediately. With 0s, the client sends all steps"
+                    + " together.");
     private static final Option<Long> ROLLBACKS = Option.count(
             "rollbacks",
             0,
             0,
             100,
-            "The percentage of interactive transactions that their clients abort after the last step.");
+            "Percentage of interactive transactions that the client aborts after the last step.");
 
     @Override
     public List<Option<?>> options() {

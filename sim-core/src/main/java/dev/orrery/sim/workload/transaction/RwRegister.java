@@ -14,8 +14,8 @@ public final class RwRegister extends RandomTransactions {
 
     @Override
     public String description() {
-        return "Transactions read and write registers. Each value is written once. For stores without lists; list-append finds"
-                + " more, since a list shows the order of its writes.";
+        return "Transactions read and write registers, and each value is written once. Use it for stores"
+                + " without lists. list-append finds more anomalies, because a list shows the order of its writes.";
     }
 
     @Override

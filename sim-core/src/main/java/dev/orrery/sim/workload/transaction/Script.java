@@ -15,16 +15,17 @@ public final class Script extends TransactionWorkload {
     private static final Option<ScriptLines> STEPS = Option.parsed(
             "steps",
             "c1 append x 1; c2 append x 2; c1 commit; c2 commit",
-            "The steps in their order, one a line or separated by semicolons. Each begins with its client: c1 begin,"
-                    + " c1 r x, c1 rp a z (all keys from a to z), c1 w x 5, c1 append x 5, c1 commit, c1 abort. The first"
-                    + " step of a client begins its transaction.",
+            "Steps in order, one per line or separated by semicolons. Each step starts with its client:"
+                    + " c1 begin, c1 r x, c1 rp a z (all keys from a to z), c1 w x 5, c1 append x 5, c1 commit, c1"
+                    + " abort. A client's first step starts its transaction.",
             ScriptLines::parse);
 
     private static final Option<Long> START = Option.duration(
-            "start", "500ms", "The time of the first step; later than the first election of systems that need one.");
+            "start", "500ms", "Time of the first step. If the system elects a leader, choose a time after the first"
+                    + " election.");
 
     private static final Option<Long> EVERY =
-            Option.duration("every", "20ms", "The time from one step to the next; longer than a step takes.");
+            Option.duration("every", "20ms", "Time between steps. It should be longer than a step takes.");
 
     @Override
     public String name() {
@@ -33,8 +34,9 @@ public final class Script extends TransactionWorkload {
 
     @Override
     public String description() {
-        return "Each client sends the steps of its transactions at given times, so that an interleaving can be written"
-                + " down. A step that has to wait delays only those of its own client. Rates have no effect.";
+        return "Each client sends the steps of its transactions at fixed times, so you can script an exact"
+                + " interleaving. A blocked step delays only the later steps of the same client. Rates have no"
+                + " effect.";
     }
 
     @Override

@@ -62,7 +62,7 @@ record ScriptLines(Map<Integer, List<Transaction>> byClient) {
             String[] words = line.split("\\s+", -1);
             if (!words[0].matches("c[1-9][0-9]{0,5}")) {
                 throw new IllegalArgumentException(
-                        "'" + line + "' must begin with a client, such as c1, followed by " + FORMS);
+                        "'" + line + "' must start with a client, such as c1, followed by " + FORMS);
             }
             int client = Integer.parseInt(words[0].substring(1)) - 1;
             String action = words.length > 1 ? words[1] : "";
@@ -72,11 +72,11 @@ record ScriptLines(Map<Integer, List<Transaction>> byClient) {
             int length = isWrite || readsRange ? 4 : action.equals("r") ? 3 : isEnd || action.equals("begin") ? 2 : -1;
             if (words.length != length || (isWrite && !words[3].matches("-?[0-9]{1,18}"))) {
                 throw new IllegalArgumentException(
-                        "'" + line + "' is not a step: write " + words[0] + " followed by " + FORMS);
+                        "'" + line + "' is not a step: use " + words[0] + " followed by " + FORMS);
             }
             if (readsRange && KeyRange.ORDER.compare(words[2], words[3]) > 0) {
                 throw new IllegalArgumentException(
-                        "'" + line + "' must name the smaller key first; keys are compared as text");
+                        "'" + line + "' must have the smaller key first; keys are compared as strings");
             }
             Open transaction = open.get(client);
             if (action.equals("begin") && transaction != null) {
@@ -95,7 +95,7 @@ record ScriptLines(Map<Integer, List<Transaction>> byClient) {
             } else if (!action.equals("begin")) {
                 if (isWrite && !writes.isEmpty() && !writes.equals(action)) {
                     throw new IllegalArgumentException(
-                            "'" + line + "' mixes w and append: a script has either registers or lists");
+                            "'" + line + "' mixes w and append: a script must use either registers or lists");
                 }
                 writes = isWrite ? action : writes;
                 transaction
@@ -117,7 +117,7 @@ record ScriptLines(Map<Integer, List<Transaction>> byClient) {
         ScriptLines end() {
             new TreeMap<>(open).forEach((client, transaction) -> close(client, transaction.end(-1, false)));
             if (byClient.isEmpty()) {
-                throw new IllegalArgumentException("the script has no steps: write lines such as c1 append x 1");
+                throw new IllegalArgumentException("the script has no steps: add lines such as c1 append x 1");
             }
             return new ScriptLines(Collections.unmodifiableMap(byClient));
         }

@@ -26,8 +26,9 @@ public final class WriteSkew extends TransactionWorkload {
 
     @Override
     public String description() {
-        return "Two clients at a time read both accounts of a pair, and each withdraws more than half of their total from one of"
-                + " them if there is enough. If both succeed, the total is negative: snapshots were taken for serializable.";
+        return "Two clients at a time read both accounts of a pair. If the balance is sufficient, each"
+                + " withdraws more than half of the total from one account. If both succeed, the total is"
+                + " negative: the system provides snapshots but is not serializable.";
     }
 
     @Override

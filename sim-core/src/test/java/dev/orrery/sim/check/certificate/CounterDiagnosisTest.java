@@ -17,7 +17,7 @@ final class CounterDiagnosisTest {
         history.ok(0, "decrement", null, null);
         history.ok(1, "read", null, 4);
 
-        assertEquals("read #3 by client 1 answered 4, although the count was 3 then", history.sentence("counter"));
+        assertEquals("read #3 by client 1 returned 4, although the count was 3 then", history.sentence("counter"));
     }
 
     @Test
@@ -29,7 +29,7 @@ final class CounterDiagnosisTest {
         history.end(less, null);
 
         assertEquals(
-                "read #2 by client 1 answered 3, although the count was between -1 and 2 then",
+                "read #2 by client 1 returned 3, although the count was between -1 and 2 then",
                 history.sentence("counter"));
     }
 
@@ -40,8 +40,8 @@ final class CounterDiagnosisTest {
         history.end(two, null);
 
         assertEquals(
-                "no order of these 2 operations explains all their answers: none gets past read #1 "
-                        + "by client 1, which answered 1",
+                "no order of these 2 operations explains all their responses: none gets past read #1 by"
+                        + " client 1, which returned 1",
                 history.sentence("counter"));
     }
 
@@ -50,7 +50,7 @@ final class CounterDiagnosisTest {
         history.ok(1, "read", null, 1);
         history.ok(0, "increment", null, null);
 
-        assertEquals("read #0 by client 1 answered 1, although the count was 0 then", history.sentence("counter"));
+        assertEquals("read #0 by client 1 returned 1, although the count was 0 then", history.sentence("counter"));
     }
 
     @Test
@@ -58,7 +58,7 @@ final class CounterDiagnosisTest {
         history.ok(1, "read", null, 0);
 
         assertEquals(
-                "read #0 by client 1 answered 0, although the count was 5 then",
+                "read #0 by client 1 returned 0, although the count was 5 then",
                 history.sentence(InitializedModel.after(new CounterModel(), "add", 5)));
     }
 }

@@ -87,7 +87,7 @@ final class ExplainerTest {
                 new CounterModel(), "", Interval.of(history), List.of(), List.of(), operations -> Answer.UNKNOWN);
 
         assertEquals(
-                "no order of these 18 operations explains all their answers: none gets past add #15 by client 15",
+                "no order of these 18 operations explains all their responses: none gets past add #15 by client 15",
                 explanation.sentence());
     }
 

@@ -40,7 +40,7 @@ final class ExplanationTest {
                         List.of(0, 1),
                         List.of("1", "2"),
                         "2",
-                        List.of(new Refusal(2, "should have answered 2, not 1")))),
+                        List.of(new Refusal(2, "should have returned 2, not 1")))),
                 explanation.attempts());
     }
 
@@ -58,7 +58,7 @@ final class ExplanationTest {
                         List.of(1, 0, 2),
                         List.of("2", "1", "1"),
                         "1",
-                        List.of(new Refusal(3, "should have answered 1, not 2")))),
+                        List.of(new Refusal(3, "should have returned 1, not 2")))),
                 explain("cas-register").attempts());
     }
 
@@ -69,7 +69,7 @@ final class ExplanationTest {
         ok(1, "read", null, List.of(2));
 
         assertEquals(
-                List.of(new Refusal(2, "should have answered [1, 2], not [2]")),
+                List.of(new Refusal(2, "should have returned [1, 2], not [2]")),
                 explain("set").attempts().get(0).refusals());
     }
 
@@ -78,7 +78,7 @@ final class ExplanationTest {
         ok(0, "acquire", null, true);
         ok(1, "acquire", null, true);
 
-        assertEquals(List.of(new Refusal(1, "should have answered false, not true")), refusals("owner-mutex"));
+        assertEquals(List.of(new Refusal(1, "should have returned false, not true")), refusals("owner-mutex"));
     }
 
     @Test
@@ -86,7 +86,7 @@ final class ExplanationTest {
         ok(0, "acquire", null, null);
         ok(1, "acquire", null, null);
 
-        assertEquals(List.of(new Refusal(1, "would have been refused")), refusals("owner-mutex"));
+        assertEquals(List.of(new Refusal(1, "would have been rejected")), refusals("owner-mutex"));
     }
 
     @Test
@@ -95,7 +95,7 @@ final class ExplanationTest {
         ok(0, "release", null, true);
         ok(1, "acquire", null, 5);
 
-        assertEquals(List.of(new Refusal(2, "could not have answered 5")), refusals("fenced-mutex"));
+        assertEquals(List.of(new Refusal(2, "could not have returned 5")), refusals("fenced-mutex"));
     }
 
     @Test
@@ -104,7 +104,7 @@ final class ExplanationTest {
         ok(0, "remove", 1, null);
         ok(1, "read", null, List.of(1));
 
-        assertEquals(List.of(new Refusal(2, "should have answered [], not [1]")), refusals("set"));
+        assertEquals(List.of(new Refusal(2, "should have returned [], not [1]")), refusals("set"));
     }
 
     private List<Refusal> refusals(String model) {
@@ -131,7 +131,7 @@ final class ExplanationTest {
 
         CheckResult result = check("register");
 
-        assertEquals("  #0  client 0  write 1: not answered yet  from 0s on", lines(result, 1, 2));
+        assertEquals("  #0  client 0  write 1: no response yet  from 0s on", lines(result, 1, 2));
         assertEquals("  #2  client 1  read: nothing              from 1ns to 2ns", lines(result, 3, 4));
         assertEquals(List.of(0), explain("register").pending());
     }
@@ -143,7 +143,7 @@ final class ExplanationTest {
         ok(1, "read", null, null);
 
         assertEquals(
-                "  #0  client 0  cas nothing to 1: never answered  from 0s on", lines(check("cas-register"), 1, 2));
+                "  #0  client 0  cas nothing to 1: no response  from 0s on", lines(check("cas-register"), 1, 2));
     }
 
     @Test

@@ -15,7 +15,7 @@ final class ExplanationTextTest {
         history.ok(history.invoke(0, "append", null, "a", 0, 0), null, 1);
         history.ok(history.invoke(1, "append", null, "b", 1, 1), null, 2);
         history.ok(history.invoke(2, "get", null, null, 2, 2), "c", 3);
-        List<Refusal> refusals = List.of(new Refusal(2, "could not have answered c"));
+        List<Refusal> refusals = List.of(new Refusal(2, "could not have returned c"));
         Explanation explanation = new Explanation(
                 Anomaly.NO_ORDER,
                 "no order",
@@ -32,8 +32,8 @@ final class ExplanationTextTest {
         List<String> lines = ExplanationText.text(explanation, history).lines().toList();
 
         assertEquals(
-                "  after append #0 and append #1 it is ab: get #2 could not have answered c; the other order of these fails"
-                        + " too",
+                "  after append #0 and append #1 the state is ab: get #2 could not have returned c; the"
+                        + " other order of these operations also fails",
                 lines.get(lines.size() - 1));
     }
 }

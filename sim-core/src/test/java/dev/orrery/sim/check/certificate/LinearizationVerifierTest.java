@@ -33,7 +33,7 @@ final class LinearizationVerifierTest {
     void missingAnsweredOperationIsAFlaw() {
         ok("write", 1, null);
         ok("write", 2, null);
-        assertEquals("operation 1 was answered, but is missing", flaw(0));
+        assertEquals("operation 1 completed, but is missing", flaw(0));
     }
 
     @Test
@@ -63,7 +63,7 @@ final class LinearizationVerifierTest {
     void answerThatTheModelDoesNotGiveIsAFlaw() {
         ok("write", 1, null);
         ok("read", null, 2);
-        assertEquals("operation 1 cannot have its answer in state 1", flaw(0, 1));
+        assertEquals("operation 1 cannot return its result in state 1", flaw(0, 1));
     }
 
     private @Nullable String flaw(int... order) {

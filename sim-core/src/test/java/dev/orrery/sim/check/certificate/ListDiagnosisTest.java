@@ -17,8 +17,8 @@ final class ListDiagnosisTest {
         history.ok(0, "get", null, "ac");
 
         assertEquals(
-                "get #3 by client 0 answered [a, c] without b, although append #1 by client 1 had appended b before it"
-                        + " began, and no operation removed it",
+                "get #3 by client 0 returned [a, c] without b, although append #1 by client 1 had"
+                        + " appended b before it started, and no operation removed it",
                 history.sentence("text"));
     }
 
@@ -28,7 +28,7 @@ final class ListDiagnosisTest {
         history.ok(0, "get", null, "ax");
 
         assertEquals(
-                "get #1 by client 0 answered [a, x] with x in it, which no operation put", history.sentence("text"));
+                "get #1 by client 0 returned [a, x] with x in it, which no operation put", history.sentence("text"));
     }
 
     @Test
@@ -39,7 +39,7 @@ final class ListDiagnosisTest {
         history.ok(1, "get", null, "ab");
 
         assertEquals(
-                "get #3 by client 1 answered [a, b], although put #2 by client 0 had replaced all of it with c before it began",
+                "get #3 by client 1 returned [a, b], although put #2 by client 0 had replaced all of it with c before it started",
                 history.sentence("text"));
     }
 
@@ -50,7 +50,7 @@ final class ListDiagnosisTest {
         history.ok(0, "get", null, "a");
 
         assertEquals(
-                "get #2 by client 0 answered a, which append #1 by client 1 had continued with ab before the get began",
+                "get #2 by client 0 returned a, which append #1 by client 1 had extended with ab before the get started",
                 history.sentence("text"));
     }
 
@@ -60,7 +60,7 @@ final class ListDiagnosisTest {
         history.ok(1, "read", null, List.of(1, 1));
 
         assertEquals(
-                "read #1 by client 1 answered [1, 1] with 1 in it twice, which was appended only once",
+                "read #1 by client 1 returned [1, 1] with 1 in it twice, which was appended only once",
                 history.sentence("append"));
     }
 
@@ -71,8 +71,8 @@ final class ListDiagnosisTest {
         history.ok(1, "read", null, List.of(2, 1));
 
         assertEquals(
-                "read #2 by client 1 answered [2, 1] with 2 before 1, although append #0 by client 0 "
-                        + "had appended 1 before append #1 began",
+                "read #2 by client 1 returned [2, 1] with 2 before 1, although append #0 by client 0 had"
+                        + " appended 1 before append #1 started",
                 history.sentence("append"));
     }
 
@@ -84,8 +84,8 @@ final class ListDiagnosisTest {
         history.end(one, null);
 
         assertEquals(
-                "read #2 by client 1 answered [] after read #1 by client 1 had answered [1], with "
-                        + "which a list that only grows still begins",
+                "read #2 by client 1 returned [] after read #1 by client 1 had returned [1], which must"
+                        + " remain a prefix of an append-only list",
                 history.sentence("append"));
     }
 
@@ -99,8 +99,8 @@ final class ListDiagnosisTest {
         history.end(two, null);
 
         assertEquals(
-                "read #3 by client 1 answered [2, 1] after read #2 by client 1 had answered [1], "
-                        + "with which a list that only grows still begins",
+                "read #3 by client 1 returned [2, 1] after read #2 by client 1 had returned [1], which"
+                        + " must remain a prefix of an append-only list",
                 history.sentence("append"));
     }
 
@@ -112,8 +112,8 @@ final class ListDiagnosisTest {
         history.ok(1, "read", null, List.of(2));
 
         assertEquals(
-                "read #3 by client 1 answered [2] without 3, although append #2 by client 0 had "
-                        + "appended 3 before it began, and no operation removed it",
+                "read #3 by client 1 returned [2] without 3, although append #2 by client 0 had appended"
+                        + " 3 before it started, and no operation removed it",
                 history.sentence("append"));
     }
 }

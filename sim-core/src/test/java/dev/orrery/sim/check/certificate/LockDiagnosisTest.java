@@ -17,7 +17,7 @@ final class LockDiagnosisTest {
         history.ok(2, "acquire", 2, true);
 
         assertEquals(
-                "acquire #4 by client 2 was given 2 of 2 permits, although client 0 held 1 and client 1 held 1",
+                "acquire #4 by client 2 was granted 2 of 2 permits, although client 0 held 1 and client 1 held 1",
                 history.sentence("semaphore"));
     }
 
@@ -28,8 +28,8 @@ final class LockDiagnosisTest {
         history.ok(0, "release", null, true);
 
         assertEquals(
-                "client 1 was given the lock by acquire #1, although client 0 had held it"
-                        + " since acquire #0, and began to release it only later, with release #2",
+                "client 1 was granted the lock by acquire #1, although client 0 had held it since"
+                        + " acquire #0, and did not start to release it until release #2",
                 history.sentence("owner-mutex"));
     }
 
@@ -39,8 +39,8 @@ final class LockDiagnosisTest {
         history.ok(1, "acquire", null, true);
 
         assertEquals(
-                "client 1 was given the lock by acquire #1, although client 0 had held it"
-                        + " since acquire #0, and never released it",
+                "client 1 was granted the lock by acquire #1, although client 0 had held it since"
+                        + " acquire #0, and never released it",
                 history.sentence("mutex"));
     }
 
@@ -53,8 +53,8 @@ final class LockDiagnosisTest {
         history.ok(0, "release", null, true);
 
         assertEquals(
-                "client 1 was given the lock by acquire #2, although client 0 had held it"
-                        + " since acquire #0, and began to release it only later, with release #3",
+                "client 1 was granted the lock by acquire #2, although client 0 had held it since"
+                        + " acquire #0, and did not start to release it until release #3",
                 history.sentence("reentrant-mutex"));
     }
 
@@ -67,8 +67,8 @@ final class LockDiagnosisTest {
         history.ok(0, "acquire", null, 6);
 
         assertEquals(
-                "acquire #4 by client 0 was given fence 6, although acquire #2 by client 1 had been"
-                        + " given 7 before it began",
+                "acquire #4 by client 0 got fencing token 6, although acquire #2 by client 1 had"
+                        + " received 7 before it started",
                 history.sentence("fenced-mutex"));
     }
 
@@ -79,8 +79,8 @@ final class LockDiagnosisTest {
         history.ok(1, "acquire", null, 6);
 
         assertEquals(
-                "client 1 was given the lock by acquire #2, although client 0 had held it"
-                        + " since acquire #0, and never released it",
+                "client 1 was granted the lock by acquire #2, although client 0 had held it since"
+                        + " acquire #0, and never released it",
                 history.sentence("reentrant-fenced-mutex"));
     }
 
@@ -91,8 +91,8 @@ final class LockDiagnosisTest {
         history.ok(1, "acquire", null, 5);
 
         assertEquals(
-                "acquire #2 by client 1 was given fence 5, although acquire #0 by client 0 had been"
-                        + " given 5 before it began",
+                "acquire #2 by client 1 got fencing token 5, although acquire #0 by client 0 had"
+                        + " received 5 before it started",
                 history.sentence("fenced-mutex"));
     }
 
@@ -130,7 +130,7 @@ final class LockDiagnosisTest {
         history.ok(0, "release", null, false);
 
         assertEquals(
-                "release #1 by client 0 was refused, although client 0 held the lock", history.sentence("owner-mutex"));
+                "release #1 by client 0 was rejected, although client 0 held the lock", history.sentence("owner-mutex"));
     }
 
     @Test
@@ -138,7 +138,7 @@ final class LockDiagnosisTest {
         history.ok(0, "acquire", null, true);
         history.ok(1, "release", null, false);
 
-        assertEquals("release #1 by client 1 was refused, although the lock was held", history.sentence("mutex"));
+        assertEquals("release #1 by client 1 was rejected, although the lock was held", history.sentence("mutex"));
     }
 
     @Test
@@ -147,7 +147,7 @@ final class LockDiagnosisTest {
         history.ok(0, "release", null, true);
         history.ok(1, "acquire", null, false);
 
-        assertEquals("acquire #2 by client 1 was refused, although the lock was free", history.sentence("owner-mutex"));
+        assertEquals("acquire #2 by client 1 was rejected, although the lock was free", history.sentence("owner-mutex"));
     }
 
     @Test
@@ -156,7 +156,7 @@ final class LockDiagnosisTest {
         history.ok(0, "acquire", null, false);
 
         assertEquals(
-                "acquire #1 by client 0 was refused, although no other client held the lock and client 0 may acquire it again",
+                "acquire #1 by client 0 was rejected, although no other client held the lock and client 0 may acquire it again",
                 history.sentence("reentrant-mutex"));
     }
 
@@ -166,7 +166,7 @@ final class LockDiagnosisTest {
         history.ok(0, "acquire", null, true);
 
         assertEquals(
-                "acquire #1 by client 0 was given the lock, although client 0 held it already",
+                "acquire #1 by client 0 was granted the lock, although client 0 held it already",
                 history.sentence("owner-mutex"));
     }
 
@@ -177,7 +177,7 @@ final class LockDiagnosisTest {
         history.ok(0, "acquire", null, true);
 
         assertEquals(
-                "acquire #2 by client 0 was given the lock, although client 0 held it twice already",
+                "acquire #2 by client 0 was granted the lock, although client 0 held it twice already",
                 history.sentence("reentrant-mutex"));
     }
 
@@ -200,8 +200,8 @@ final class LockDiagnosisTest {
         history.ok(0, "release", null, false);
 
         assertEquals(
-                "client 1 was given the lock by acquire #1, although client 0 had held it "
-                        + "since acquire #0, and never released it",
+                "client 1 was granted the lock by acquire #1, although client 0 had held it since"
+                        + " acquire #0, and never released it",
                 history.sentence("reentrant-mutex"));
     }
 
@@ -212,8 +212,8 @@ final class LockDiagnosisTest {
         history.ok(0, "acquire", null, true);
 
         assertEquals(
-                "no order of these 3 operations explains all their answers: none gets past acquire "
-                        + "#2 by client 0, which answered true",
+                "no order of these 3 operations explains all their responses: none gets past acquire #2"
+                        + " by client 0, which returned true",
                 history.sentence("owner-mutex"));
     }
 
@@ -223,7 +223,7 @@ final class LockDiagnosisTest {
         history.ok(1, "acquire", 1, false);
 
         assertEquals(
-                "acquire #1 by client 1 was refused 1 permit, although no more than 1 of 2 can have been held",
+                "acquire #1 by client 1 was denied 1 permit, although no more than 1 of 2 can have been held",
                 history.sentence("semaphore"));
     }
 
@@ -232,7 +232,7 @@ final class LockDiagnosisTest {
         history.ok(1, "acquire", 2, false);
 
         assertEquals(
-                "acquire #0 by client 1 was refused 2 permits, although none was held", history.sentence("semaphore"));
+                "acquire #0 by client 1 was denied 2 permits, although none was held", history.sentence("semaphore"));
     }
 
     @Test
@@ -259,6 +259,6 @@ final class LockDiagnosisTest {
         history.ok(0, "acquire", 2, true);
         history.ok(0, "release", 1, false);
 
-        assertEquals("release #1 by client 0 was refused, although client 0 held 2", history.sentence("semaphore"));
+        assertEquals("release #1 by client 0 was rejected, although client 0 held 2", history.sentence("semaphore"));
     }
 }

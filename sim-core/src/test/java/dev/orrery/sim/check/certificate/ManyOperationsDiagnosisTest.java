@@ -24,7 +24,7 @@ final class ManyOperationsDiagnosisTest {
     @Test
     void theRightAnswerIsThatAfterAllEarlierOperations() {
         assertEquals(
-                "buy #60 by client 0 answered true; in a legal order of the operations before it, the answer is false",
+                "buy #60 by client 0 returned true; in a legal order of the preceding operations, it returns false",
                 history.sentence(new Tickets() {
                     @Override
                     public String expectedAnswer(Integer left, Operation operation) {
@@ -36,8 +36,8 @@ final class ManyOperationsDiagnosisTest {
     @Test
     void aModelWithoutExpectedAnswersTellsItsState() {
         assertEquals(
-                "no order of these 61 operations explains all their answers: none gets past buy #60 by client 0, which"
-                        + " answered true; before it, the state is 0 left",
+                "no order of these 61 operations explains all their responses: none gets past buy #60 by"
+                        + " client 0, which returned true; before it, the state is 0 left",
                 history.sentence(new Tickets()));
     }
 

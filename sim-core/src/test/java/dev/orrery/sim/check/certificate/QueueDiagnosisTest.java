@@ -16,8 +16,8 @@ final class QueueDiagnosisTest {
         history.ok(1, "dequeue", null, List.of(2, "b"));
 
         assertEquals(
-                "dequeue #2 by client 1 answered [2, b], although [1, a], which enqueue #0 had enqueued earlier, was still"
-                        + " there",
+                "dequeue #2 by client 1 returned [2, b], although [1, a], which enqueue #0 had enqueued"
+                        + " earlier, was still there",
                 history.sentence("queue"));
     }
 
@@ -26,7 +26,7 @@ final class QueueDiagnosisTest {
         history.ok(0, "enqueue", 1, null);
         history.ok(1, "dequeue", null, 2);
 
-        assertEquals("dequeue #1 by client 1 answered 2, which no operation enqueued", history.sentence("queue"));
+        assertEquals("dequeue #1 by client 1 returned 2, which no operation enqueued", history.sentence("queue"));
     }
 
     @Test
@@ -36,8 +36,8 @@ final class QueueDiagnosisTest {
         history.ok(2, "dequeue", null, 1);
 
         assertEquals(
-                "1 was enqueued once, by enqueue #0, and answered twice, to dequeue #1 by client 1"
-                        + " and to dequeue #2 by client 2",
+                "1 was enqueued once, by enqueue #0, and returned twice, to dequeue #1 by client 1 and"
+                        + " to dequeue #2 by client 2",
                 history.sentence("queue"));
     }
 
@@ -47,8 +47,8 @@ final class QueueDiagnosisTest {
         history.ok(1, "dequeue", null, null);
 
         assertEquals(
-                "dequeue #1 by client 1 answered nothing, although enqueue #0 by client 0 had"
-                        + " enqueued 1 before it began, and no operation removed it",
+                "dequeue #1 by client 1 returned nothing, although enqueue #0 by client 0 had enqueued 1"
+                        + " before it started, and no operation removed it",
                 history.sentence("queue"));
     }
 
@@ -59,7 +59,7 @@ final class QueueDiagnosisTest {
         history.ok(1, "dequeue", null, 2);
 
         assertEquals(
-                "dequeue #2 by client 1 answered 2, although 1, which enqueue #0 had enqueued earlier, was still there",
+                "dequeue #2 by client 1 returned 2, although 1, which enqueue #0 had enqueued earlier, was still there",
                 history.sentence("queue"));
     }
 
@@ -71,7 +71,7 @@ final class QueueDiagnosisTest {
         history.ok(1, "pop", null, 2);
 
         assertEquals(
-                "pop #2 by client 1 answered 1, although 2, which push #1 had pushed later, was still there",
+                "pop #2 by client 1 returned 1, although 2, which push #1 had pushed later, was still there",
                 history.sentence("stack"));
     }
 
@@ -82,8 +82,8 @@ final class QueueDiagnosisTest {
         history.ok(1, "poll", null, 3);
 
         assertEquals(
-                "poll #2 by client 1 answered 3, although 2, which insert #1 had inserted and which "
-                        + "is less, was still there",
+                "poll #2 by client 1 returned 3, although 2, which insert #1 had inserted and which is"
+                        + " smaller, was still there",
                 history.sentence("priority-queue"));
     }
 
@@ -96,7 +96,7 @@ final class QueueDiagnosisTest {
         history.ok(2, "dequeue", null, 1);
 
         assertEquals(
-                "dequeue #3 by client 1 answered 2, although 1, which enqueue #0 had enqueued earlier, was still there",
+                "dequeue #3 by client 1 returned 2, although 1, which enqueue #0 had enqueued earlier, was still there",
                 history.sentence("queue"));
     }
 
@@ -109,7 +109,7 @@ final class QueueDiagnosisTest {
         history.ok(2, "dequeue", null, 1);
 
         assertEquals(
-                "1 was enqueued twice, and answered 3 times, the last time to dequeue #4 by client 2",
+                "1 was enqueued twice, and returned 3 times, the last time to dequeue #4 by client 2",
                 history.sentence("queue"));
     }
 
@@ -121,8 +121,8 @@ final class QueueDiagnosisTest {
         history.ok(0, "enqueue", 1, null);
 
         assertEquals(
-                "1 was enqueued once, by enqueue #0, and answered twice, to dequeue #1 by client 1 "
-                        + "and to dequeue #2 by client 2",
+                "1 was enqueued once, by enqueue #0, and returned twice, to dequeue #1 by client 1 and"
+                        + " to dequeue #2 by client 2",
                 history.sentence("queue"));
     }
 
@@ -134,8 +134,8 @@ final class QueueDiagnosisTest {
         history.ok(1, "dequeue", null, null);
 
         assertEquals(
-                "dequeue #3 by client 1 answered nothing, although 1 had been enqueued twice before "
-                        + "it began, and removed fewer times",
+                "dequeue #3 by client 1 returned nothing, although 1 had been enqueued twice before it"
+                        + " started, and removed fewer times",
                 history.sentence("queue"));
     }
 
@@ -148,7 +148,7 @@ final class QueueDiagnosisTest {
         history.ok(1, "dequeue", null, 2);
 
         assertEquals(
-                "dequeue #4 by client 1 answered 2, although 1, which enqueue #0 had enqueued earlier, was still there",
+                "dequeue #4 by client 1 returned 2, although 1, which enqueue #0 had enqueued earlier, was still there",
                 history.sentence("queue"));
     }
 
@@ -161,8 +161,8 @@ final class QueueDiagnosisTest {
         history.ok(1, "dequeue", null, 3);
 
         assertEquals(
-                "no order of these 5 operations explains all their answers: none gets past dequeue "
-                        + "#4 by client 1, which answered 3",
+                "no order of these 5 operations explains all their responses: none gets past dequeue #4"
+                        + " by client 1, which returned 3",
                 history.sentence("queue"));
     }
 }

@@ -22,7 +22,7 @@ final class RegisterDiagnosisTest {
         history.ok(1, "read", null, 1);
 
         assertEquals(
-                "read #1 by client 1 answered 1, which only write #0 by client 0 wrote, and that failed",
+                "read #1 by client 1 returned 1, which only write #0 by client 0 wrote, and that operation failed",
                 history.sentence("register"));
     }
 
@@ -32,7 +32,7 @@ final class RegisterDiagnosisTest {
         history.ok(1, "cas", new CompareAndSet(7, 2), true);
 
         assertEquals(
-                "cas #1 by client 1 answered true, so it found 7, which no operation wrote",
+                "cas #1 by client 1 returned true, so it found 7, which no operation wrote",
                 history.sentence("cas-register"));
     }
 
@@ -42,7 +42,7 @@ final class RegisterDiagnosisTest {
         history.ok(0, "write", 1, null);
 
         assertEquals(
-                "read #0 by client 1 answered 1, but write #1 by client 0, which wrote it, began only after that",
+                "read #0 by client 1 returned 1, but write #1 by client 0, which wrote it, did not start until later",
                 history.sentence("register"));
     }
 
@@ -54,7 +54,7 @@ final class RegisterDiagnosisTest {
         history.end(write, null);
 
         assertEquals(
-                "read #2 by client 1 answered nothing after read #1 by client 1 had answered 1",
+                "read #2 by client 1 returned nothing after read #1 by client 1 had returned 1",
                 history.sentence("register"));
     }
 
@@ -64,7 +64,7 @@ final class RegisterDiagnosisTest {
         history.ok(1, "read", null, "1");
 
         assertEquals(
-                "read #1 by client 1 answered \"1\", which is a text; write #0 by client 0 had written 1, a number",
+                "read #1 by client 1 returned \"1\", which is a string; write #0 by client 0 had written 1, a number",
                 history.sentence("register"));
     }
 
@@ -79,7 +79,7 @@ final class RegisterDiagnosisTest {
         history.end(two, null);
 
         assertEquals(
-                "read #4 by client 3 answered 1 after read #3 by client 2 had answered 2, which is newer, since read #2 had answered 1 before that",
+                "read #4 by client 3 returned 1 after read #3 by client 2 had returned 2, which is newer, since read #2 had returned 1 before that",
                 history.sentence("register"));
     }
 
@@ -90,7 +90,7 @@ final class RegisterDiagnosisTest {
         history.ok(2, "read", null, 1);
 
         assertEquals(
-                "read #2 by client 2 answered 1, which delete #1 by client 1 had removed before the read began",
+                "read #2 by client 2 returned 1, which delete #1 by client 1 had removed before the read started",
                 history.sentence("key-value"));
     }
 
@@ -100,8 +100,8 @@ final class RegisterDiagnosisTest {
         history.ok(1, "read", null, null);
 
         assertEquals(
-                "read #1 by client 1 answered nothing, although write #0 by client 0 had written 1"
-                        + " before it began, and no operation removed it",
+                "read #1 by client 1 returned nothing, although write #0 by client 0 had written 1"
+                        + " before it started, and no operation removed it",
                 history.sentence("register"));
     }
 
@@ -114,7 +114,7 @@ final class RegisterDiagnosisTest {
         history.ok(0, "cas", new CompareAndSet(2, 3), true);
 
         assertEquals(
-                "read #2 by client 1 answered 2, which write #1 by client 0 had replaced with 1 before the read began",
+                "read #2 by client 1 returned 2, which write #1 by client 0 had replaced with 1 before the read started",
                 history.sentence("cas-register"));
     }
 
@@ -126,8 +126,8 @@ final class RegisterDiagnosisTest {
         history.ok(1, "read", null, 2);
 
         assertEquals(
-                "read #3 by client 1 answered 2, although write #2 by client 1 had left 1 before it "
-                        + "began, and no operation can have changed it to 2 since",
+                "read #3 by client 1 returned 2, although write #2 by client 1 had left 1 before it"
+                        + " started, and no operation can have changed it to 2 since",
                 history.sentence("cas-register"));
     }
 
@@ -136,7 +136,7 @@ final class RegisterDiagnosisTest {
         history.ok(0, "write", 1, null);
         history.ok(1, "read", 3, 3);
 
-        assertEquals("read #1 by client 1 answered 3, which no operation wrote", history.sentence("register"));
+        assertEquals("read #1 by client 1 returned 3, which no operation wrote", history.sentence("register"));
     }
 
     @Test
@@ -146,8 +146,8 @@ final class RegisterDiagnosisTest {
         history.ok(1, "cas", new CompareAndSet(1, 3), true);
 
         assertEquals(
-                "cas #2 by client 1 answered true, so it found 1, which write #1 by client 0 had "
-                        + "replaced with 2 before the cas began",
+                "cas #2 by client 1 returned true, so it found 1, which write #1 by client 0 had"
+                        + " replaced with 2 before the cas started",
                 history.sentence("cas-register"));
     }
 
@@ -157,8 +157,8 @@ final class RegisterDiagnosisTest {
         history.ok(1, "cas", new CompareAndSet(null, 2), true);
 
         assertEquals(
-                "cas #1 by client 1 answered true, so it found nothing, although write #0 by client "
-                        + "0 had written 1 before it began, and no operation removed it",
+                "cas #1 by client 1 returned true, so it found nothing, although write #0 by client 0"
+                        + " had written 1 before it started, and no operation removed it",
                 history.sentence("cas-register"));
     }
 
@@ -169,8 +169,8 @@ final class RegisterDiagnosisTest {
         history.ok(1, "cas", new CompareAndSet(1, 2), false);
 
         assertEquals(
-                "cas #2 by client 1 answered false, although write #1 by client 0 had left 1 before "
-                        + "it began, and no operation can have changed it since",
+                "cas #2 by client 1 returned false, although write #1 by client 0 had left 1 before it"
+                        + " started, and no operation can have changed it since",
                 history.sentence("cas-register"));
     }
 
@@ -181,8 +181,8 @@ final class RegisterDiagnosisTest {
         history.ok(1, "cas", new CompareAndSet(null, 2), false);
 
         assertEquals(
-                "cas #2 by client 1 answered false, although delete #1 by client 0 had left nothing "
-                        + "before it began, and no operation can have changed it since",
+                "cas #2 by client 1 returned false, although delete #1 by client 0 had left nothing"
+                        + " before it started, and no operation can have changed it since",
                 history.sentence("key-value"));
     }
 
@@ -192,7 +192,7 @@ final class RegisterDiagnosisTest {
         history.ok(0, "write", 1, null);
 
         assertEquals(
-                "cas #0 by client 1 answered false, although there was nothing yet", history.sentence("cas-register"));
+                "cas #0 by client 1 returned false, although no value existed yet", history.sentence("cas-register"));
     }
 
     @Test
@@ -201,7 +201,7 @@ final class RegisterDiagnosisTest {
         history.ok(0, "cas", new CompareAndSet(7, 3), false);
         history.ok(1, "read", null, 3);
 
-        assertEquals("read #2 by client 1 answered 3, which no operation wrote", history.sentence("cas-register"));
+        assertEquals("read #2 by client 1 returned 3, which no operation wrote", history.sentence("cas-register"));
     }
 
     @Test
@@ -210,7 +210,7 @@ final class RegisterDiagnosisTest {
         history.ok(1, "cas", new CompareAndSet(3, 3), true);
 
         assertEquals(
-                "cas #1 by client 1 answered true, so it found 3, which no other operation wrote",
+                "cas #1 by client 1 returned true, so it found 3, which no other operation wrote",
                 history.sentence("cas-register"));
     }
 
@@ -222,8 +222,8 @@ final class RegisterDiagnosisTest {
         history.ok(1, "read", null, null);
 
         assertEquals(
-                "read #3 by client 1 answered nothing, although write #2 by client 0 had written 2 "
-                        + "before it began, and no operation removed it",
+                "read #3 by client 1 returned nothing, although write #2 by client 0 had written 2"
+                        + " before it started, and no operation removed it",
                 history.sentence("key-value"));
     }
 
@@ -235,8 +235,8 @@ final class RegisterDiagnosisTest {
         history.end(two, true);
 
         assertEquals(
-                "no order of these 2 operations explains all their answers: none gets past cas #1 by "
-                        + "client 1, which answered true",
+                "no order of these 2 operations explains all their responses: none gets past cas #1 by"
+                        + " client 1, which returned true",
                 history.sentence("cas-register"));
     }
 
@@ -246,7 +246,7 @@ final class RegisterDiagnosisTest {
         history.ok(1, "txn", List.of(READ_Y), List.of(List.of("r", "y", 1)));
 
         assertEquals(
-                "txn #1 by client 1 answered r y 1 with y = 1 in it, which no operation wrote",
+                "txn #1 by client 1 returned r y 1 with y = 1 in it, which no operation wrote",
                 history.sentence("multi-register"));
     }
 
@@ -256,7 +256,7 @@ final class RegisterDiagnosisTest {
         history.ok(1, "txn", List.of(READ_Y), List.of(READ_Y));
 
         assertEquals(
-                "txn #1 by client 1 read y as nil, although txn #0 by client 0 had written y as 1 before it began",
+                "txn #1 by client 1 read y as nil, although txn #0 by client 0 had written y as 1 before it started",
                 history.sentence("multi-register"));
     }
 
@@ -266,7 +266,7 @@ final class RegisterDiagnosisTest {
         history.ok(1, "txn", List.of(READ_Y), List.of(READ_Y));
 
         assertEquals(
-                "txn #1 by client 1 read y as nil, although txn #0 by client 0 had written y as 1 before it began",
+                "txn #1 by client 1 read y as nil, although txn #0 by client 0 had written y as 1 before it started",
                 history.sentence("multi-register"));
     }
 
@@ -279,7 +279,7 @@ final class RegisterDiagnosisTest {
         history.ok(2, "txn", List.of(READ_X, READ_Y), List.of(List.of("r", "x", 1), List.of("r", "y", 1)));
 
         assertEquals(
-                "txn #2 by client 2 read y as 1, although txn #1 by client 1 had written y as 2 before it began",
+                "txn #2 by client 2 read y as 1, although txn #1 by client 1 had written y as 2 before it started",
                 history.sentence("multi-register"));
     }
 
@@ -291,10 +291,10 @@ final class RegisterDiagnosisTest {
         history.end(writing, both);
 
         assertEquals("""
-                txn #1 by client 1 read x as 1, which txn #0 by client 0 wrote, but y as nil, although that wrote y as 1 too
-                  #0  client 0  txn w x 1, w y 1: not answered yet  from 0s on
+                txn #1 by client 1 read x as 1, which txn #0 by client 0 wrote, but y as nil, although that transaction also wrote y as 1
+                  #0  client 0  txn w x 1, w y 1: no response yet  from 0s on
                   #1  client 1  txn r x 1, r y nil                  from 0s to 1ns
-                no order explains all their answers:
-                  after txn #0 it is {x=1, y=1}: txn #1 could not have answered r x 1, r y nil""", history.message(new MultiRegisterModel()));
+                no order explains all their responses:
+                  after txn #0 the state is {x=1, y=1}: txn #1 could not have returned r x 1, r y nil""", history.message(new MultiRegisterModel()));
     }
 }

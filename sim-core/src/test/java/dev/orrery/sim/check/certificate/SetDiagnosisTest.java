@@ -14,7 +14,7 @@ final class SetDiagnosisTest {
         history.ok(0, "add", 1, null);
         history.ok(1, "read", null, List.of(1, 2));
 
-        assertEquals("read #1 by client 1 holds 2, which no operation added", history.sentence("set"));
+        assertEquals("read #1 by client 1 contains 2, which no operation added", history.sentence("set"));
     }
 
     @Test
@@ -24,7 +24,7 @@ final class SetDiagnosisTest {
         history.ok(1, "read", null, List.of(2, 3, 4, 5, 6, 7, 8));
 
         assertEquals(
-                "read #2 by client 1 holds 3, 4, 5, 6 and 2 more, which no operation added; it lacks 1, which add #0 had added",
+                "read #2 by client 1 contains 3, 4, 5, 6 and 2 more, which no operation added; it is missing 1, which add #0 had added",
                 history.sentence("set"));
     }
 
@@ -35,8 +35,8 @@ final class SetDiagnosisTest {
         history.ok(1, "read", null, List.of(2));
 
         assertEquals(
-                "read #2 by client 1 answered [2] without 1, although add #0 by client 0 had added 1"
-                        + " before it began, and no operation removed it",
+                "read #2 by client 1 returned [2] without 1, although add #0 by client 0 had added 1"
+                        + " before it started, and no operation removed it",
                 history.sentence("set"));
     }
 
@@ -48,8 +48,8 @@ final class SetDiagnosisTest {
         history.ok(1, "read", null, null);
 
         assertEquals(
-                "read #3 by client 1 answered nothing, although add #2 by client 0 had added 2 before"
-                        + " it began, and no operation removed it",
+                "read #3 by client 1 returned nothing, although add #2 by client 0 had added 2 before it"
+                        + " started, and no operation removed it",
                 history.sentence("set"));
     }
 
@@ -61,8 +61,8 @@ final class SetDiagnosisTest {
         history.ok(1, "read", null, List.of());
 
         assertEquals(
-                "read #3 by client 1 answered [] without 1, although add #2 by client 0 had added 1 "
-                        + "before it began, and no operation removed it",
+                "read #3 by client 1 returned [] without 1, although add #2 by client 0 had added 1"
+                        + " before it started, and no operation removed it",
                 history.sentence("set"));
     }
 
@@ -72,8 +72,8 @@ final class SetDiagnosisTest {
         history.ok(1, "contains", 1, false);
 
         assertEquals(
-                "contains #1 by client 1 answered false, although add #0 by client 0 had added 1 "
-                        + "before it began, and no operation removed it",
+                "contains #1 by client 1 returned false, although add #0 by client 0 had added 1 before"
+                        + " it started, and no operation removed it",
                 history.sentence("set"));
     }
 
@@ -83,8 +83,8 @@ final class SetDiagnosisTest {
         history.ok(1, "add", 1, true);
 
         assertEquals(
-                "add #1 by client 1 answered true, although add #0 by client 0 had added 1 before it "
-                        + "began, and no operation removed it",
+                "add #1 by client 1 returned true, although add #0 by client 0 had added 1 before it"
+                        + " started, and no operation removed it",
                 history.sentence("set"));
     }
 
@@ -94,8 +94,8 @@ final class SetDiagnosisTest {
         history.ok(1, "remove", 1, false);
 
         assertEquals(
-                "remove #1 by client 1 answered false, although add #0 by client 0 had added 1 "
-                        + "before it began, and no operation removed it",
+                "remove #1 by client 1 returned false, although add #0 by client 0 had added 1 before it"
+                        + " started, and no operation removed it",
                 history.sentence("set"));
     }
 
@@ -105,7 +105,7 @@ final class SetDiagnosisTest {
         history.ok(1, "add", 1, false);
 
         assertEquals(
-                "add #1 by client 1 answered false, so it found 1, which no operation added", history.sentence("set"));
+                "add #1 by client 1 returned false, so it found 1, which no operation added", history.sentence("set"));
     }
 
     @Test
@@ -114,7 +114,7 @@ final class SetDiagnosisTest {
         history.ok(1, "contains", 1, true);
 
         assertEquals(
-                "contains #1 by client 1 answered true, so it found 1, which no operation added",
+                "contains #1 by client 1 returned true, so it found 1, which no operation added",
                 history.sentence("set"));
     }
 
@@ -125,8 +125,8 @@ final class SetDiagnosisTest {
         history.ok(1, "read", null, List.of(1));
 
         assertEquals(
-                "read #2 by client 1 answered [1] with 1 in it, which remove #1 by client 0 had "
-                        + "removed before the read began",
+                "read #2 by client 1 returned [1] with 1 in it, which remove #1 by client 0 had removed"
+                        + " before the read started",
                 history.sentence("set"));
     }
 
@@ -139,8 +139,8 @@ final class SetDiagnosisTest {
         history.end(add, null);
 
         assertEquals(
-                "no order of these 3 operations explains all their answers: none gets past contains "
-                        + "#2 by client 1, which answered true",
+                "no order of these 3 operations explains all their responses: none gets past contains #2"
+                        + " by client 1, which returned true",
                 history.sentence("set"));
     }
 }

@@ -27,8 +27,8 @@ class EventualCheckTest {
         CheckResult result = check(EventualCheck.ofSets(), ADDED + last(1, "[2]"));
 
         assertSentence(
-                "the final read #3 by client 1 lacks 1 and 3, although add #0 by client 0 had been acknowledged before it"
-                        + " began",
+                "the final read #3 by client 1 is missing 1 and 3, although add #0 by client 0 had been"
+                        + " acknowledged before it started",
                 result);
         assertEquals(List.of(3, 0, 2), result.operations());
         assertEquals(Anomaly.LOST_VALUE, explanation(result).anomaly());
@@ -53,7 +53,7 @@ class EventualCheckTest {
     @Test
     void elementThatWasNeverAdded() {
         assertSentence(
-                "read #3 by client 1 holds 8 and 9, which no operation added",
+                "read #3 by client 1 contains 8 and 9, which no operation added",
                 check(EventualCheck.ofSets(), ADDED + ok(1, "read", "[1 8 9]") + last(1, "[1 2 3]")));
     }
 
@@ -68,8 +68,8 @@ class EventualCheckTest {
 
         assertOutcome(Outcome.PASS, EventualCheck.ofCounters(), adds + last(1, "5") + last(1, "8"));
         assertSentence(
-                "the final read #2 by client 1 answered 6, although the acknowledged changes come to 5, and with those of"
-                        + " unknown outcome the count can only be 5 or 8",
+                "the final read #2 by client 1 returned 6, although the acknowledged changes add up to"
+                        + " 5, and with the changes of unknown outcome the count can only be 5 or 8",
                 check(EventualCheck.ofCounters(), adds + last(1, "6")));
     }
 
@@ -80,8 +80,8 @@ class EventualCheckTest {
         assertOutcome(
                 Outcome.PASS, EventualCheck.ofQueues(), enqueued + ok(1, "dequeue", "2") + ok(1, "drain", "[2 1]"));
         assertSentence(
-                "1 was never dequeued, although enqueue #0 by client 0 was acknowledged, and drain #2 by client 1 found the queue"
-                        + " empty in the end",
+                "1 was never dequeued, although enqueue #0 by client 0 was acknowledged, and drain #2 by"
+                        + " client 1 found the queue empty at the end",
                 check(EventualCheck.ofQueues(), enqueued + ok(1, "drain", "[2]")));
         assertOutcome(Outcome.INCONCLUSIVE, EventualCheck.ofQueues(), enqueued + ok(1, "dequeue", "2"));
     }

@@ -30,7 +30,7 @@ final class CounterAnswersTest {
         ok("increment", null, 1L);
 
         assertEquals(
-                "increment #1 by client 0 answered 1, although the count was 2 after it",
+                "increment #1 by client 0 returned 1, although the count was 2 after it",
                 check(new CounterModel()).message().lines().findFirst().orElse(""));
     }
 
@@ -42,7 +42,7 @@ final class CounterAnswersTest {
         history.ok(second, 2L, 1);
 
         assertEquals(
-                "increment #0 by client 0 answered 2, as increment #1 by client 1 had, although each of them added to the count",
+                "increment #0 by client 0 returned 2, as increment #1 by client 1 had, although both of them increased the count",
                 check(new CounterModel()).message().lines().findFirst().orElse(""));
     }
 
@@ -83,7 +83,7 @@ final class CounterAnswersTest {
         ok("read", null, 5L);
 
         assertEquals(
-                "2 answered operations on 1 key have a legal order; the numbers answered by increment were not checked",
+                "2 completed operations on 1 key have a legal order; the numbers returned by increment were not checked",
                 check(new CounterModel()).message());
     }
 
@@ -93,7 +93,7 @@ final class CounterAnswersTest {
         ok("read", null, 5L);
 
         assertEquals(
-                "2 answered operations on 1 key have a legal order; the numbers answered by write were not checked",
+                "2 completed operations on 1 key have a legal order; the numbers returned by write were not checked",
                 check(new KeyValueModel()).message());
     }
 

@@ -42,7 +42,7 @@ class LinearizabilityCheckTest {
         history.info(invoke(1, "write", 2), "timed out", now);
         invoke(2, "read", null);
 
-        assertInconclusive("none of the 3 operations was answered");
+        assertInconclusive("none of the 3 operations got a response");
     }
 
     @Test
@@ -54,7 +54,7 @@ class LinearizabilityCheckTest {
         read(0, null);
 
         assertEquals(Outcome.PASS, check().outcome());
-        assertEquals("5 answered operations on 1 key have a legal order", check().message());
+        assertEquals("5 completed operations on 1 key have a legal order", check().message());
     }
 
     @Test
@@ -62,7 +62,7 @@ class LinearizabilityCheckTest {
         for (int i = 0; i < 1000; i++) {
             write(0, i);
         }
-        assertEquals("linearizable PASS: 1,000 answered operations on 1 key have a legal order", check().toString());
+        assertEquals("linearizable PASS: 1,000 completed operations on 1 key have a legal order", check().toString());
     }
 
     @Test
@@ -105,12 +105,12 @@ class LinearizabilityCheckTest {
         CheckResult result = check();
 
         assertEquals("""
-                key x: read #2 by client 3 answered 1, which write #1 by client 1 had replaced with 2 before the read began
+                key x: read #2 by client 3 returned 1, which write #1 by client 1 had replaced with 2 before the read started
                   #0  client 0  write 1  from 1.2s to 1.200000001s
                   #1  client 1  write 2  from 1.200000001s to 1.200000002s
                   #2  client 3  read: 1  from 1.200000002s to 1.200500003s
-                no order explains all their answers:
-                  after write #0 and write #1 it is 2: read #2 should have answered 2, not 1""", result.message());
+                no order explains all their responses:
+                  after write #0 and write #1 the state is 2: read #2 should have returned 2, not 1""", result.message());
         assertEquals(List.of(2, 0, 1), result.operations());
     }
 
@@ -119,7 +119,7 @@ class LinearizabilityCheckTest {
         write(0, 1);
         read(1, null);
 
-        assertViolation(1, "answered nothing", "should have answered 1, not nothing");
+        assertViolation(1, "returned nothing", "should have returned 1, not nothing");
     }
 
     @Test
@@ -127,7 +127,7 @@ class LinearizabilityCheckTest {
         write(0, 1);
         read(1, 2);
 
-        assertViolation(1, "answered 2, which no operation wrote");
+        assertViolation(1, "returned 2, which no operation wrote");
     }
 
     @Test
@@ -136,7 +136,7 @@ class LinearizabilityCheckTest {
         write(0, 1);
         read(1, 2);
 
-        assertViolation(2, "answered 2, which no operation wrote");
+        assertViolation(2, "returned 2, which no operation wrote");
     }
 
     @Test
@@ -147,7 +147,7 @@ class LinearizabilityCheckTest {
         read(1, 2);
         write(0, 2);
 
-        assertViolation(3, "answered 2, but write #4 by client 0, which wrote it, began only after that");
+        assertViolation(3, "returned 2, but write #4 by client 0, which wrote it, did not start until later");
     }
 
     @Test
@@ -166,7 +166,7 @@ class LinearizabilityCheckTest {
         swap(1, 1, 2, true);
         swap(2, 1, 3, true);
 
-        assertViolation(2, "cas #2 by client 2", "answered true", "it is 2");
+        assertViolation(2, "cas #2 by client 2", "returned true", "it is 2");
     }
 
     @Test
@@ -174,7 +174,7 @@ class LinearizabilityCheckTest {
         write(0, 1);
         swap(1, 1, 2, false);
 
-        assertViolation(1, "answered false", "it is 1: cas #1 should have answered true");
+        assertViolation(1, "returned false", "it is 1: cas #1 should have returned true");
     }
 
     @Test
@@ -187,7 +187,7 @@ class LinearizabilityCheckTest {
         history.ok(one, null, ++now);
         history.ok(two, null, ++now);
 
-        assertViolation(4, "answered 1", "it is 2");
+        assertViolation(4, "returned 1", "it is 2");
     }
 
     @Test
@@ -215,7 +215,7 @@ class LinearizabilityCheckTest {
         history.fail(invoke(1, "write", 2), "refused", ++now);
         read(2, 2);
 
-        assertViolation(2, "answered 2, which only write #1 by client 1 wrote, and that failed");
+        assertViolation(2, "returned 2, which only write #1 by client 1 wrote, and that operation failed");
     }
 
     @Test
@@ -228,7 +228,7 @@ class LinearizabilityCheckTest {
 
         write(1, 3);
         read(1, 1);
-        assertViolation(5, "answered 1", "it is 3");
+        assertViolation(5, "returned 1", "it is 3");
     }
 
     @Test
@@ -247,7 +247,7 @@ class LinearizabilityCheckTest {
         read(1, 1);
         invoke(0, "write", 1);
 
-        assertViolation(0, "answered 1", "began only after that");
+        assertViolation(0, "returned 1", "did not start until later");
     }
 
     @Test
@@ -282,10 +282,10 @@ class LinearizabilityCheckTest {
         history.ok(history.invoke(0, "write", "x", 1, now, now), null, now);
         history.ok(history.invoke(0, "write", "y", 2, now, now), null, now);
         history.ok(history.invoke(0, "read", "x", null, now, now), 1, now);
-        assertEquals("3 answered operations on 2 keys have a legal order", check().message());
+        assertEquals("3 completed operations on 2 keys have a legal order", check().message());
 
         history.ok(history.invoke(0, "read", null, null, now, now), 1, now);
-        assertViolation(3, "read #3 by client 0 answered 1, which no operation wrote");
+        assertViolation(3, "read #3 by client 0 returned 1, which no operation wrote");
     }
 
     @Test
@@ -301,7 +301,7 @@ class LinearizabilityCheckTest {
         assertEquals(Outcome.PASS, check().outcome());
 
         read(0, clients - 1);
-        assertViolation(clients + 1, "answered 149", "135 earlier operations, then");
+        assertViolation(clients + 1, "returned 149", "135 earlier operations, then");
     }
 
     @Test
@@ -309,7 +309,7 @@ class LinearizabilityCheckTest {
         int cas = invoke(0, "cas", new CompareAndSet(null, 1));
         history.ok(cas, 5, ++now);
 
-        assertViolation(cas, "cas nothing to 1: 5", "can never have happened");
+        assertViolation(cas, "cas nothing to 1: 5", "cannot have happened");
     }
 
     @Test
@@ -318,7 +318,7 @@ class LinearizabilityCheckTest {
         history.ok(invoke(0, "append", 1), null, ++now);
         String message = String.valueOf(
                 assertThrows(IllegalArgumentException.class, this::check).getMessage());
-        assertTrue(message.contains("'append', which the model of a key-value store does not support"), message);
+        assertTrue(message.contains("'append', which the key-value store model does not support"), message);
     }
 
     @Test

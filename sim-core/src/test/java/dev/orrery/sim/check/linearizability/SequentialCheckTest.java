@@ -31,15 +31,15 @@ final class SequentialCheckTest {
         ok(0, "write", "x", 1, null);
         ok(1, "read", "x", null, null);
         ok(1, "read", "x", null, 1);
-        assertEquals("3 answered operations have a legal order, but not in real time", check().message());
+        assertEquals("3 completed operations have a legal order, but not in real time", check().message());
 
         ok(1, "read", "x", null, null);
         CheckResult violated = check();
         assertEquals(Outcome.FAIL, violated.outcome());
         assertEquals("""
-                no order that keeps the order of each client explains all answers: the longest one has 3 of 4, and none of \
+                no order that preserves each client's order explains all responses: the longest has 3 of 4, and none of \
                 these can come next
-                  read #3 by client 1 answered nothing, where key x is 1""", violated.message());
+                  read #3 by client 1 returned nothing, where key x is 1""", violated.message());
         assertEquals(List.of(3), violated.operations());
     }
 

@@ -19,7 +19,7 @@ final class UnsupportedOperationTest {
         for (ModelProvider provider : new Models().all()) {
             String message = refusal(provider.model(), ok("fly", null, null));
 
-            assertTrue(message.startsWith("operation 0 is 'fly', which the model of a "), message);
+            assertTrue(message.startsWith("operation 0 is 'fly', which the "), message);
         }
     }
 
@@ -45,7 +45,7 @@ final class UnsupportedOperationTest {
     @Test
     void answerThatIsNotACollectionIsRejected() {
         assertEquals(
-                "operation 0, a read of a set, has the answer 5, which is not a collection",
+                "operation 0 reads a set but returned 5, which is not a collection",
                 refusal(new SetModel(), ok("read", null, 5)));
     }
 
@@ -66,7 +66,7 @@ final class UnsupportedOperationTest {
     @Test
     void transactionAnswerWithOtherStepsIsRejected() {
         assertEquals(
-                "operation 0, a txn, has the steps [r x nil], but the answer has the steps [w x 1]",
+                "operation 0, a txn, has the steps [r x nil], but the response has the steps [w x 1]",
                 refusal(new MultiRegisterModel(), ok("txn", List.of(readOfX()), List.of(List.of("w", "x", 1)))));
     }
 

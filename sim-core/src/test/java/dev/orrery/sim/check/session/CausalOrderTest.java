@@ -31,8 +31,8 @@ final class CausalOrderTest extends Sessions {
 
         assertTrue(causality.violation().isEmpty());
         assertEquals(
-                "the causal order of 400 operations in 200 sessions takes more than 0 MB. Check a shorter history, or one with"
-                        + " fewer clients",
+                "the causal order of 400 operations in 200 sessions needs more than 0 MB. Check a"
+                        + " shorter history, or one with fewer clients",
                 causality.doubt());
     }
 

@@ -253,7 +253,7 @@ final class SessionCheckTest extends Sessions {
 
         assertEquals("causal", broken());
         assertEquals(
-                "operation 1 of client 0 read a value that was written only after it was read: the causal order has a cycle",
+                "operation 1 of client 0 read a value that was not written until after the read: the causal order has a cycle",
                 result.message());
         assertEquals(List.of(1, 2, 3, 4), result.operations());
     }
@@ -324,8 +324,8 @@ final class SessionCheckTest extends Sessions {
 
         assertEquals(Outcome.INCONCLUSIVE, result.outcome());
         assertEquals(
-                "the history is not of registers or lists: operation 0 is enqueue, which is not a transaction on lists or"
-                        + " registers",
+                "this is not a register or list history: operation 0 is enqueue, which is not a"
+                        + " transaction on lists or registers",
                 result.message());
     }
 

@@ -36,7 +36,7 @@ final class ThinAirReadsTest extends Sessions {
 
         assertEquals(ALL, broken());
         assertEquals(
-                "key x: operation 1 of client 1 read 1, which only operation 0 of client 0 wrote, and that failed",
+                "key x: operation 1 of client 1 read 1, which only operation 0 of client 0 wrote, and that operation failed",
                 causalMessage());
     }
 
@@ -45,7 +45,7 @@ final class ThinAirReadsTest extends Sessions {
         txn(0, List.of(micro("r", "x", 1), micro("w", "x", 1)));
 
         assertEquals(ALL, broken());
-        assertEquals("key x: operation 0 of client 0 read 1, which its client wrote only later", causalMessage());
+        assertEquals("key x: operation 0 of client 0 read 1, which its client did not write until later", causalMessage());
     }
 
     @Test

@@ -193,8 +193,8 @@ final class BlindWritesTest {
 
         assertTrue(
                 message.contains(
-                        "spent its budget of 10 steps or 1 MB. More steps may decide it: --budget 100. More memory may"
-                                + " decide it: -Xmx2g"),
+                        "exhausted its budget of 10 steps or 1 MB. A larger step budget may give a"
+                                + " verdict: --budget 100. More memory may give a verdict: -Xmx2g"),
                 message);
     }
 

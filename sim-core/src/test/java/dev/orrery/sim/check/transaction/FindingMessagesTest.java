@@ -42,8 +42,8 @@ final class FindingMessagesTest {
     @Test
     void dirtyUpdateNamesBothTransactions() {
         assertReported(
-                "operation 1 of client 1 appended 2 to x after 1 of operation 0 of client 0, which failed: operation 2 of"
-                        + " client 2 read x as [1 2]",
+                "operation 1 of client 1 appended 2 to x after 1 from operation 0 of client 0, which"
+                        + " failed: operation 2 of client 2 read x as [1 2]",
                 TransactionModel.LIST_APPEND,
                 new HistoryBuilder()
                         .fail(0, append("x", 1))

@@ -301,7 +301,7 @@ final class ListTransactionsTest {
 
         assertEquals(Outcome.INCONCLUSIVE, result.outcome());
         assertEquals(
-                "this is not a history of list-append: operation 0 has w x 1 where an append or the read of a list is expected",
+                "this is not a history of list-append: operation 0 has w x 1 where an append or a list read is expected",
                 result.message());
     }
 

@@ -61,7 +61,7 @@ final class ScriptTest {
     @ParameterizedTest
     @CsvSource({
         "' ; ', the script has no steps",
-        "append x 1, 'append x 1' must begin with a client",
+        "append x 1, 'append x 1' must start with a client",
         "c1 append x, 'c1 append x' is not a step",
         "c1 w x two, 'c1 w x two' is not a step",
         "c1 w x 1; c2 append y 1, 'c2 append y 1' mixes w and append",

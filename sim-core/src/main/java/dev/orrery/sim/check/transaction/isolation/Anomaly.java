@@ -155,45 +155,46 @@ public enum Anomaly {
             case "garbage-read" -> "A read returned a value that was never written.";
             case "duplicate-elements" -> "A list contains an element more often than it was appended.";
             case "G0" ->
-                "Two transactions wrote the same keys, and each replaced a write of the other one: a cycle of write"
-                        + " dependencies.";
+                "Two transactions wrote the same keys, and each overwrote a write of the other: a cycle"
+                        + " of write dependencies.";
             case "incompatible-order" -> "No order of a list's elements agrees with all reads of it.";
-            case "G1a" -> "A read returned a value of a transaction that failed.";
-            case "dirty-update" -> "A committed write is based on the value of a transaction that failed.";
+            case "G1a" -> "A read returned a value written by a failed transaction.";
+            case "dirty-update" -> "A committed write is based on a value written by a failed transaction.";
             case "G1b" -> "A read returned a value that its transaction overwrote later.";
             case "future-read" -> "A transaction read a value before it wrote that value itself.";
             case "G1c" ->
-                "Each transaction read or replaced a value of the one before it, in a circle: a cycle of write and read"
-                        + " dependencies.";
+                "Each transaction in a cycle read or overwrote a value written by the previous one: a"
+                        + " cycle of write and read dependencies.";
             case "internal" ->
                 "A transaction contradicts itself: it missed its own write, or read two values of a key that it did not"
                         + " write.";
-            case "lost-update" -> "Two transactions read the same version of a key, and both replaced it.";
+            case "lost-update" -> "Two transactions read the same version of a key, and both overwrote it.";
             case "long-fork" -> "Two transactions each observed a write that the other one missed.";
-            case "wrong-total" -> "A read of all accounts found another sum than the other reads.";
+            case "wrong-total" -> "A read of all accounts found a different total than the other reads.";
             case "wrong-accounts" -> "A read of all accounts missed some accounts, or found unknown ones.";
             case "negative-balance" -> "An account was overdrawn, although no transfer overdraws one.";
             case "wrong-balances" ->
-                "All reads of the accounts found the right sum, but no order of the transfers explains the balances.";
+                "All reads of the accounts found the correct total, but no order of the transfers"
+                        + " explains the balances.";
             case "G-single-item" ->
-                "A transaction read some keys before and some after the writes of another one: a cycle with one"
-                        + " anti-dependency.";
+                "A transaction read some keys before and some after another transaction wrote them: a"
+                        + " cycle with one anti-dependency.";
             case "G-nonadjacent-item" ->
-                "No order of snapshots explains what transactions read: a cycle with several anti-dependencies, no two of"
-                        + " them in a row.";
+                "No order of snapshots explains what transactions read: a cycle with several"
+                        + " anti-dependencies, no two of them adjacent.";
             case "G2-item" ->
-                "Transactions each read what another one of them then replaced: a cycle with several anti-dependencies,"
-                        + " two of them in a row.";
-            case "G-single" -> "The read of a range missed a row that another transaction had inserted.";
-            case "G2" -> "Two transactions each inserted a row that the read of a range by the other one missed.";
+                "Each transaction read a value that another one then overwrote: a cycle with several"
+                        + " anti-dependencies, two of them adjacent.";
+            case "G-single" -> "A range read missed a row that another transaction had inserted.";
+            case "G2" -> "Two transactions each inserted a row that the other's range read missed.";
             default -> throw new IllegalStateException(base + " has no description");
         };
         return what
                 + switch (ordering) {
                     case NONE -> "";
-                    case SESSION -> " It shows only if the transactions of each session keep their order.";
+                    case SESSION -> " It is an anomaly only if each session's transactions must keep their order.";
                     case REAL_TIME ->
-                        " It shows only if a transaction precedes those that were invoked after it completed.";
+                        " It is an anomaly only if transactions must be ordered in real time.";
                 };
     }
 

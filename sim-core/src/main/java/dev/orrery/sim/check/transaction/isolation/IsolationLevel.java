@@ -61,8 +61,8 @@ public record IsolationLevel(Isolation isolation, Ordering ordering) {
             case READ_UNCOMMITTED ->
                 "For any two transactions, all writes of one precede those of the other (Adya's PL-1).";
             case READ_COMMITTED ->
-                "No transaction reads aborted or intermediate values, and information does not flow in a circle"
-                        + " (Adya's PL-2).";
+                "No transaction reads aborted or intermediate values, and information does not flow in a"
+                        + " cycle (Adya's PL-2).";
             case SNAPSHOT_ISOLATION ->
                 "Each transaction reads a snapshot of committed data, possibly an old one, and no two overlapping"
                         + " transactions write the same key (generalized snapshot isolation, Adya's PL-SI). Write skew is"
@@ -74,7 +74,7 @@ public record IsolationLevel(Isolation isolation, Ordering ordering) {
         };
         String order = switch (ordering) {
             case NONE -> "";
-            case SESSION -> " This order keeps the order of transactions within each session.";
+            case SESSION -> " This order preserves the order of transactions within each session.";
             case REAL_TIME ->
                 " This order agrees with real time: a transaction precedes those that were invoked after it completed.";
         };

@@ -162,9 +162,9 @@ final class ListReadAnomalies {
         if (failed != NONE && log.isCommitted(log.transactionOf(append))) {
             findings.add(
                     Anomaly.DIRTY_UPDATE,
-                    () -> log.name(log.transactionOf(append)) + " appended " + ValueText.of(log.value(append)) + " to "
-                            + log.key(log.keyOf(append)) + " after " + ValueText.of(log.value(failed)) + " of "
-                            + log.name(log.transactionOf(failed)) + ", which failed: " + describeRead(read),
+                    () -> log.name(log.transactionOf(append)) + " appended " + ValueText.of(log.value(append))
+                            + " to " + log.key(log.keyOf(append)) + " after " + ValueText.of(log.value(failed))
+                            + " from " + log.name(log.transactionOf(failed)) + ", which failed: " + describeRead(read),
                     log.transactionOf(append),
                     log.transactionOf(failed),
                     log.transactionOf(read));

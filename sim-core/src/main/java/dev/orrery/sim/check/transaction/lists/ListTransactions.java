@@ -62,10 +62,10 @@ public final class ListTransactions implements DependencyInference {
         for (int micro = 0; micro < log.micros(); micro++) {
             Object value = log.value(micro);
             switch (log.kind(micro)) {
-                case WRITE -> throw log.malformed(micro, "an append or the read of a list");
+                case WRITE -> throw log.malformed(micro, "an append or a list read");
                 case READ -> {
                     if (value != null && !(value instanceof List)) {
-                        throw log.malformed(micro, "the read of a list");
+                        throw log.malformed(micro, "a list read");
                     }
                 }
                 case APPEND -> {}

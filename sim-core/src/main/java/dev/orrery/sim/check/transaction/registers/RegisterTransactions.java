@@ -70,7 +70,7 @@ public final class RegisterTransactions implements DependencyInference {
     private static void requireRegisters(TransactionLog log) throws MalformedTransaction {
         for (int micro = 0; micro < log.micros(); micro++) {
             if (log.kind(micro) == Kind.APPEND || log.value(micro) instanceof List) {
-                throw log.malformed(micro, "the write or the read of a register");
+                throw log.malformed(micro, "a register write or read");
             }
         }
     }
