@@ -60,8 +60,8 @@ final class Determinism {
         List<String> shared = sharedFields(classes);
         return shared.isEmpty()
                 ? names(classes)
-                        + " must depend only on the host and on messages: not on the iteration of a"
-                        + " HashSet or HashMap whose keys have no hashCode of their own, nor on files or static state"
+                        + " must depend only on the host and on messages: not on the iteration order of a HashSet"
+                        + " or HashMap whose keys do not override hashCode, nor on files or static state"
                 : "runs share " + String.join(", ", shared) + ": make it a field of the process";
     }
 

@@ -43,7 +43,8 @@ record ExactlyOnce(List<String> lists) implements HistoryCheck {
                 config -> (client, ordinal, random) -> next(lists, config, client, ordinal, random),
                 List.of(new Check.OnHistory(
                         NAME,
-                        "Each number that a client adds is in every list exactly once, or in none if the add was not answered.",
+                        "Each number that a client adds appears exactly once in every list. If the add"
+                                + " got no response, it may instead appear in none.",
                         () -> new ExactlyOnce(lists))));
     }
 
@@ -69,7 +70,7 @@ record ExactlyOnce(List<String> lists) implements HistoryCheck {
         }
         for (String list : lists) {
             if (!reads.containsKey(list)) {
-                return CheckResult.inconclusive(NAME, "no read of " + list + " was answered");
+                return CheckResult.inconclusive(NAME, "no read of " + list + " got a response");
             }
         }
         Map<String, Map<String, Long>> counts = new LinkedHashMap<>();
@@ -102,7 +103,7 @@ record ExactlyOnce(List<String> lists) implements HistoryCheck {
         }
         return checked == 0
                 ? CheckResult.inconclusive(
-                        NAME, "no add ended more than 5s before the last reads: let the run be longer")
+                        NAME, "no add completed more than 5s before the last reads: make the run longer")
                 : CheckResult.pass(
                         NAME, Counted.of(checked, "add") + " had the same effect on " + String.join(", ", lists));
     }
@@ -110,7 +111,7 @@ record ExactlyOnce(List<String> lists) implements HistoryCheck {
     /** Returns the number of times that each element is in the answer of a read. */
     static Map<String, Long> count(Operation read) {
         if (!(read.output() instanceof Collection<?> elements)) {
-            throw new IllegalArgumentException(OperationText.nameAndClient(read) + " must answer with a list, not with "
+            throw new IllegalArgumentException(OperationText.nameAndClient(read) + " must return a list, not "
                     + OperationText.value(read.output()));
         }
         return elements.stream()
@@ -140,7 +141,7 @@ record ExactlyOnce(List<String> lists) implements HistoryCheck {
         return CheckResult.fail(
                 NAME,
                 first.input() + " is " + places + "; " + OperationText.nameAndClient(first) + " was "
-                        + (first.outcome() == Outcome.OK ? "" : "not ") + "answered"
+                        + (first.outcome() == Outcome.OK ? "" : "not ") + "acknowledged"
                         + (wrong.size() == 1 ? "" : "; " + (wrong.size() - 1) + " more numbers are wrong"),
                 indices(involved));
     }

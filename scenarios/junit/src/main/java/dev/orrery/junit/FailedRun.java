@@ -73,7 +73,7 @@ final class FailedRun {
             if (trial.played().isEmpty()) {
                 trial.run();
             }
-            add("  This seed passes when it runs again: " + Determinism.cause(trial.classes()));
+            add("  This seed passes when it is replayed: " + Determinism.cause(trial.classes()));
             return;
         } catch (Throwable again) {
             // The first failure is reported already.
@@ -85,9 +85,9 @@ final class FailedRun {
         try {
             Path base = Settings.runs().resolve(method.type().getSimpleName());
             long begin = System.nanoTime();
-            add("  page    " + page(last.subject(), seed, base, method.command(seed), thread));
+            add("  report  " + page(last.subject(), seed, base, method.command(seed), thread));
             if (shrinkNanos > 0 && System.nanoTime() - begin > shrinkNanos) {
-                add("  not shrunk, since one run takes longer than " + Durations.format(shrinkNanos)
+                add("  not shrunk, because one run takes longer than " + Durations.format(shrinkNanos)
                         + "; to shrink it, add -Dorrery.shrink=10m");
                 return;
             }
@@ -133,7 +133,7 @@ final class FailedRun {
         // The page shows a failure, not a known bug that fails as expected.
         Subject failing = shrunk.subject().with(scenario.withExpectedFailure(Optional.empty()));
         String reproduce = "@ScenarioTest(\"" + file + "\")";
-        add("  page    " + page(failing, shrunk.seed(), base, reproduce, progress));
+        add("  report  " + page(failing, shrunk.seed(), base, reproduce, progress));
         add("  case    " + file);
     }
 }

@@ -17,8 +17,8 @@ import java.util.TreeSet;
  */
 final class ForbiddenCalls {
     private static final String CLOCK = "read the time from Host.clock()";
-    private static final String RANDOM = "draw from Host.random()";
-    private static final String THREADS = "set a timer with Host.after, since all handlers run on one thread";
+    private static final String RANDOM = "get random numbers from Host.random()";
+    private static final String THREADS = "set a timer with Host.after, because all handlers run on one thread";
 
     /** The forbidden methods and classes, and what to do instead. After {@code ()} only a call without arguments is forbidden. */
     private static final Map<String, String> INSTEAD = new LinkedHashMap<>();

@@ -39,7 +39,7 @@ final class GuardedClient implements Client {
         } catch (UnsupportedOperationException unknown) {
             throw new IllegalStateException(
                     name() + " does not support the operation '" + invocation.f()
-                            + "': leave it out of the mix, such as .mix(\"read\", 50, \"write\", 50)",
+                            + "': omit it from the mix, for example .mix(\"read\", 50, \"write\", 50)",
                     unknown);
         }
     }
@@ -49,7 +49,7 @@ final class GuardedClient implements Client {
             throw new IllegalStateException(
                     name() + " did not complete the operation " + open + " within its timeout of "
                             + Durations.format(open.timeoutNanos)
-                            + ": pass the timeout on to Host.request, or call Completion.info when it is over");
+                            + ": pass the timeout on to Host.request, or call Completion.info when it expires");
         }
     }
 
@@ -83,7 +83,7 @@ final class GuardedClient implements Client {
         private void complete() {
             if (open != this) {
                 throw new IllegalStateException(name() + " completed the operation " + this
-                        + " a second time: call one method of Completion, once");
+                        + " a second time: call exactly one Completion method, once");
             }
             open = null;
             overdue.cancel();
@@ -97,13 +97,13 @@ final class GuardedClient implements Client {
         @Override
         public void ok(@Nullable Object answer) {
             if (invocation.f().equals("cas") && !(answer instanceof Boolean)) {
-                throw new IllegalStateException(name() + " answered the operation " + this + " with " + answer
-                        + ": answer true if the value was exchanged, otherwise false. If the system has no"
-                        + " compare-and-set, leave 'cas' out of the mix");
+                throw new IllegalStateException(name() + " completed the operation " + this + " with " + answer
+                        + ": return true if the value was swapped, otherwise false. If the system has no"
+                        + " compare-and-set, omit 'cas' from the mix");
             }
             if (invocation.f().equals("read") && invocation.key() instanceof Long && answer instanceof Integer) {
-                throw new IllegalStateException(name() + " answered the operation " + this + " with the Integer "
-                        + answer + ": the clients write values of type Long, so answer with these");
+                throw new IllegalStateException(name() + " completed the operation " + this + " with the Integer "
+                        + answer + ": the clients write values of type Long, so return a Long");
             }
             complete();
             completion.ok(answer);

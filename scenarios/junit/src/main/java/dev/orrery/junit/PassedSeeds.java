@@ -40,7 +40,7 @@ final class PassedSeeds {
         for (Operation each : run.history().operations()) {
             Set<String> answers = each.invokedAt() < firstFault ? answersBefore : answersAfter;
             if (each.outcome() == Outcome.OK && answers.size() < 2) {
-                answers.add(each.f() + " answered " + (each.output() == null ? "nothing" : each.output()));
+                answers.add(each.f() + " returned " + (each.output() == null ? "nothing" : each.output()));
             }
         }
     }
@@ -56,9 +56,10 @@ final class PassedSeeds {
             lines.add(
                     "  warning: after the first fault of each run, "
                             + (answersAfter.isEmpty()
-                                    ? "no operation was answered"
+                                    ? "no operation got a response"
                                     : "every " + answersAfter.iterator().next())
-                            + ", so the faults had nothing to harm: let clients change values until the end, or let faults begin earlier");
+                            + ", so the faults could not affect any data: keep writing until the end of the run,"
+                            + " or start the faults earlier");
         }
         return lines;
     }

@@ -40,7 +40,8 @@ record QuietAndEqual(List<String> copies) implements HistoryCheck {
                 config -> new AddsThenReads(copies, config),
                 List.of(new Check.OnHistory(
                         NAME,
-                        "A minute after the last fault and the last add, reads no longer change, and all copies are equal.",
+                        "A minute after the last fault and the last add, reads no longer change, and all"
+                                + " replicas are equal.",
                         () -> new QuietAndEqual(copies))));
     }
 
@@ -105,7 +106,7 @@ record QuietAndEqual(List<String> copies) implements HistoryCheck {
         for (String copy : copies) {
             Operation read = firstReads.get(copy);
             if (read == null) {
-                return CheckResult.inconclusive(NAME, "no read of " + copy + " was answered");
+                return CheckResult.inconclusive(NAME, "no read of " + copy + " got a response");
             }
             if (before != null && !content(before).equals(content(read))) {
                 return violation(before.key() + " and " + copy + " differ", before, read);
@@ -113,7 +114,7 @@ record QuietAndEqual(List<String> copies) implements HistoryCheck {
             before = read;
         }
         return CheckResult.pass(
-                NAME, Counted.of(reads, "read") + " of " + String.join(", ", copies) + " had one answer");
+                NAME, Counted.of(reads, "read") + " of " + String.join(", ", copies) + " returned the same value");
     }
 
     /** Returns the number of times that each element is in an answer. An answer that is not a list counts as one element. */

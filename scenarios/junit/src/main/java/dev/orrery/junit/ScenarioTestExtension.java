@@ -56,7 +56,7 @@ final class ScenarioTestExtension implements TestTemplateInvocationContextProvid
             List<Path> files = new Corpus(path).files();
             if (files.isEmpty()) {
                 throw new IllegalArgumentException("no scenario at '" + name
-                        + "': it must be a .yaml file or a folder of them," + " in src/test/resources or relative to "
+                        + "': it must be a .yaml file or a directory of them, in src/test/resources or relative to "
                         + Path.of("").toAbsolutePath());
             }
             return files;

@@ -56,7 +56,7 @@ final class SimulationTestExtension extends TrialResolver implements InvocationI
         Set<String> calls = ForbiddenCalls.in(trial.classes(), method.type(), allowed);
         if (!calls.isEmpty()) {
             throw new BrokenRuleError("the system depends on more than the seed:\n  " + String.join("\n  ", calls)
-                    + "\n  If no result depends on a call, name it in @SimulationTest(allowedCalls = …)");
+                    + "\n  If no result depends on a call, list it in @SimulationTest(allowedCalls = …)");
         }
     }
 
@@ -76,7 +76,7 @@ final class SimulationTestExtension extends TrialResolver implements InvocationI
             return thrown; // The trial is not valid, whatever the seed is.
         }
         lines.addAll(run);
-        lines.add("  repeat  " + method.command(failure.seed()));
+        lines.add("  replay  " + method.command(failure.seed()));
         AssertionError error = new AssertionError(
                 String.join("\n", lines), thrown instanceof AssertionError ? thrown.getCause() : thrown);
         // The first line is that of the test.

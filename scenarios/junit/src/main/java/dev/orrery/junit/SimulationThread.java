@@ -68,10 +68,11 @@ final class SimulationThread extends Thread implements Progress {
         return handler.getClassName() + "." + handler.getMethodName() + "(" + handler.getFileName() + ":"
                 + handler.getLineNumber()
                 + (isOfProgram
-                        ? ") does not return: virtual time stands still until this thread waits. A loop that waits for"
-                                + " another thread has to call Thread.onSpinWait"
-                        : ") does not return: a handler must not wait or loop, since virtual time stands"
-                                + " still until it returns. To continue later, set a timer with Host.after");
+                        ? ") does not return: virtual time stands still until this thread waits. A loop"
+                                + " that waits for another thread must call Thread.onSpinWait"
+                        : ") does not return: a handler must not block or loop forever, because virtual"
+                                + " time stands still until it returns. To continue later, set a timer with"
+                                + " Host.after");
     }
 
     /** Returns the innermost frame of the user's code that a simulation is calling; empty if it is not calling any. */
@@ -99,8 +100,9 @@ final class SimulationThread extends Thread implements Progress {
             if (other != this && other.isAlive()) {
                 throw new BrokenRuleError(
                         String.join(" or ", classes.stream().map(Class::getName).toList()) + " started the thread '"
-                                + other.getName() + "', which still runs: set a timer with Host.after, since all"
-                                + " handlers run on one thread",
+                                + other.getName()
+                                + "', which is still running: set a timer with Host.after, because all handlers"
+                                + " run on one thread",
                         other.getStackTrace());
             }
         }

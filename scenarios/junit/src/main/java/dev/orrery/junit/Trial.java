@@ -202,7 +202,7 @@ public final class Trial {
                 config -> factory.get(),
                 List.of(new Check.OnHistory(
                         "linearizable",
-                        "All operations have an order that explains every answer.",
+                        "A single order of all operations explains every response.",
                         () -> new LinearizabilityCheck(model, TrialWorkload.MAX_STEPS)))));
     }
 
@@ -225,7 +225,8 @@ public final class Trial {
     public Trial quietAndEqual(String... copies) {
         if (copies.length == 0) {
             throw new IllegalArgumentException(
-                    "quietAndEqual has no copy to read: name them, such as quietAndEqual(\"n1\", \"n2\")");
+                    "quietAndEqual has no replica to read: specify the replicas, such as"
+                            + " quietAndEqual(\"n1\", \"n2\")");
         }
         workload(QuietAndEqual.workload(Stream.of(copies).distinct().toList())).edit(QuietAndEqual::healed);
         return scenario.isComplete() ? this : set("duration", "85s");
@@ -305,7 +306,7 @@ public final class Trial {
 
     /** Adds a property of the servers that must hold after each event. */
     public Trial invariant(Supplier<? extends Invariant> factory) {
-        return check(new Check.OnNodes(factory.get().name(), "An invariant of the test.", factory::get));
+        return check(new Check.OnNodes(factory.get().name(), "An invariant defined by the test.", factory::get));
     }
 
     /**

@@ -81,7 +81,7 @@ record TrialSystem(
 
     @Override
     public String description() {
-        return "The system of a test.";
+        return "The system under test.";
     }
 
     @Override
@@ -96,7 +96,7 @@ record TrialSystem(
             @Override
             public Process server(Host host) {
                 Process process =
-                        Objects.requireNonNull(servers.create(host, ids), "the factory of servers returned null");
+                        Objects.requireNonNull(servers.create(host, ids), "the server factory returned null");
                 classes.add(process.getClass());
                 return process;
             }
@@ -104,7 +104,7 @@ record TrialSystem(
             @Override
             public Client client(Host host) {
                 Client client =
-                        Objects.requireNonNull(clients.create(host, ids), "the factory of clients returned null");
+                        Objects.requireNonNull(clients.create(host, ids), "the client factory returned null");
                 classes.add(client.getClass());
                 return new GuardedClient(host, client);
             }

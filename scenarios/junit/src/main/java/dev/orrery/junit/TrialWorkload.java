@@ -23,7 +23,7 @@ record TrialWorkload(Function<WorkloadConfig, Workload> factory, List<Check> che
 
     @Override
     public String description() {
-        return "The workload of a test.";
+        return "The workload defined by the test.";
     }
 
     @Override

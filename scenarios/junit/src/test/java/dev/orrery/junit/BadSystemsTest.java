@@ -26,11 +26,11 @@ final class BadSystemsTest {
                     failingOnlyOnce                     | runs share the static field dev.orrery.junit.example.BadSystems$Unlucky.FAILED
                     mutatingAMessage                    | Gossip.numbers was changed after n1 had sent it
                     readingTheWallClock                 | BadSystems$ClockReader uses java.lang.System.nanoTime: read the time from Host.clock()
-                    drawingWithoutASeed                 | BadSystems$Gambler uses java.util.Random: draw from Host.random()
+                    drawingWithoutASeed                 | BadSystems$Gambler uses java.util.Random: get random numbers from Host.random()
                     sharingAStaticField                 | runs share the static field dev.orrery.junit.example.BadSystems$Counter.lives
                     answeringTwice                      | BadSystems$Chatterbox completed the operation write
                     neverAnswering                      | BadSystems$Forgetter did not complete the operation write
-                    answeringACompareAndSetWithNothing  | leave 'cas' out of the mix
+                    answeringACompareAndSetWithNothing  | omit 'cas' from the mix
                     withoutClients                      | .clients(4, StoreClient::new)
                     withoutARun                         | .run(Duration.ofSeconds(20))
                     withAMistypedKey                    | did you mean 'loss'?

@@ -85,6 +85,6 @@ final class GrowSetTest {
     @Test
     void elementThatIsNeverSentIsMissing() {
         AssertionError failure = assertThrows(AssertionError.class, () -> run(100));
-        assertTrue(String.valueOf(failure.getMessage()).contains(" lacks "), failure::toString);
+        assertTrue(String.valueOf(failure.getMessage()).contains(" is missing "), failure::toString);
     }
 }

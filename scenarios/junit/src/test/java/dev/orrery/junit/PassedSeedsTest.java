@@ -41,8 +41,9 @@ final class PassedSeedsTest {
         assertEquals(
                 List.of(
                         "StoreTest.reads: 1 seed passed, with 31 operations and 1 fault",
-                        "  warning: after the first fault of each run, every read answered 4, so the faults had nothing to harm:"
-                                + " let clients change values until the end, or let faults begin earlier"),
+                        "  warning: after the first fault of each run, every read returned 4, so the"
+                                + " faults could not affect any data: keep writing until the end of the run, or"
+                                + " start the faults earlier"),
                 linesWithWrites(5));
     }
 }

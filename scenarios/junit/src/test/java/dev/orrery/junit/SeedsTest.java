@@ -46,7 +46,7 @@ final class SeedsTest {
         String failure = Launched.run(StoreTrials.class, "remembersItsSeeds", "orrery.seed", "many")
                 .failure();
         assertEquals(
-                "orrery.seed: 'many' is not a seed: write a number from 0 to 18446744073709551615, or 0x and 16 digits",
+                "orrery.seed: 'many' is not a seed: use a number from 0 to 18446744073709551615, or 0x and 16 hex digits",
                 failure);
     }
 

@@ -19,8 +19,8 @@ final class StaleReadTest {
         String failure = Launched.run(StoreTrials.class, "readsFromBackups", "orrery.shrink", "0s")
                 .failure();
         assertTrue(failure.startsWith("seed 0x0 fails: linearizable failed"), failure);
-        assertTrue(failure.contains("no order explains all their answers"), failure);
-        Matcher page = Pattern.compile("page +(file:\\S+)").matcher(failure);
+        assertTrue(failure.contains("no order explains all their responses"), failure);
+        Matcher page = Pattern.compile("report +(file:\\S+)").matcher(failure);
         assertTrue(page.find(), failure);
         assertTrue(Files.readString(Path.of(URI.create(page.group(1)))).contains("reads-from-backups"));
     }

@@ -58,7 +58,7 @@ final class TourTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    replicasAgree         | no order explains all their answers
+                    replicasAgree         | no order explains all their responses
                     everyVisitCountsOnce  | although the count was
                     theCountNeverGoesBack | n1 went back from
                     """)

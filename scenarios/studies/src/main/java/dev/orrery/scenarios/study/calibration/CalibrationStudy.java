@@ -95,7 +95,7 @@ public final class CalibrationStudy implements StudyProvider {
 
     @Override
     public String description() {
-        return "Figures of simulated products beside those that were measured with the real ones, without a fitted parameter.";
+        return "Compares simulated results with measurements of the real products. No parameter is fitted.";
     }
 
     @Override

@@ -50,7 +50,7 @@ record Bottleneck(LoadPoint over, List<Trial> trials) {
     String evidence() {
         String without = CapacityTables.rate(over.rate())
                 + (over.p99() == LoadPoint.NEVER
-                        ? " are too many: more than 1 % are not answered"
+                        ? " overload the cluster: more than 1 % get no response"
                         : " have a p99 of " + CapacityTables.latency(over.p99()));
         return limit().map(trial -> without + "; with " + trial.resource().name() + " p99 is "
                         + CapacityTables.latency(trial.point().p99()))
@@ -65,7 +65,7 @@ record Bottleneck(LoadPoint over, List<Trial> trials) {
     Table table() {
         return new Table(
                 "bottleneck",
-                "What would help: " + CapacityTables.rate(over.rate()) + " with twice as much of each resource",
+                "What would help: " + CapacityTables.rate(over.rate()) + " with each resource doubled",
                 List.of("change", "p99", "enough"),
                 trials.stream()
                         .map(trial -> List.of(

@@ -30,24 +30,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CapacityStudy implements StudyProvider {
     private static final Option<String> SCENARIO =
-            Option.text("scenario", "load/raft", "The cluster and its workload: a file, or a bundled scenario.");
+            Option.text("scenario", "load/raft", "Cluster and workload to measure: a file or a bundled scenario.");
     private static final Option<Long> LIMIT = Option.duration(
-            "p99", "50ms", "The limit for the latency: 99 of 100 requests must be answered within this time.");
+            "p99", "50ms", "Latency limit: 99% of requests must complete within this time.");
     private static final Option<Long> DURATION =
-            Option.duration("duration", "5s", "The least virtual time for which each rate is measured.");
+            Option.duration("duration", "5s", "Minimum virtual time for which each rate is measured.");
     private static final Option<Long> CLIENTS = Option.count(
             "clients",
             0,
             0,
             Load.MAX_CLIENTS,
-            "The number of clients, each with one request at a time. 0 stands for as many as each load needs.");
+            "Number of clients, each with one request in flight. 0 means as many as each rate needs.");
 
     private static final Option<Long> SEEDS = Option.count(
             "seeds",
             3,
             1,
             100,
-            "The number of seeds, each with other leaders and delays. The answer covers all of them.");
+            "Number of seeds, each with different leaders and delays. The result covers all of them.");
 
     /** The number of runs that a study usually takes, for its progress. */
     private static final int USUAL_STEPS = 40;
@@ -59,7 +59,8 @@ public final class CapacityStudy implements StudyProvider {
 
     @Override
     public String description() {
-        return "The latency of a cluster by its load, the load that it can take, and the server that limits it.";
+        return "Measures a cluster's latency under increasing load, its maximum throughput, and the server that"
+                + " limits it.";
     }
 
     @Override
@@ -76,7 +77,7 @@ public final class CapacityStudy implements StudyProvider {
             }
             return null;
         } catch (IOException | InvalidPathException unreadable) {
-            return "no file and no bundled scenario has the name '" + name + "'";
+            return "no file or bundled scenario is named '" + name + "'";
         }
     }
 
@@ -150,15 +151,17 @@ public final class CapacityStudy implements StudyProvider {
     private static List<String> conditions(Scenario scenario, Options options, LoadTest test) {
         List<String> conditions = new ArrayList<>();
         if (scenario.cpu().isEmpty()) {
-            conditions.add("messages take no time, since the scenario has no 'cpu': a real cluster takes less load");
+            conditions.add("messages use no CPU time, because the scenario has no 'cpu': a real cluster handles less"
+                    + " load");
         }
         conditions.add(
                 "each load was measured for at least " + Durations.format(options.get(DURATION)) + " with "
                         + (test.clients() == 0 ? "enough" : test.clients())
-                        + " clients, Poisson arrivals and no faults; latency counts from the moment at which a request was due");
+                        + " clients, Poisson arrivals and no faults; latency is measured from the time a request"
+                        + " was due");
         if (test.warmUp() != LoadTest.NEVER) {
-            conditions.add("no load in the first " + Durations.format(test.warmUp())
-                    + ", until the cluster answered as quickly as later on");
+            conditions.add("warm-up: no load for the first " + Durations.format(test.warmUp())
+                    + ", until latency had stabilised");
         }
         return conditions;
     }
@@ -169,7 +172,7 @@ public final class CapacityStudy implements StudyProvider {
         String within = " at p99 < " + Durations.format(limit);
         if (lowest.best() == 0) {
             return lowest.test().warmUp() == LoadTest.NEVER
-                    ? "no request was answered, even without load"
+                    ? "no request got a response, even without load"
                     : "not even " + CapacityTables.rate(CapacitySearch.LOWEST_RATE) + within
                             + ", the lowest load measured";
         }

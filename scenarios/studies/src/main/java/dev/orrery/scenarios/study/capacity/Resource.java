@@ -49,7 +49,7 @@ record Resource(String name, String claim, Scenario doubled, int clients) {
             long messages = Long.parseLong(options.getOrDefault(MESSAGES, "1"));
             all.add(new Resource(
                     "twice the " + ENTRIES,
-                    entries * messages + " entries for each round trip are the limit (" + ENTRIES
+                    entries * messages + " entries per round trip are the limit (" + ENTRIES
                             + (options.containsKey(MESSAGES) ? " and " + MESSAGES : "") + ")",
                     scenario.withSystem(scenario.system().with(ENTRIES, Long.toString(2 * entries))),
                     clients));
@@ -67,7 +67,7 @@ record Resource(String name, String claim, Scenario doubled, int clients) {
                 clients));
         all.add(new Resource(
                 "a network twice as fast",
-                "the latency of the network is the bottleneck",
+                "network latency is the bottleneck",
                 scenario.withNetwork(twiceAsFast(scenario.network())),
                 clients));
         return all;

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 /** The study {@code commit-cost}: messages and delays of the ways to commit a transaction, compared with theory. */
 public final class CommitCostStudy implements StudyProvider {
     private static final Option<Long> MANAGERS =
-            Option.count("managers", 5, 2, 99, "The number of nodes with a part of the transaction.");
+            Option.count("managers", 5, 2, 99, "Number of nodes that take part in the transaction.");
     private static final Option<Long> FAILURES = Option.count(
-            "failures", 1, 1, 9, "The number F of failures that Paxos Commit survives, with 2F + 1 acceptors.");
+            "failures", 1, 1, 9, "Number of failures F that Paxos Commit tolerates, with 2F + 1 acceptors.");
 
     @Override
     public String name() {
@@ -25,8 +25,9 @@ public final class CommitCostStudy implements StudyProvider {
 
     @Override
     public String description() {
-        return "The number of message delays until a client knows that its transaction is committed, for each way to commit;"
-                + " and the messages of two-phase commit and of Paxos Commit, compared with theory.";
+        return "Counts the message delays until a client learns that its transaction has committed, for each"
+                + " commit protocol. Also compares the message counts of two-phase commit and Paxos Commit with"
+                + " theory.";
     }
 
     @Override
@@ -51,19 +52,20 @@ public final class CommitCostStudy implements StudyProvider {
                 List.of(
                         "each message takes 1 ms, disks and processing take no time; no messages are lost, and there are no heartbeats during"
                                 + " the measurement",
-                        "delays: in message latencies; of a transaction that writes on all servers, if its coordinator also leads the first group"),
+                        "delays: in message latencies, for a transaction that writes to all servers and"
+                                + " whose coordinator also leads the first group"),
                 List.of(
                         databases(seed),
                         protocols(
                                 managers, failures, true, "same-nodes", "Leader and acceptors on the managers' nodes"),
-                        protocols(managers, failures, false, "own-nodes", "Leader and acceptors on their own nodes")),
+                        protocols(managers, failures, false, "own-nodes", "Leader and acceptors on separate nodes")),
                 List.of());
     }
 
     private static Table databases(Seed seed) {
         return new Table(
                 "databases",
-                "Delays until the client knows",
+                "Message delays until the client learns the outcome",
                 List.of("way to commit", "delays", "delays in theory"),
                 TransactionDelays.ALL.stream()
                         .map(each -> List.of(each.name(), "" + each.measure(seed), "" + each.delays()))

@@ -18,13 +18,13 @@ import java.util.Locale;
 /** The study {@code consensus-cost}: messages and delays of each kind of operation, compared with theory. */
 public final class ConsensusCostStudy implements StudyProvider {
     private static final Option<List<Long>> SERVERS = Option.several(
-            Option.count("servers", 5, 2, 99, "The numbers of servers, each shown as a table."), "3, 5, 9");
+            Option.count("servers", 5, 2, 99, "Cluster sizes. Each size gets a table."), "3, 5, 9");
     private static final Option<Long> CLIENTS = Option.count(
             "clients",
             32,
             2,
             10_000,
-            "The number of clients that send requests without a pause, for the values under load.");
+            "Number of clients that send requests back to back, for the measurements under load.");
 
     @Override
     public String name() {
@@ -33,8 +33,8 @@ public final class ConsensusCostStudy implements StudyProvider {
 
     @Override
     public String description() {
-        return "The number of messages and delays for a commit and for each kind of read, with Raft and with Multi-Paxos,"
-                + " compared with theory; and under load, where operations share messages.";
+        return "Counts the messages and delays for a commit and for each kind of read in Raft and Multi-Paxos,"
+                + " compared with theory. Also measures them under load, where operations are batched.";
     }
 
     @Override

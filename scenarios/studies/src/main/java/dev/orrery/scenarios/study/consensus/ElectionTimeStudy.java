@@ -30,19 +30,19 @@ public final class ElectionTimeStudy implements StudyProvider {
     private static final long MS = 1_000_000;
 
     private static final Option<Long> TRIALS =
-            Option.count("trials", 1000, 1, 1_000_000, "The number of elections for each range of timeouts.");
+            Option.count("trials", 1000, 1, 1_000_000, "Number of elections for each timeout range.");
 
     private static final Option<List<DurationRange>> TIMEOUTS = Option.several(
-            Option.range("election-timeouts", "150ms", "The ranges of random election timeouts, each shown as a line."),
+            Option.range("election-timeouts", "150ms", "Ranges of random election timeouts. Each range gets a line in the chart."),
             "150ms, 150ms..151ms, 150ms..155ms, 150ms..175ms, 150ms..200ms, 150ms..300ms");
 
     // One latency for all lines, chosen so that the results are close to those of the paper. Its broadcast time of
     // about
     // 15 ms is three times as long; but with such a latency, votes are split far more often than in its figure.
     private static final Option<DurationRange> LATENCY =
-            Option.range("latency", "100us..3ms", "The range of message latencies, with a uniform distribution.");
+            Option.range("latency", "100us..3ms", "Range of message latencies, uniformly distributed.");
 
-    private static final Option<Long> SYNC = Option.duration("sync", "1ms", "The time that a disk takes to sync.");
+    private static final Option<Long> SYNC = Option.duration("sync", "1ms", "Disk sync time.");
 
     private static final long DRIFT_PPM = 15;
 
@@ -58,8 +58,8 @@ public final class ElectionTimeStudy implements StudyProvider {
 
     @Override
     public String description() {
-        return "The time to elect a new leader after the leader has crashed, for several ranges of election timeouts: the"
-                + " figure of the Raft paper.";
+        return "Measures the time to elect a new leader after a leader crash, for several election timeout"
+                + " ranges, as in the Raft paper's figure.";
     }
 
     @Override
@@ -80,7 +80,7 @@ public final class ElectionTimeStudy implements StudyProvider {
     public @Nullable String objection(Options options) {
         for (DurationRange timeout : options.get(TIMEOUTS)) {
             if (timeout.min() <= electionNanos(options)) {
-                return "election-timeouts must begin above " + Durations.format(electionNanos(options)) + ", not at "
+                return "election-timeouts must start above " + Durations.format(electionNanos(options)) + ", not at "
                         + Durations.format(timeout.min()) + ": an election takes two messages and two syncs";
             }
         }
@@ -129,17 +129,20 @@ public final class ElectionTimeStudy implements StudyProvider {
                                 + " heartbeat interval, which is half the shortest timeout; two of the other four servers lack its last entry",
                         "the same for all lines: message latency " + latency + ", sync time "
                                 + Durations.format(options.get(SYNC))
-                                + ", clock drift up to 15 ppm, no pre-vote; a candidate syncs its vote before it requests others",
-                        "the paper has a broadcast time of about 15 ms; with that, votes are split far more often here than in its figure",
-                        "times in ms, from the crash until all other servers have received a message of the new leader"),
+                                + ", clock drift up to 15 ppm, no pre-vote; a candidate syncs its vote before it"
+                                + " requests votes",
+                        "the paper has a broadcast time of about 15 ms; at that setting, split votes are"
+                                + " far more frequent here than in its figure",
+                        "times in ms, from the crash until all other servers have received a message"
+                                + " from the new leader"),
                 List.of(new Table(
                         "medians",
-                        "Time without leader, in ms",
+                        "Time without a leader (ms)",
                         List.of("election timeout", "median", "paper's median", "least", "p99", "most"),
                         rows)),
                 List.of(new LinePlot(
                         "election-time",
-                        "Time without a leader after the leader of five servers has crashed",
+                        "Time without a leader after a leader crash in a five-server cluster",
                         Axis.logarithmic("time without leader (ms)"),
                         Axis.percent("of the trials (%)"),
                         lines,

@@ -27,16 +27,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SplitVoteStudy implements StudyProvider {
     private static final Option<Long> TRIALS =
-            Option.count("trials", 4000, 1, 1_000_000, "The number of elections for each value.");
+            Option.count("trials", 4000, 1, 1_000_000, "Number of elections for each data point.");
     private static final Option<List<Long>> SERVERS =
-            Option.several(Option.count("servers", 5, 2, 99, "The numbers of servers."), "5, 9");
+            Option.several(Option.count("servers", 5, 2, 99, "Cluster sizes."), "5, 9");
     private static final Option<List<Long>> DOWN = Option.several(
             Option.count(
-                    "down", 0, 0, 49, "The numbers of servers that are down, each shown as a line; never a majority."),
+                    "down", 0, 0, 49, "Numbers of servers that are down, never a majority. Each number gets a line in the"
+                            + " chart."),
             "0, 1, 2");
     private static final Option<List<Long>> LATENCIES = Option.several(
             Option.count(
-                    "latencies", 10, 1, 45, "The message latencies, in percent of the range of election timeouts."),
+                    "latencies", 10, 1, 45, "Message latencies, as a percentage of the election timeout range."),
             "1, 5, 10, 20, 30");
 
     @Override
@@ -51,8 +52,8 @@ public final class SplitVoteStudy implements StudyProvider {
 
     @Override
     public String description() {
-        return "The frequency of split votes in Raft, when several servers start an election at the same time, by message latency;"
-                + " with confidence intervals, compared with the closed form.";
+        return "Measures how often Raft has a split vote (several servers start an election simultaneously) at"
+                + " each message latency, with confidence intervals, compared with the closed-form formula.";
     }
 
     @Override
@@ -63,7 +64,7 @@ public final class SplitVoteStudy implements StudyProvider {
     @Override
     public @Nullable String objection(Options options) {
         return clusters(options.get(SERVERS), options.get(DOWN)).isEmpty()
-                ? "down is too large for these servers: an election needs a majority that is up"
+                ? "'down' is too large for these servers: an election needs a running majority"
                 : null;
     }
 
@@ -154,8 +155,10 @@ public final class SplitVoteStudy implements StudyProvider {
                 .count();
         return List.of(
                 trials
-                        + " elections for each value; all election timeouts, from 150 ms to 300 ms, start at the same time",
-                "all messages have the same latency, given in percent of that range; disks take no time; no pre-vote",
+                        + " elections for each data point; all election timeouts, from 150 ms to 300 ms, start at"
+                        + " the same time",
+                "all messages have the same latency, given as a percentage of that range; disks take no"
+                        + " time; no pre-vote",
                 "a vote is split if the first term ends without a leader; the intervals have 95 % confidence (Wilson)",
                 within + " of " + rates.size() + " intervals contain the closed form; 95 % are expected");
     }
@@ -163,7 +166,7 @@ public final class SplitVoteStudy implements StudyProvider {
     private static Table table(List<Rate> rates) {
         return new Table(
                 "rates",
-                "Split votes, in % of the elections",
+                "Split votes (% of elections)",
                 List.of("servers", "latency (%)", "measured", "from", "to", "closed form"),
                 rates.stream()
                         .map(rate -> List.of(

@@ -71,7 +71,7 @@ record IncidentRisks(String name, String title, String what, List<Risk> all) {
     Table table() {
         return new Table(
                 name,
-                title + ", in % of the trials",
+                title + " (% of trials)",
                 List.of(what, "two holders", "lost update", "lost update with fencing"),
                 all.stream()
                         .map(risk -> List.of(

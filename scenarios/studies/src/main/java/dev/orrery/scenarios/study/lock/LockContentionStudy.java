@@ -22,14 +22,14 @@ public final class LockContentionStudy implements StudyProvider {
             List.of(DeadlockPolicy.DETECT, DeadlockPolicy.WAIT_DIE, DeadlockPolicy.WOUND_WAIT, DeadlockPolicy.NO_WAIT);
 
     private static final Option<List<Long>> TRANSACTIONS = Option.several(
-            Option.count("transactions", 8, 1, 10_000, "The numbers of transactions at a time."),
+            Option.count("transactions", 8, 1, 10_000, "Numbers of concurrent transactions."),
             "4, 8, 16, 23, 31, 47, 62, 94");
     private static final Option<Long> LOCKS =
-            Option.count("locks", 8, 1, 100, "The number of items that a transaction locks.");
+            Option.count("locks", 8, 1, 100, "Number of items that a transaction locks.");
     private static final Option<Long> ITEMS =
-            Option.count("items", 1000, 100, 1_000_000, "The number of items, all equally popular.");
+            Option.count("items", 1000, 100, 1_000_000, "Number of items, all equally popular.");
     private static final Option<Long> LENGTH =
-            Option.count("length", 2000, 100, 1_000_000, "The length of each trial, in actions of a transaction.");
+            Option.count("length", 2000, 100, 1_000_000, "Length of each trial, measured in transaction actions.");
 
     @Override
     public String name() {
@@ -38,8 +38,8 @@ public final class LockContentionStudy implements StudyProvider {
 
     @Override
     public String description() {
-        return "The throughput and the aborts of transactions by contention, for each policy against deadlocks: waiting is best until"
-                + " it is not.";
+        return "Measures transaction throughput and aborts as contention rises, for each deadlock policy."
+                + " Waiting is best only up to a point.";
     }
 
     @Override
@@ -82,12 +82,12 @@ public final class LockContentionStudy implements StudyProvider {
         return new Study(
                 List.of(
                         "each transaction locks " + locks + " of " + items
-                                + " items, one after the other; nothing else is scarce",
-                        "contention is k²n/D, for n transactions at a time with k locks each on D items"),
+                                + " items, one at a time; no other resource is limited",
+                        "contention is k²n/D, for n concurrent transactions with k locks each on D items"),
                 List.of(
                         table(
                                 "throughput",
-                                "Commits in the time of one action",
+                                "Commits per action time",
                                 rows,
                                 ContentionTrial.Outcome::throughput),
                         table("aborts", "Aborts per commit", rows, ContentionTrial.Outcome::aborts)),

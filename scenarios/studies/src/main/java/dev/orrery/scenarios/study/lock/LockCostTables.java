@@ -96,13 +96,13 @@ record LockCostTables(List<Integer> clients, List<LockCost> light, List<LockCost
                 messages(),
                 plot(
                         "waits",
-                        "99th percentile of the waiting time",
+                        "99th percentile wait time",
                         Axis.logarithmic("wait, p99 (ms)"),
                         cost -> cost.wait(0.99) / MS),
-                plot("throughput", "Entries of all clients", Axis.linear("entries a second"), LockCost::throughput),
+                plot("throughput", "Lock acquisitions by all clients", Axis.linear("entries a second"), LockCost::throughput),
                 bars(
                         "delay",
-                        "Synchronization delay, from an exit to the next entry",
+                        "Synchronization delay, from a release to the next acquisition",
                         "times of a message",
                         LockCost::delay),
                 bars("fairness", "Fairness between clients", "Jain's index (1: alike)", LockCost::fairness));
@@ -136,7 +136,7 @@ record LockCostTables(List<Integer> clients, List<LockCost> light, List<LockCost
         lines.addAll(exact);
         return new LinePlot(
                 "messages",
-                "Messages per entry under heavy load, compared with the papers",
+                "Messages per acquisition under heavy load, compared with the papers",
                 Axis.linear("clients, each with a peer"),
                 Axis.linear("messages an entry"),
                 lines,

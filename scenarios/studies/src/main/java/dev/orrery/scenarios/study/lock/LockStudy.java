@@ -19,26 +19,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LockStudy implements StudyProvider {
     private static final Option<List<Long>> CLIENTS = Option.several(
-            Option.count("clients", 3, 2, 100, "The numbers of clients, each shown as a table."), "3, 7, 13, 21, 31");
+            Option.count("clients", 3, 2, 100, "Numbers of clients. Each number gets a table."), "3, 7, 13, 21, 31");
     private static final Option<Long> ENTRIES = Option.count(
-            "entries", 20, 1, 10_000, "The number of entries of each client for the measurement of costs.");
+            "entries", 20, 1, 10_000, "Number of lock acquisitions per client when measuring costs.");
     private static final Option<Long> LATENCY =
-            Option.duration("latency", "1ms", "The message latency for the measurement of costs.");
+            Option.duration("latency", "1ms", "Message latency when measuring costs.");
     private static final Option<List<Long>> LATENCIES = Option.several(
-            Option.duration("distances", "1ms", "The message latencies for the lock of Ricart and Agrawala."),
+            Option.duration("distances", "1ms", "Message latencies for the Ricart-Agrawala lock."),
             "100us, 250us, 500us, 1ms, 2500us, 5ms, 10ms, 25ms, 50ms, 100ms, 150ms");
     private static final Option<List<Long>> JUMPS = Option.several(
-            Option.duration("clock-jumps", "1s", "The sizes of the clock jumps on Redlock's stores."),
+            Option.duration("clock-jumps", "1s", "Sizes of the clock jumps on Redlock's stores."),
             "100ms, 250ms, 400ms, 550ms, 700ms, 850ms, 1s, 1500ms");
     private static final Option<List<Long>> PAUSES = Option.several(
-            Option.duration("pauses", "1s", "The durations of the pauses of a holder."),
+            Option.duration("pauses", "1s", "Durations of the lock holder's pauses."),
             "250ms, 500ms, 600ms, 700ms, 800ms, 900ms, 1s, 1500ms");
     private static final Option<Long> TRIALS = Option.count(
             "trials",
             200,
             1,
             1_000_000,
-            "The number of trials for each size of jump or pause, both with and without fencing.");
+            "Number of trials for each jump or pause size, both with and without fencing.");
 
     private static final long MAX_LATENCY = 20_000_000;
     private static final long MAX_DISTANCE = 1_000_000_000;
@@ -55,8 +55,9 @@ public final class LockStudy implements StudyProvider {
 
     @Override
     public String description() {
-        return "Compares distributed locks: messages per entry, also according to the papers, waiting times, throughput and fairness;"
-                + " and how often they fail when clocks jump or holders pause, with and without fencing tokens.";
+        return "Compares distributed locks by messages per acquisition (measured and published), wait time,"
+                + " throughput and fairness. Also measures how often they fail when clocks jump or holders pause,"
+                + " with and without fencing tokens.";
     }
 
     @Override
@@ -140,13 +141,13 @@ public final class LockStudy implements StudyProvider {
 
     private static List<String> settings(Options options, int entries, int trials) {
         return List.of(
-                "each client enters " + entries + " times and works for 1 ms; the message latency is T = "
+                "each client acquires the lock " + entries + " times and works for 1 ms; the message latency is T = "
                         + Durations.format(options.get(LATENCY))
                         + "; each client has a peer, Redlock has five stores, and Raft has five servers",
-                "messages: those of the algorithm per entry, compared with its paper; they include Raft's heartbeats and"
-                        + " polls of waiting clients",
-                "delay: from an exit to the next entry while a client waits; fairness: Jain's index, 1 if all clients have"
-                        + " the same share",
+                "messages: the algorithm's messages per acquisition, compared with its paper, including"
+                        + " Raft's heartbeats and polls by waiting clients",
+                "delay: from a release to the next acquisition while a client waits; fairness: Jain's"
+                        + " index, 1 if all clients have the same share",
                 trials
                         + " incidents of each size, during a critical section; a lock expires after 1 s without a keep-alive");
     }

@@ -26,13 +26,13 @@ import java.util.stream.IntStream;
  */
 public final class LockWaitStudy implements StudyProvider {
     private static final Option<List<Long>> LOCKS = Option.several(
-            Option.count("locks", 8, 1, 100, "The numbers of items that a transaction locks."), "4, 5, 6, 7, 8");
+            Option.count("locks", 8, 1, 100, "Numbers of items that a transaction locks."), "4, 5, 6, 7, 8");
     private static final Option<Long> TRANSACTIONS =
-            Option.count("transactions", 50, 2, 10_000, "The number of transactions at a time.");
+            Option.count("transactions", 50, 2, 10_000, "Number of concurrent transactions.");
     private static final Option<Long> ITEMS =
-            Option.count("items", 5000, 100, 10_000_000, "The number of items, all equally popular.");
+            Option.count("items", 5000, 100, 10_000_000, "Number of items, all equally popular.");
     private static final Option<Long> LENGTH =
-            Option.count("length", 30_000, 100, 10_000_000, "The length of each trial, in actions of a transaction.");
+            Option.count("length", 30_000, 100, 10_000_000, "Length of each trial, measured in transaction actions.");
 
     @Override
     public String name() {
@@ -41,7 +41,8 @@ public final class LockWaitStudy implements StudyProvider {
 
     @Override
     public String description() {
-        return "How often do transactions wait for locks, and how often for each other? Both are compared with theory.";
+        return "Measures how often transactions wait for locks and how often they deadlock, compared with"
+                + " theory.";
     }
 
     @Override
@@ -105,15 +106,15 @@ public final class LockWaitStudy implements StudyProvider {
                                         .measure(options.get(LENGTH))));
         return new Study(
                 List.of(
-                        transactions + " transactions at a time, each of which locks some of " + items
-                                + " items, one after the other",
+                        transactions + " concurrent transactions, each of which locks some of " + items
+                                + " items, one at a time",
                         "in theory (n-1)·k·(k+1)/2D of them wait and n·k⁴/12D² deadlock, for n transactions with k locks each on D"
                                 + " items, while waits are rare",
                         "Gray et al. (1996) estimate n·k⁴/4D² deadlocks, three times as many: they count requests that the other"
                                 + " transaction has already made"),
                 List.of(new Table(
                         "waits",
-                        "Waits and deadlocks of transactions",
+                        "Transaction waits and deadlocks",
                         List.of(
                                 "locks",
                                 "waits",
@@ -124,7 +125,7 @@ public final class LockWaitStudy implements StudyProvider {
                         rows.stream().map(Row::cells).toList())),
                 List.of(new LinePlot(
                         "waits-by-locks",
-                        "Waits and deadlocks by the number of locks",
+                        "Waits and deadlocks by number of locks",
                         Axis.logarithmic("locks of a transaction"),
                         Axis.logarithmic("a transaction"),
                         List.of(

@@ -32,22 +32,22 @@ import java.util.stream.IntStream;
 public final class BoundedLoadStudy implements StudyProvider {
     private static final Option<Long> NODES = PlacementOptions.nodes(50);
     private static final Option<Long> VNODES =
-            Option.count("vnodes", 100, 1, 10_000, "The number of virtual nodes per member.");
+            Option.count("vnodes", 100, 1, 10_000, "Number of virtual nodes per node.");
     private static final Option<Long> REQUESTS =
-            Option.count("requests", 500_000, 100, 100_000_000, "The number of requests, each for one key.");
+            Option.count("requests", 500_000, 100, 100_000_000, "Number of requests, each for one key.");
     private static final Option<Long> KEYS = Option.count(
             "keys",
             100_000,
             1,
             KeyDistribution.MAX_RANKED_KEYS,
-            "The number of keys. With popularity even, each request has a key of its own.");
+            "Number of keys. If popularity is even, each request has its own key.");
     private static final Option<String> POPULARITY = Option.choice(
             "popularity",
             "even",
             List.of("even", "zipfian"),
-            "The distribution of requests over keys: all keys are equally popular, or a few are very popular.");
+            "Distribution of requests over keys: either all keys are equally popular, or a few keys are" + " hot.");
     private static final Option<List<Long>> PERCENTS = Option.several(
-            Option.count("percent", 25, 1, 10_000, "The bounds in percent above the mean load, in ascending order."),
+            Option.count("percent", 25, 1, 10_000, "Load bounds, in percent above the mean load, in ascending order."),
             "1, 2, 5, 10, 25, 50, 100");
 
     /**
@@ -67,8 +67,8 @@ public final class BoundedLoadStudy implements StudyProvider {
 
     @Override
     public String description() {
-        return "Consistent hashing with bounded loads, by bound: how even the load is, how many requests are passed on, and how many"
-                + " move when a member leaves; also with a few very popular keys.";
+        return "Measures consistent hashing with bounded loads for each bound: load balance, forwarded"
+                + " requests, and requests that move when a node leaves. Also supports hot keys.";
     }
 
     @Override
@@ -87,12 +87,13 @@ public final class BoundedLoadStudy implements StudyProvider {
                 .map(percents.size(), i -> measure(ring, percents.get(i), requests));
         return new Study(
                 List.of(
-                        Counted.of(members.size(), "member") + " with "
+                        Counted.of(members.size(), "node") + " with "
                                 + Counted.of(options.get(VNODES), "virtual node") + " each; "
                                 + Counted.of(requests.length, "request") + " in the same order",
-                        "without a bound the greatest share is " + TableNumbers.threeDigits(unbounded.max())
-                                + " times a fair one",
-                        "moved: requests that another member serves after one has left, divided by the requests of that member"),
+                        "without a bound, the maximum load is " + TableNumbers.threeDigits(unbounded.max())
+                                + " times the mean",
+                        "moved: requests that go to a different node after a node leaves, divided by the"
+                                + " requests of the node that left"),
                 List.of(table(effects, unbounded)),
                 List.of(shares(effects, unbounded), passedOn(effects), moved(effects)));
     }
@@ -151,7 +152,7 @@ public final class BoundedLoadStudy implements StudyProvider {
     private static LinePlot shares(List<Effect> effects, LoadBalance unbounded) {
         return new LinePlot(
                 "shares",
-                "Greatest share of a member",
+                "Maximum node load",
                 Axis.logarithmic("allowed above the mean (%)"),
                 Axis.linear("greatest share (1: fair)"),
                 List.of(
@@ -164,17 +165,17 @@ public final class BoundedLoadStudy implements StudyProvider {
     private static LinePlot passedOn(List<Effect> effects) {
         return new LinePlot(
                 "passed-on",
-                "Requests passed on by the first member",
+                "Requests forwarded by the first node",
                 Axis.logarithmic("allowed above the mean (%)"),
                 Axis.linear("passed on (%)"),
-                List.of(line("passed on", Stroke.MEASURED, effects, effect -> 100 * effect.forwarded)),
+                List.of(line("forwarded", Stroke.MEASURED, effects, effect -> 100 * effect.forwarded)),
                 List.of());
     }
 
     private static LinePlot moved(List<Effect> effects) {
         return new LinePlot(
                 "moved",
-                "Requests moved when a member leaves, compared with the minimum",
+                "Requests moved when a node leaves, compared with the minimum",
                 Axis.logarithmic("allowed above the mean (%)"),
                 Axis.linear("moved / fewest"),
                 List.of(

@@ -33,23 +33,24 @@ public final class DataLossStudy implements StudyProvider {
 
     private static final Option<Long> NODES = PlacementOptions.nodes(5000);
     private static final Option<Long> REPLICAS =
-            Option.count("replicas", 3, 1, 9, "The number of replicas of each key.");
+            Option.count("replicas", 3, 1, 9, "Number of replicas of each key.");
     private static final Option<List<Long>> DEAD = Option.several(
             Option.count(
                     "dead",
                     50,
                     1,
                     10_000,
-                    "The numbers of members that die at once, before any replica is restored; each is shown as a table and a line."),
+                    "Numbers of nodes that fail simultaneously, before any replica is restored. Each"
+                            + " number gets a table and a line in the chart."),
             "25, 50, 100");
     private static final Option<List<Long>> VNODES = Option.several(
-            Option.count("vnodes", 100, 1, 10_000, "The numbers of virtual nodes per member."), "1, 4, 16, 64, 256");
+            Option.count("vnodes", 100, 1, 10_000, "Numbers of virtual nodes per node."), "1, 4, 16, 64, 256");
     private static final Option<Long> TRIALS = Option.count(
             "trials",
             10_000,
             1,
             1_000_000,
-            "The number of trials for each placement, each with other members that die.");
+            "Number of trials for each placement, each with different failed nodes.");
 
     /**
      * The losses of a placement.
@@ -89,8 +90,8 @@ public final class DataLossStudy implements StudyProvider {
 
     @Override
     public String description() {
-        return "The probability of losing data when several servers die at once, by number of virtual nodes, compared with theory;"
-                + " and the share of the keys that is lost then.";
+        return "Measures the probability of data loss when several nodes fail simultaneously, by number of"
+                + " virtual nodes, compared with theory. Also reports the fraction of keys that is lost.";
     }
 
     @Override
@@ -149,12 +150,12 @@ public final class DataLossStudy implements StudyProvider {
         }
         return new Study(
                 List.of(
-                        nodes + " members, " + replicas + " replicas; " + trials
-                                + " trials for each placement, each with other members that die at once",
+                        nodes + " nodes, " + replicas + " replicas; " + trials
+                                + " trials for each placement, each with different nodes that fail simultaneously",
                         "data is lost if all " + replicas
-                                + " owners of some key die; from and to: the interval of 95 % confidence",
-                        "theory: 1 - (1 - p)^sets, where p is the probability that all members of one set of owners die;"
-                                + " an approximation, since sets share members",
+                                + " replicas of any key fail; from and to: the 95 % confidence interval",
+                        "theory: 1 - (1 - p)^sets, where p is the probability that all nodes of one"
+                                + " replica set fail; approximate, because sets share nodes",
                         "fixed groups have the fewest sets; more sets make a loss more likely, but smaller: the mean is the same"),
                 dead.stream().map(number -> table(number, nodes, losses)).toList(),
                 List.of(plot(dead, losses)));
@@ -177,7 +178,7 @@ public final class DataLossStudy implements StudyProvider {
     private static Table table(int dead, int nodes, List<Loss> losses) {
         return new Table(
                 "dead-" + dead,
-                dead + " of " + nodes + " members die at once",
+                dead + " of " + nodes + " nodes fail simultaneously",
                 List.of("placement", "sets of owners", "data lost", "from", "to", "theory", "keys lost then"),
                 losses.stream()
                         .filter(loss -> loss.dead == dead)
@@ -210,11 +211,11 @@ public final class DataLossStudy implements StudyProvider {
                     .filter(loss -> loss.dead == number && loss.placement.vnodes > 0)
                     .toList();
             lines.add(line(number + " die", Stroke.MEASURED, ofRings, loss -> loss.measured.share()));
-            lines.add(line(number + " die, by theory", Stroke.EXPECTED, ofRings, Loss::expected));
+            lines.add(line(number + " fail, in theory", Stroke.EXPECTED, ofRings, Loss::expected));
         }
         return new LinePlot(
                 "data-loss",
-                "Probability of losing data when several servers die at once",
+                "Probability of data loss when several nodes fail simultaneously",
                 Axis.logarithmic("virtual nodes per server"),
                 Axis.logarithmic("probability (%)"),
                 lines,

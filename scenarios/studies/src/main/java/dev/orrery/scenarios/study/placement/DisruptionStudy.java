@@ -27,7 +27,7 @@ public final class DisruptionStudy implements StudyProvider {
     private static final Option<Long> NODES = PlacementOptions.nodes(50);
     private static final Option<Long> KEYS = PlacementOptions.keys(100_000);
     private static final Option<Long> CHANGES = Option.count(
-            "changes", 30, 1, 10_000, "The number of changes: in turns, a random member leaves and a new one joins.");
+            "changes", 30, 1, 10_000, "Number of membership changes. Alternately, a random node leaves and a new node joins.");
     private static final Option<List<String>> ALGORITHMS = PlacementOptions.algorithms(
             "ring, ketama, partitions, rendezvous, jump, multiprobe, maglev, anchor, bounded");
 
@@ -38,7 +38,8 @@ public final class DisruptionStudy implements StudyProvider {
 
     @Override
     public String description() {
-        return "The number of keys that move when a member joins or leaves, compared with the minimum, by algorithm and change.";
+        return "Measures how many keys move when a node joins or leaves, compared with the minimum, for each"
+                + " algorithm and change.";
     }
 
     @Override
@@ -56,9 +57,10 @@ public final class DisruptionStudy implements StudyProvider {
         return new Study(
                 List.of(
                         options.get(NODES)
-                                + " members at first; in turns, one of them leaves and a new one joins, at a random place in"
-                                + " the order of names",
-                        "1 is the minimum: the keys of the member that left, or the keys that the new member has received"),
+                                + " nodes initially; alternately, a node leaves and a new node joins at a random"
+                                + " position in name order",
+                        "1 is the minimum: the keys of the node that left, or the keys that the new node"
+                                + " received"),
                 List.of(table(algorithms, ratios)),
                 List.of(new LinePlot(
                         "disruption",

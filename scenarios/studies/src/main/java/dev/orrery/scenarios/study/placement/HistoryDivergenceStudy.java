@@ -34,7 +34,8 @@ public final class HistoryDivergenceStudy implements StudyProvider {
             20,
             1,
             10_000,
-            "The number of rounds: in each, two members leave and return, which the observers see in different orders.");
+            "Number of rounds. In each round, two nodes leave and rejoin, and the observers see these"
+                    + " changes in different orders.");
     private static final Option<List<String>> ALGORITHMS =
             PlacementOptions.algorithms("ring, rendezvous, maglev, partitions, redis, anchor, dx, memento, choose-k");
 
@@ -45,8 +46,8 @@ public final class HistoryDivergenceStudy implements StudyProvider {
 
     @Override
     public String description() {
-        return "The share of keys that two observers locate on different members, though they know the same members, because they saw"
-                + " the changes in different orders.";
+        return "Measures the fraction of keys that two observers map to different nodes because they saw the"
+                + " same membership changes in different orders.";
     }
 
     @Override
@@ -65,12 +66,12 @@ public final class HistoryDivergenceStudy implements StudyProvider {
         return new Study(
                 List.of(
                         members.size()
-                                + " members; in each round, two of them leave and return, and the second observer sees the departures"
-                                + " or, in every other round, the returns in reverse order",
-                        "after each round both observers know the same members"),
+                                + " nodes; in each round, two nodes leave and rejoin, and the second observer sees"
+                                + " the departures (in every other round, the rejoins) in reverse order",
+                        "after each round both observers have the same membership"),
                 List.of(new Table(
                         "disputed-keys",
-                        "Keys located on different members",
+                        "Keys mapped to different nodes",
                         List.of("algorithm", "halfway", "in the end"),
                         IntStream.range(0, algorithms.size())
                                 .mapToObj(i -> List.of(
@@ -80,7 +81,7 @@ public final class HistoryDivergenceStudy implements StudyProvider {
                                 .toList())),
                 List.of(new LinePlot(
                         "disagreement",
-                        "Keys that two observers with the same members locate differently",
+                        "Keys that two observers with the same membership map differently",
                         Axis.linear("round"),
                         Axis.linear("of the keys (%)"),
                         IntStream.range(0, algorithms.size())

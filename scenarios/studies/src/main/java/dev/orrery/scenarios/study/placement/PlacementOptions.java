@@ -15,15 +15,15 @@ final class PlacementOptions {
 
     /** Returns the option for the algorithms to compare. */
     static Option<List<String>> algorithms(String defaultValue) {
-        return Option.several(Option.choice("algorithms", "ring", NAMES, "The algorithms to compare."), defaultValue);
+        return Option.several(Option.choice("algorithms", "ring", NAMES, "Algorithms to compare."), defaultValue);
     }
 
     static Option<Long> nodes(long defaultValue) {
-        return Option.count("nodes", defaultValue, 2, 10_000, "The number of members.");
+        return Option.count("nodes", defaultValue, 2, 10_000, "Number of nodes.");
     }
 
     static Option<Long> keys(long defaultValue) {
-        return Option.count("keys", defaultValue, 100, 100_000_000, "The number of keys.");
+        return Option.count("keys", defaultValue, 100, 100_000_000, "Number of keys.");
     }
 
     static List<Algorithm> of(Options options, Option<List<String>> algorithms) {

@@ -28,9 +28,9 @@ public final class PlacementTableStudy implements StudyProvider {
     private static final Option<Long> NODES = PlacementOptions.nodes(50);
     private static final Option<Long> KEYS = PlacementOptions.keys(100_000);
     private static final Option<Boolean> TIMED = Option.flag(
-            "timed", false, "Whether to measure the time of lookups and changes; these values differ from run to run.");
+            "timed", false, "Whether to time lookups and membership changes. These timings vary from run to run.");
     private static final Option<List<Long>> TIMED_NODES = Option.several(
-            Option.count("timed-nodes", 1000, 1, 1_000_000, "The numbers of members for the measurement of lookups."),
+            Option.count("timed-nodes", 1000, 1, 1_000_000, "Cluster sizes for the lookup timings."),
             "10, 1000, 100000");
     private static final Option<List<String>> ALGORITHMS = PlacementOptions.algorithms(String.join(
             ", ", Arrays.stream(Algorithm.values()).map(Algorithm::toString).toList()));
@@ -45,7 +45,7 @@ public final class PlacementTableStudy implements StudyProvider {
 
     @Override
     public String description() {
-        return "The measured properties of each algorithm of consistent hashing: keys moved, load balance, weights, replicas, memory"
+        return "Compares consistent hashing algorithms by keys moved, load balance, weights, replicas, memory"
                 + " and speed.";
     }
 
@@ -74,11 +74,14 @@ public final class PlacementTableStudy implements StudyProvider {
         }
         return new Study(
                 List.of(
-                        Counted.of(members.size(), "member") + " of the same weight, " + Counted.of(keys.length, "key")
+                        Counted.of(members.size(), "node") + " of equal weight, " + Counted.of(keys.length, "key")
                                 + ", " + AlgorithmMeasurement.REPLICAS + " replicas",
-                        "moved: compared with the minimum; 1 is best, and from 2, an algorithm does not support the removal of any member",
-                        "history, order: share of keys whose member depends on earlier absences, or on the order of the list of members",
-                        "order: jump, jumpback and modulo are measured with --order given; by default, Orrery sorts their members by name"),
+                        "moved: compared with the minimum; 1 is best, and 2 or more means that the"
+                                + " algorithm cannot remove an arbitrary node",
+                        "history, order: fraction of keys whose node depends on earlier membership"
+                                + " changes, or on the order of the node list",
+                        "order: jump, jumpback and modulo are measured with --order given; by default,"
+                                + " Orrery sorts their nodes by name"),
                 tables,
                 List.of(moved(algorithms, rows)));
     }
@@ -164,7 +167,7 @@ public final class PlacementTableStudy implements StudyProvider {
     private static Table promises(List<List<String>> rows) {
         return new Table(
                 "promises",
-                "Supported changes, and influences on the placement",
+                "Supported changes, and what affects placement",
                 List.of("algorithm", "any may leave", "history", "order", "weight off by", "replicas differ"),
                 rows);
     }
@@ -172,7 +175,7 @@ public final class PlacementTableStudy implements StudyProvider {
     private static Table shares(List<List<String>> rows) {
         return new Table(
                 "shares",
-                "Shares of members (1 is fair), and memory",
+                "Node load relative to the mean, and memory",
                 List.of("algorithm", "greatest", "least", "deviation", "over theory", "bytes a member"),
                 rows);
     }
@@ -191,7 +194,7 @@ public final class PlacementTableStudy implements StudyProvider {
                 return row;
             }));
         }
-        return new Table("speed", "Time of a lookup, compared with hashing the key, and of a change", columns, rows);
+        return new Table("speed", "Lookup time, compared with hashing the key, and time per membership change", columns, rows);
     }
 
     /** Returns the time of a lookup; a dash if the algorithm does not support so many members. */
@@ -213,10 +216,10 @@ public final class PlacementTableStudy implements StudyProvider {
                 algorithms.stream().map(Algorithm::toString).toList(),
                 List.of(
                         new BarPlot.Group(
-                                "the first member leaves",
+                                "the first node leaves",
                                 rows.stream().map(Rows::leave).toList()),
                         new BarPlot.Group(
-                                "a member joins in the middle",
+                                "a node joins in the middle",
                                 rows.stream().map(Rows::join).toList())),
                 null);
     }

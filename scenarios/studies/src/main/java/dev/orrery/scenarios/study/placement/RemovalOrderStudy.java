@@ -31,7 +31,7 @@ public final class RemovalOrderStudy implements StudyProvider {
     private static final Option<Long> NODES = PlacementOptions.nodes(40);
     private static final Option<Long> KEYS = PlacementOptions.keys(100_000);
     private static final Option<Long> LEAVING =
-            Option.count("leaving", 50, 1, 99, "The percentage of members that leave, one after the other.");
+            Option.count("leaving", 50, 1, 99, "Percentage of nodes that leave, one at a time.");
     private static final Option<List<String>> ALGORITHMS =
             PlacementOptions.algorithms("ring, rendezvous, jump, jumpback, maglev, anchor, dx, memento, choose-k");
 
@@ -45,7 +45,8 @@ public final class RemovalOrderStudy implements StudyProvider {
 
     @Override
     public String description() {
-        return "The effect of the order in which members leave, on the number of keys that move and on the load balance at the end.";
+        return "Measures how the order in which nodes leave affects the number of keys moved and the final load"
+                + " balance.";
     }
 
     @Override
@@ -69,7 +70,7 @@ public final class RemovalOrderStudy implements StudyProvider {
                                         .subList(0, leaving),
                                 keys));
         return new Study(
-                List.of(leaving + " of " + members.size() + " members leave, one after the other"),
+                List.of(leaving + " of " + members.size() + " nodes leave, one at a time"),
                 List.of(table(algorithms, all)),
                 List.of(
                         bars(
@@ -81,7 +82,7 @@ public final class RemovalOrderStudy implements StudyProvider {
                                 Departures::moveRatio),
                         bars(
                                 "shares",
-                                "Greatest share of a member at the end",
+                                "Final maximum node load",
                                 "share (1: fair)",
                                 algorithms,
                                 all,
@@ -124,7 +125,7 @@ public final class RemovalOrderStudy implements StudyProvider {
         }
         return new Table(
                 "orders",
-                "Keys moved, compared with the minimum, and the greatest share at the end",
+                "Keys moved, compared with the minimum, and final maximum load",
                 List.of(
                         "algorithm",
                         "moved: last first",

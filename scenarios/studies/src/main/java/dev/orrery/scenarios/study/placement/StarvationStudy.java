@@ -30,8 +30,8 @@ public final class StarvationStudy implements StudyProvider {
 
     @Override
     public String description() {
-        return "The greatest and the least share by algorithm: some algorithms avoid overloaded members but leave others almost without"
-                + " load.";
+        return "Measures the maximum and minimum node load for each algorithm. Some algorithms avoid"
+                + " overloading nodes but leave others almost idle.";
     }
 
     @Override
@@ -50,12 +50,12 @@ public final class StarvationStudy implements StudyProvider {
         double deviation = Math.sqrt((members.size() - 1.0) / keys.length);
         return new Study(
                 List.of(
-                        Counted.of(members.size(), "member") + ", " + Counted.of(keys.length, "key"),
-                        "the standard deviation with a random member for each key is "
+                        Counted.of(members.size(), "node") + ", " + Counted.of(keys.length, "key"),
+                        "the standard deviation with a random node for each key is "
                                 + TableNumbers.percent(deviation)),
                 List.of(new Table(
                         "extremes",
-                        "Greatest and least share of a member",
+                        "Maximum and minimum node load relative to the mean",
                         List.of("algorithm", "greatest", "least", "deviation"),
                         IntStream.range(0, algorithms.size())
                                 .mapToObj(i -> List.of(
@@ -66,15 +66,15 @@ public final class StarvationStudy implements StudyProvider {
                                 .toList())),
                 List.of(new BarPlot(
                         "shares",
-                        "Greatest and least share of a member",
+                        "Maximum and minimum node load relative to the mean",
                         Axis.linear("share (1: fair)"),
                         algorithms.stream().map(Algorithm::toString).toList(),
                         List.of(
                                 new BarPlot.Group(
-                                        "greatest",
+                                        "maximum",
                                         loads.stream().map(LoadBalance::max).toList()),
                                 new BarPlot.Group(
-                                        "least",
+                                        "minimum",
                                         loads.stream().map(LoadBalance::min).toList())),
                         new BarPlot.Expected("fair", 1, 1 - 2 * deviation, 1 + 2 * deviation))));
     }

@@ -32,15 +32,15 @@ import org.jspecify.annotations.Nullable;
 public final class VnodeDilemmaStudy implements StudyProvider {
     private static final Option<Long> NODES = PlacementOptions.nodes(100);
     private static final Option<Long> REPLICAS =
-            Option.count("replicas", 3, 2, 9, "The number of replicas of each key.");
+            Option.count("replicas", 3, 2, 9, "Number of replicas of each key.");
     private static final Option<Long> TRIALS = Option.count(
             "trials",
             300,
             1,
             100_000,
-            "The number of rings for each number of virtual nodes, each with other crashes.");
+            "Number of rings for each vnode count, each with different crashes.");
     private static final Option<List<Long>> VNODES = Option.several(
-            Option.count("vnodes", 100, 1, 10_000, "The numbers of virtual nodes per member, in ascending order."),
+            Option.count("vnodes", 100, 1, 10_000, "Numbers of virtual nodes per node, in ascending order."),
             "1, 4, 16, 64, 256");
 
     /**
@@ -61,8 +61,8 @@ public final class VnodeDilemmaStudy implements StudyProvider {
 
     @Override
     public String description() {
-        return "The price of more virtual nodes per member: load is balanced better and a crash is repaired faster, but fewer crashes"
-                + " lose a quorum of some key range.";
+        return "Shows the trade-off of more virtual nodes: load is better balanced and repair after a crash is"
+                + " faster, but it takes fewer crashes for some key range to lose its quorum.";
     }
 
     @Override
@@ -90,11 +90,12 @@ public final class VnodeDilemmaStudy implements StudyProvider {
         int crashes = crashesForQuorumLoss(replicas);
         return new Study(
                 List.of(
-                        nodes + " members, " + replicas + " replicas; " + trials
-                                + " rings for each number of points (virtual nodes per member)",
-                        "a quorum is lost if " + crashes + " random members that share a range are down, data if "
-                                + replicas + " are",
-                        "helpers: the members that share a range with a crashed one, and restore it in parallel"),
+                        nodes + " nodes, " + replicas + " replicas; " + trials
+                                + " rings for each number of points (vnodes per node)",
+                        "a quorum is lost if " + crashes
+                                + " random nodes that share a range are down, and data is lost if " + replicas
+                                + " are",
+                        "helpers: the nodes that share a range with a crashed node and restore it in" + " parallel"),
                 List.of(table(rows, nodes, replicas)),
                 List.of(risks(rows), gains(rows, nodes)));
     }
@@ -148,7 +149,7 @@ public final class VnodeDilemmaStudy implements StudyProvider {
     private static Table table(List<Trial> rows, int nodes, int replicas) {
         return new Table(
                 "dilemma",
-                "Benefits and costs of more points",
+                "Benefits and costs of more vnodes",
                 List.of("points", "greatest share", "helpers", "theory", "repair time", "quorum lost", "data lost"),
                 rows.stream()
                         .map(row -> List.of(
@@ -165,7 +166,7 @@ public final class VnodeDilemmaStudy implements StudyProvider {
     private static LinePlot risks(List<Trial> rows) {
         return new LinePlot(
                 "risks",
-                "Probability that random crashes affect a quorum, or all replicas, of some range",
+                "Probability that random crashes take down a quorum, or all replicas, of some range",
                 Axis.logarithmic("virtual nodes per server"),
                 Axis.percent("of the rings (%)"),
                 List.of(
@@ -177,11 +178,11 @@ public final class VnodeDilemmaStudy implements StudyProvider {
     private static LinePlot gains(List<Trial> rows, int nodes) {
         return new LinePlot(
                 "gains",
-                "Greatest share above the fair share, and duration of a repair",
+                "Maximum load above the mean, and repair time",
                 Axis.logarithmic("virtual nodes per server"),
                 Axis.logarithmic("%"),
                 List.of(
-                        line("greatest share above a fair one", rows, row -> 100 * (row.max - 1)),
+                        line("maximum load above the mean", rows, row -> 100 * (row.max - 1)),
                         line("repair time, relative to one helper", rows, row -> 100 / row.helpers),
                         new Line(
                                 "minimum repair time",

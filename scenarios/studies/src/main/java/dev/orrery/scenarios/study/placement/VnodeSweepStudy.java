@@ -31,17 +31,18 @@ public final class VnodeSweepStudy implements StudyProvider {
     private static final double LOW = 0.05;
     private static final double HIGH = 0.95;
 
-    private static final Option<Long> NODES = Option.count("nodes", 100, 2, 10_000, "The number of members.");
+    private static final Option<Long> NODES = Option.count("nodes", 100, 2, 10_000, "Number of nodes.");
     private static final Option<Long> RINGS = Option.count(
-            "rings", 100, 1, 100_000, "The number of rings for each number of virtual nodes; each ring is one sample.");
+            "rings", 100, 1, 100_000, "Number of rings for each vnode count. Each ring is one sample.");
     private static final Option<List<Long>> VNODES = Option.several(
-            Option.count("vnodes", 100, 1, 100_000, "The numbers of virtual nodes per member, in ascending order."),
+            Option.count("vnodes", 100, 1, 100_000, "Numbers of virtual nodes per node, in ascending order."),
             "1, 4, 16, 64, 256, 1024");
     private static final Option<String> HASH = Option.choice(
             "hash",
             PointHash.XXH64.toString(),
             Arrays.stream(PointHash.values()).map(PointHash::toString).toList(),
-            "The hash function for the points. With a weak one, some members get much more than others, however many points there are.");
+            "Hash function that places the vnodes. With a weak hash, some nodes get much more load than"
+                    + " others, regardless of the vnode count.");
 
     /** The measured values for a number of virtual nodes; the lists have one value per ring, in ascending order. */
     private record Row(
@@ -54,8 +55,8 @@ public final class VnodeSweepStudy implements StudyProvider {
 
     @Override
     public String description() {
-        return "The load balance of a hash ring by number of virtual nodes per member, over many rings, compared with theory; and the"
-                + " memory of the ring.";
+        return "Measures a hash ring's load balance and memory use by number of virtual nodes, over many rings,"
+                + " compared with theory.";
     }
 
     @Override
@@ -76,11 +77,12 @@ public final class VnodeSweepStudy implements StudyProvider {
         }
         return new Study(
                 List.of(
-                        nodes + " members of the same weight; " + rings
-                                + " rings for each number of points (virtual nodes per member)",
-                        "shares are parts of the circle, the limit for infinitely many keys; 1 is a fair share",
-                        "p5 and p95 are quantiles over the rings; theory assumes random points"
-                                + (hash == PointHash.XXH64 ? "" : ", and not those of " + hash)),
+                        nodes + " nodes of equal weight; " + rings
+                                + " rings for each number of points (vnodes per node)",
+                        "load is the fraction of the hash space that a node owns, divided by the mean;"
+                                + " 1.0 is perfectly balanced",
+                        "p5 and p95 are quantiles over the rings; theory assumes random vnode positions"
+                                + (hash == PointHash.XXH64 ? "" : ", not the positions from " + hash)),
                 List.of(table(rows)),
                 List.of(shares(rows), memory(rows)));
     }
@@ -110,7 +112,7 @@ public final class VnodeSweepStudy implements StudyProvider {
     private static Table table(List<Row> rows) {
         return new Table(
                 "extremes",
-                "Greatest and least share of a member",
+                "Maximum and minimum node load relative to the mean",
                 List.of(
                         "points",
                         "most",
@@ -140,17 +142,17 @@ public final class VnodeSweepStudy implements StudyProvider {
     private static Plot shares(List<Row> rows) {
         return new LinePlot(
                 "shares",
-                "Greatest and least share of a server, with the theoretical range of 90 in 100 rings",
+                "Maximum and minimum node load relative to the mean (shaded: theoretical 90% interval)",
                 Axis.logarithmic("virtual nodes per server"),
                 Axis.linear("share of the keys (1: fair)"),
                 List.of(
-                        line("greatest", Stroke.MEASURED, rows, row -> mean(row.max)),
-                        line("greatest, by theory", Stroke.EXPECTED, rows, row -> row.theory.max()),
-                        line("least", Stroke.MEASURED, rows, row -> mean(row.min)),
-                        line("least, by theory", Stroke.EXPECTED, rows, row -> row.theory.min())),
+                        line("maximum", Stroke.MEASURED, rows, row -> mean(row.max)),
+                        line("maximum, in theory", Stroke.EXPECTED, rows, row -> row.theory.max()),
+                        line("minimum", Stroke.MEASURED, rows, row -> mean(row.min)),
+                        line("minimum, in theory", Stroke.EXPECTED, rows, row -> row.theory.min())),
                 List.of(
-                        band("greatest of 90 in 100 rings", rows, theory -> theory::max),
-                        band("least of 90 in 100 rings", rows, theory -> theory::min)));
+                        band("maximum, 90% interval", rows, theory -> theory::max),
+                        band("minimum, 90% interval", rows, theory -> theory::min)));
     }
 
     /** The quantile function of a distribution. */
@@ -181,11 +183,11 @@ public final class VnodeSweepStudy implements StudyProvider {
     private static Plot memory(List<Row> rows) {
         return new LinePlot(
                 "memory",
-                "Load balance by memory of the ring",
+                "Load balance by ring memory",
                 Axis.logarithmic("memory of the ring (KB)"),
                 Axis.linear("greatest share (1: fair)"),
                 List.of(new Line(
-                        "greatest",
+                        "maximum",
                         Stroke.MEASURED,
                         rows.stream()
                                 .map(row -> new Point(row.bytes / 1e3, mean(row.max)))

@@ -3,7 +3,7 @@
 
 "etcd, 1 client: a write":
   measured: 1.6ms
-  source: "etcd's page op-guide/performance: version 3.2, 3 servers with 8 cores on Google Cloud"
+  source: "etcd's documentation, op-guide/performance: version 3.2, 3 servers with 8 cores on Google Cloud"
   figure: op-latency.p50
   scenario: |
     system: {like: etcd-3.5, nodes: 3}
@@ -13,7 +13,7 @@
 
 "etcd, 1 client: a linearizable read":
   measured: 700us
-  source: "the same"
+  source: "same as above"
   figure: op-latency.p50
   scenario: |
     system: {like: etcd-3.5, nodes: 3}
@@ -23,9 +23,9 @@
 
 "etcd, 1,000 clients: writes":
   measured: 44341/s
-  source: "the same"
+  source: "same as above"
   figure: throughput
-  missing: "etcd applies entries one after the other on one core"
+  missing: "etcd applies entries sequentially on one core"
   scenario: |
     system: {like: etcd-3.5, nodes: 3}
     network: {latency: 150us}
@@ -35,7 +35,7 @@
 
 "etcd, 1,000 clients: linearizable reads":
   measured: 141578/s
-  source: "the same"
+  source: "same as above"
   figure: throughput
   scenario: |
     system: {like: etcd-3.5, nodes: 3}
@@ -44,7 +44,7 @@
     workload: {name: register, clients: 1000, think: 0s, mix: {read: 1}, keys: {count: 1000}}
     checks: [no-exception]
 
-"etcd: time without an answer to writes after kill -9 of the leader":
+"etcd: write outage after kill -9 of the leader":
   measured: 1.27s
   source: "etcd 3.4.16 with pre-vote, 3 servers on one machine, 20 kills: 0.98 s to 1.76 s"
   figure: unavailable
@@ -56,9 +56,9 @@
     workload: {name: register, clients: 50, rate: 50/s, mix: {write: 1}}
     faults: [{kill: {target: {role: leader}}, at: 8s}]
 
-"Redis with Sentinel: the same":
+"Redis with Sentinel: write outage after kill -9 of the primary":
   measured: 30.5s
-  source: "Redis 8.8 with two copies and three sentinels on one machine, 5 kills: 30.4 s to 30.5 s"
+  source: "Redis 8.8 with two replicas and three sentinels on one machine, 5 kills: 30.4 s to 30.5 s"
   figure: unavailable
   runs: 10
   scenario: |
@@ -68,9 +68,9 @@
     workload: {name: register, clients: 50, rate: 50/s, mix: {write: 1}}
     faults: [{kill: {target: {role: primary}, disk: keep}, at: 18s}]
 
-"PostgreSQL with Patroni: the same":
+"PostgreSQL with Patroni: write outage after kill -9 of the primary":
   measured: 26.6s
-  source: "PostgreSQL 18 and Patroni 3.0 with two copies and etcd on one machine, 6 kills: 23.3 s to 29.9 s"
+  source: "PostgreSQL 18 and Patroni 3.0 with two replicas and etcd on one machine, 6 kills: 23.3 s to 29.9 s"
   figure: unavailable
   runs: 10
   scenario: |
@@ -94,7 +94,7 @@
 
 "ZooKeeper, 3 servers: writes":
   measured: 21000/s
-  source: "the same; the processor time of a write is that of ZooKeeper 3.9 on 2 cores, 89 us. The profile has 338 us, measured with 16"
+  source: "same as above; CPU time per write is 89 us, measured with ZooKeeper 3.9 on 2 cores. The profile has 338 us, measured on 16 cores"
   figure: throughput
   scenario: |
     system: {like: zookeeper-3.9, nodes: 3}
@@ -104,9 +104,9 @@
     workload: {name: register, clients: 2000, think: 0s, mix: {write: 1}, keys: {count: 1000}}
     checks: [no-exception]
 
-"Spanner, 3 replicas: a write with its wait for other clocks":
+"Spanner, 3 replicas: a write, including commit wait":
   measured: 13.9ms
-  source: "Corbett et al., 2012, table 3: clocks differ by 4 ms, and a write takes 9.4 ms without that wait, which gives the speed of the disks"
+  source: "Corbett et al., 2012, table 3: clocks differ by 4 ms, and a write takes 9.4 ms without that wait, which determines the disk latency"
   figure: op-latency.p50
   scenario: |
     system: {name: raft-txn, nodes: 3, options: {time: interval, clock-bound: 4ms}}

@@ -140,14 +140,14 @@ class CapacityStudyTest {
                 .settings()
                 .get(0);
         assertTrue(
-                answer.endsWith("; 2 entries for each round trip are the limit (max-entries and max-inflight)"),
+                answer.endsWith("; 2 entries per round trip are the limit (max-entries and max-inflight)"),
                 answer);
     }
 
     @Test
     void unknownScenarioIsRefused() {
         assertEquals(
-                "no file and no bundled scenario has the name 'nothing'",
+                "no file or bundled scenario is named 'nothing'",
                 study.objection(Options.of(study.options(), Map.of("scenario", "nothing"))));
         assertEquals(null, study.objection(Options.of(study.options(), Map.of())));
     }

@@ -54,7 +54,7 @@ final class ElectionTimeStudyTest {
     void timeoutsShorterThanAnElectionAreRefused() {
         ElectionTimeStudy study = new ElectionTimeStudy();
         assertEquals(
-                "election-timeouts must begin above 8ms, not at 5ms: an election takes two messages and two syncs",
+                "election-timeouts must start above 8ms, not at 5ms: an election takes two messages and two syncs",
                 study.objection(Options.of(study.options(), Map.of("election-timeouts", "5ms..10ms"))));
     }
 
