@@ -59,7 +59,7 @@ public final class Report {
     public static Path writeIndex(Path folder) throws RunFolderException, IOException {
         RunCollection all = RunCollection.in(folder);
         if (all.isEmpty()) {
-            throw new RunFolderException("no run found in " + folder + " or its subfolders");
+            throw new RunFolderException("no run found in " + folder + " or its subdirectories");
         }
         SortedMap<Path, List<Plot>> charts = IndexCharts.of(all);
         for (Map.Entry<Path, List<Plot>> drawn : charts.entrySet()) {

@@ -97,7 +97,7 @@ final class ReportTest {
 
         String page = page();
 
-        assertContains(page, "All 4 checks pass, but clients got no answer for up to 10.1\u202Fs.");
+        assertContains(page, "All 4 checks pass, but clients got no response for up to 10.1\u202Fs.");
         assertContains(page, " from 10\u202Fs on, during f1; it ended 7ms after n4 became leader.");
     }
 
@@ -182,13 +182,13 @@ final class ReportTest {
                 , "explanation": {"anomaly": "stale-read", "sentence": "s", "object": "key 0", "operations": [0, 1, 2],
                  "pending": [], "stuck": 2, "prefix": [1, 0], "state": "7", "attempts": [
                   {"order": [1, 0], "states": ["6", "7"], "state": "7",
-                   "refusals": [{"operation": 2, "why": "should have answered 7, not 6"}]},
+                   "refusals": [{"operation": 2, "why": "should have returned 7, not 6"}]},
                   {"order": [0], "states": ["8"], "state": "8",
-                   "refusals": [{"operation": 1, "why": "should have answered 8, not 6"}]}]}}""");
+                   "refusals": [{"operation": 1, "why": "should have returned 8, not 6"}]}]}}""");
 
         String page = page();
 
-        assertContains(page, "✗ should have answered 7, not 6</text>");
+        assertContains(page, "✗ should have returned 7, not 6</text>");
         assertContains(page, ">state: 6</text>");
         assertContains(page, "the state is 8: ");
         assertContains(page, "<p class=\"because\">key 0: no order</p>");
@@ -231,7 +231,7 @@ final class ReportTest {
     void runWithoutOperationsHasAPage() throws Exception {
         run.operations = 0;
 
-        assertContains(page(), "No operation completed, so there is nothing to draw.");
+        assertContains(page(), "No operation completed, so there is no chart.");
     }
 
     @Test
@@ -286,7 +286,7 @@ final class ReportTest {
 
         String page = page();
 
-        assertContains(page, "The first 200 of 999 faults.");
+        assertContains(page, "Showing the first 200 of 999 faults.");
         assertContains(page, "more faults not shown");
         assertTrue(page.length() < 1_500_000, "a page of " + page.length() + " characters");
     }

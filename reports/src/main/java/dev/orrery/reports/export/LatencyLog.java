@@ -30,7 +30,7 @@ final class LatencyLog implements HistoryExporter {
 
     @Override
     public String description() {
-        return "latencies of each second and each kind of operation: HdrHistogram's log readers";
+        return "latencies per second and operation type: HdrHistogram's log readers";
     }
 
     @Override

@@ -36,7 +36,8 @@ final class MermaidDiagram implements TraceExporter {
 
     @Override
     public String description() {
-        return "a sequence diagram of the messages that led to a violation: Mermaid, in pages of GitHub and GitLab";
+        return "a sequence diagram of the messages that led to a violation: Mermaid, which renders on GitHub"
+                + " and GitLab";
     }
 
     @Override

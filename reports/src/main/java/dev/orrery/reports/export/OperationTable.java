@@ -18,7 +18,7 @@ final class OperationTable implements HistoryExporter {
 
     @Override
     public String description() {
-        return "comma-separated values with a row for each operation: spreadsheets, DuckDB, pandas";
+        return "comma-separated values with one row per operation: spreadsheets, DuckDB, pandas";
     }
 
     @Override

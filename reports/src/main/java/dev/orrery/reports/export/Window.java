@@ -30,7 +30,7 @@ public record Window(long first, long last) {
             Matcher matcher = PLACE.matcher(text);
             if (!matcher.matches() || Long.parseLong(matcher.group(2)) == 0) {
                 throw new IllegalArgumentException(
-                        "'" + text + "' is not a place in a trace: write violation:1 or event:4812");
+                        "'" + text + "' is not a position in a trace: use violation:1 or event:4812");
             }
             return new Place(matcher.group(1).equals("violation"), Long.parseLong(matcher.group(2)));
         }

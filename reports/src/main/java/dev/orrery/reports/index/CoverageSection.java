@@ -30,8 +30,8 @@ final class CoverageSection {
         if (summary.get("coverage") instanceof Map<?, ?> coverage) {
             CoverageSection section = new CoverageSection(page, summary);
             section.addHoles();
-            section.addHeatMap("Fault by role of its target", coverage.get("faults"));
-            section.addHeatMap("Fault by event meanwhile", coverage.get("during"));
+            section.addHeatMap("Faults by target role", coverage.get("faults"));
+            section.addHeatMap("Faults by concurrent event", coverage.get("during"));
         }
     }
 
@@ -39,8 +39,8 @@ final class CoverageSection {
         if (!(summary.get("holes") instanceof List<?> holes) || holes.isEmpty()) {
             return;
         }
-        page.markup().element("h3", SweepPlots.variant(summary) + ": never tried");
-        page.table("Sort", "Names", "A line that tries the first");
+        page.markup().element("h3", SweepPlots.variant(summary) + ": coverage gaps");
+        page.table("Kind", "Names", "YAML that covers the first gap");
         for (Object each : holes) {
             if (each instanceof Map<?, ?> hole && hole.get("names") instanceof List<?> names) {
                 Markup row = page.row();

@@ -77,8 +77,9 @@ public final class IndexPage {
         });
         page.endTable();
         page.note(
-                "Each mark is a run and links to its page, in order of seeds: ✓ passed or expected failure, ✗ not as the scenario expects, ? inconclusive."
-                        + " Latencies are medians over the runs, without those that a sweep kept because they failed.");
+                "Each mark is a run, in seed order, and links to its report: ✓ passed or expected"
+                        + " failure, ✗ unexpected result, ? inconclusive. Latencies are medians over the runs,"
+                        + " excluding runs that a sweep kept because they failed.");
         page.endSection();
     }
 
@@ -230,9 +231,9 @@ public final class IndexPage {
                 .filter(summary -> summary.get("coverage") instanceof Map<?, ?>)
                 .toList();
         if (!covered.isEmpty()) {
-            page.section("coverage", "Coverage of sweeps");
+            page.section("coverage", "Sweep coverage");
             covered.forEach(summary -> CoverageSection.add(page, summary));
-            page.note("The numbers are those of runs. A stronger colour means more of them.");
+            page.note("Each number is a count of runs. A stronger colour means more runs.");
             page.endSection();
         }
     }
@@ -273,7 +274,7 @@ public final class IndexPage {
         if (all.comparisons().isEmpty()) {
             return;
         }
-        page.section("variants", "Comparisons of variants");
+        page.section("variants", "Variant comparisons");
         page.table("Scenario", "Variant", "Result", "Compared with", "Seeds#");
         all.comparisons().forEach((folder, comparison) -> {
             if (comparison.get("variants") instanceof List<?> variants) {

@@ -166,9 +166,9 @@ public record RunCollection(
             if (JsonReader.read(TextFile.read(file)) instanceof Map<?, ?> document) {
                 return document;
             }
-            notices.add(file + " is not a document of orrery.");
+            notices.add(file + " is not an Orrery file.");
         } catch (JacksonException broken) {
-            notices.add(file + " is damaged: " + broken.getOriginalMessage());
+            notices.add(file + " is corrupt: " + broken.getOriginalMessage());
         }
         return Map.of();
     }

@@ -52,8 +52,8 @@ final class SeedDistributions {
                         .filter(entry -> seeds.contains(entry.result().source().seed()))
                         .toList()));
         List<Plot> plots = new ArrayList<>();
-        add(plots, "medians", "Median latency over seeds", most, latency -> latency.p50());
-        add(plots, "late", "99th percentile of latency over seeds", most, latency -> latency.p99());
+        add(plots, "medians", "Median latency across seeds", most, latency -> latency.p50());
+        add(plots, "late", "99th percentile latency across seeds", most, latency -> latency.p99());
         return plots;
     }
 

@@ -28,10 +28,10 @@ final class BalanceSection {
         BalancePlots.of(result).ifPresent(plot -> Section.chart(page, plot));
         Section.note(
                 page,
-                "A server's fair share is proportional to its weight, and 1x is perfectly balanced. Ownership of the hash space and "
-                        + balance.item()
-                        + " count all replicas at the end of the run. Requests come from clients and servers, and are"
-                        + " shared among the servers that were running at the time.");
+                "A server's fair share is proportional to its weight, and 1x is perfectly balanced. Hash"
+                        + " space ownership and " + balance.item()
+                        + " count all replicas at the end of the run. Requests come from clients and servers, and"
+                        + " are shared among the servers that were running at the time.");
         servers(page, balance);
         if (!balance.changes().isEmpty()) {
             changes(page, balance);

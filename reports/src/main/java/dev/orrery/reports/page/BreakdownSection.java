@@ -52,8 +52,9 @@ final class BreakdownSection {
 
     private static String note(RunResult result) {
         StringBuilder note = new StringBuilder(
-                "The parts follow each operation's critical path. A percentile averages the"
-                        + " operations whose latency is closest to it, and the mean covers all successful operations after the warm-up.");
+                "The breakdown follows each operation's critical path. A percentile averages the"
+                        + " operations whose latency is closest to it, and the mean covers all successful"
+                        + " operations after the warm-up.");
         for (LatencyBreakdown each : result.breakdown()) {
             each.queueCause()
                     .ifPresent(

@@ -36,8 +36,8 @@ final class FaultsSection {
             if (result.plan().steps().size() > MAX_ROWS) {
                 Section.note(
                         page,
-                        "The first " + MAX_ROWS + " of "
-                                + Format.count(result.plan().steps().size()) + " faults.");
+                        "Showing the first " + MAX_ROWS + " of " + Format.count(result.plan().steps().size())
+                                + " faults.");
             }
         }
         list(page, "never triggered", result.plan().neverFired());
@@ -47,7 +47,7 @@ final class FaultsSection {
                 result.plan().heldBack());
         if (!result.plan().yaml().isBlank()) {
             page.open("details")
-                    .element("summary", "The faults as executed, as YAML for a scenario")
+                    .element("summary", "Executed faults, as scenario YAML")
                     .line();
             Section.copyable(page, "plan", "the faults", result.plan().yaml().stripTrailing());
             page.close().line();

@@ -19,12 +19,12 @@ final class InsightSection {
         if (likelihood == null && shrunk == null) {
             return;
         }
-        Section.open(page, "insight", "Analysis of the failure");
+        Section.open(page, "insight", "Failure analysis");
         if (likelihood != null) {
             page.element("h3", "When the failure became inevitable");
             FailureProbability.Turn turn = likelihood.turn();
             if (turn != null) {
-                page.open("p").text("All runs tried that are equal up to this event fail: ");
+                page.open("p").text("Every sampled run that is identical up to this event fails: ");
                 // The viewer shows the payload.
                 page.element("b", turn.words().replaceAll("\\{.{60,}}", "{…}")).close();
             }
@@ -43,7 +43,7 @@ final class InsightSection {
             Section.closeTable(page);
             Section.note(
                     page,
-                    "The scenario of the smallest run that fails in the same way is shrunk.yaml in the run's folder.");
+                    "The smallest scenario that fails in the same way is shrunk.yaml in the run" + " directory.");
         }
         page.close().line();
     }

@@ -36,13 +36,14 @@ final class LoadSection {
         Plot latency = plots.latency();
         Section.open(page, "load", "Throughput and latency");
         if (!latency.hasData()) {
-            Section.note(page, "No operation completed, so there is nothing to draw.");
+            Section.note(page, "No operation completed, so there is no chart.");
         } else {
             Section.chart(page, plots.throughput());
             Section.chart(page, latency);
             Section.note(
                     page,
-                    "Latency is measured from the moment at which the request was due, so time that it waited in the client counts.");
+                    "Latency is measured from the time a request was due, so it includes time spent"
+                            + " waiting in the client.");
         }
         Plot percentiles = plots.percentiles();
         if (percentiles.hasData() || !result.latency().isEmpty()) {
@@ -84,7 +85,7 @@ final class LoadSection {
     private static String attempts(AttemptFigures attempts) {
         long all = attempts.operations() + attempts.retries();
         return Format.count(attempts.operations()) + " operations took " + Format.count(all) + " attempts, of which "
-                + Format.percent(attempts.retries(), all) + " were retries. One operation took "
+                + Format.percent(attempts.retries(), all) + " were retries. The maximum for one operation was "
                 + Format.count(attempts.most()) + ".";
     }
 
@@ -94,7 +95,7 @@ final class LoadSection {
         if (zones.isEmpty()) {
             return;
         }
-        page.element("h3", "By the clients' zone").line();
+        page.element("h3", "By client zone").line();
         Section.openTable(
                 page, "Zone", "Clients#", "Median#", "99 %#", "Ok#", "Failed#", "Unknown#", "Longest outage#");
         for (ZoneFigures zone : zones) {

@@ -43,7 +43,7 @@ final class LockSection {
                         : "the longest overlap, including paused leaders");
         VerdictSection.tile(
                 page,
-                "needless losses",
+                "unnecessary losses",
                 Format.count(leaders.needlessLosses(0, ALWAYS).size()),
                 "leases that a healthy leader lost");
         page.close().line();
@@ -72,7 +72,7 @@ final class LockSection {
         VerdictSection.tile(page, "started runs", Format.count(job.runs()), "on all clients");
         VerdictSection.tile(
                 page, "completed runs", Format.count(job.completed()), Format.count(job.running()) + " still running");
-        VerdictSection.tile(page, "duplicate runs", Format.count(job.duplicates()), "after the first run of a period");
+        VerdictSection.tile(page, "duplicate runs", Format.count(job.duplicates()), "after the first run in a period");
         VerdictSection.tile(page, "missed periods", Format.count(job.missed()), "without a completed run");
         page.close().line();
         page.element("h3", "Periods");

@@ -28,7 +28,7 @@ final class MetricsSection {
         }
         Section.open(page, "metrics", "Metrics");
         page.open("details")
-                .element("summary", Format.count(all, "metric") + " of the system")
+                .element("summary", Format.count(all, "metric") + " reported by the system")
                 .line();
         gauges(page, run.result());
         counters(page, metrics);

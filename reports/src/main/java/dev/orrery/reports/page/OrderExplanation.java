@@ -18,10 +18,10 @@ final class OrderExplanation {
         page.close().line();
         Section.note(
                 page,
-                "Each operation must take effect at one moment between its invocation and its completion. The blue points are such moments,"
-                        + " in the longest order that explains the results"
-                        + (explanation.object().isEmpty() ? "" : " for " + explanation.object())
-                        + "; no order includes the operation in red.");
+                "Each operation must take effect at one instant between its invocation and its"
+                        + " completion. The blue points mark these instants in the longest order that explains the"
+                        + " results" + (explanation.object().isEmpty() ? "" : " for " + explanation.object())
+                        + ". No order includes the operation in red.");
         Section.figure(page, OrderFigure.of(history, explanation));
         List<Explanation.Attempt> others = explanation.attempts().stream()
                 .filter(attempt -> !attempt.order().equals(explanation.prefix()))

@@ -13,7 +13,7 @@ final class OriginSection {
         RunResult result = run.result();
         page.line()
                 .open("footer", "id", "origin")
-                .element("h2", "Origin")
+                .element("h2", "Provenance")
                 .open("dl")
                 .line();
         entry(page, "seed", result.source().seed().toString());

@@ -24,7 +24,7 @@ final class TimelineSection {
 
     static void write(Markup page, SavedRun run) {
         RunResult result = run.result();
-        Section.open(page, "timeline", "The run");
+        Section.open(page, "timeline", "Timeline");
         if (result.system().nodes().isEmpty()) {
             Section.note(page, "The system has no nodes.");
         } else {

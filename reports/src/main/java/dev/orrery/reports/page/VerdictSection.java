@@ -67,9 +67,8 @@ final class VerdictSection {
         if (result.outcome().interrupted()) {
             page.element(
                     "p",
-                    "The run was interrupted after "
-                            + Format.duration(result.extent().virtualNanos())
-                            + " of virtual time; the page shows the events until then.",
+                    "The run was interrupted after " + Format.duration(result.extent().virtualNanos())
+                            + " of virtual time. This report shows the events up to that point.",
                     "class",
                     "because");
         }
@@ -82,7 +81,7 @@ final class VerdictSection {
         if (!run.notices().isEmpty()) {
             page.open("p", "class", "note");
             page.element("a", Format.count(run.notices().size(), "notice"), "href", "#notices");
-            page.text(" about this page.").close();
+            page.text(" about this report.").close();
         }
         if (hasViewer) {
             boolean broken = result.outcome().verdict() == Verdict.FAIL;
@@ -144,7 +143,7 @@ final class VerdictSection {
                     } else {
                         page.text(length);
                     }
-                    page.text(" from " + Format.duration(outage.from()) + " on"
+                    page.text(" starting at " + Format.duration(outage.from())
                                     + (outage.faults().isEmpty()
                                             ? ""
                                             : ", during " + String.join(", ", outage.faults()))
@@ -168,8 +167,9 @@ final class VerdictSection {
                 .filter(outage -> outage.length() > 2 * everywhere)
                 .ifPresent(outage -> page.element(
                         "p",
-                        "No operation of the clients in zone " + zone.zone() + " succeeded for "
-                                + Format.duration(outage.length()) + " from " + Format.duration(outage.from()) + " on.",
+                        "No operation from clients in zone " + zone.zone() + " succeeded for "
+                                + Format.duration(outage.length()) + ", starting at "
+                                + Format.duration(outage.from()) + ".",
                         "class",
                         "because"));
     }
@@ -202,7 +202,7 @@ final class VerdictSection {
                 .findFirst()
                 .ifPresent(all -> tile(
                         page,
-                        "latency, median",
+                        "median latency",
                         Format.duration(all.p50()),
                         "99 % within " + Format.duration(all.p99())));
         tile(

@@ -52,7 +52,7 @@ final class Verdicts {
         }
         return result.outages().stream()
                 .max(Comparator.comparingLong(Outage::length))
-                .map(outage -> checks + ", but clients got no answer for up to " + Format.duration(outage.length())
+                .map(outage -> checks + ", but clients got no response for up to " + Format.duration(outage.length())
                         + (outage.scope().isEmpty() ? "." : " (" + outage.scope() + ")."))
                 .orElse(checks + unsuccessful(result.operations()) + ".");
     }
@@ -61,7 +61,7 @@ final class Verdicts {
         int untested = result.notExercised().size();
         int passed = result.checks().size() - untested;
         if (untested == 0) {
-            return passed == 1 ? "The one check passes" : "All " + Format.count(passed, "check") + " pass";
+            return passed == 1 ? "The only check passes" : "All " + Format.count(passed, "check") + " pass";
         }
         return passed == 0
                 ? "No check was exercised"

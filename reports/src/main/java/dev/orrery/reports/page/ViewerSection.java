@@ -9,7 +9,7 @@ final class ViewerSection {
     private ViewerSection() {}
 
     static void write(Markup page, SavedRun run, PackedTrace trace) {
-        Section.open(page, "viewer", "Event by event");
+        Section.open(page, "viewer", "Trace viewer");
         if (trace.blocks().isEmpty()) {
             trace.notices().forEach(notice -> Section.note(page, notice));
             if (trace.notices().isEmpty()) {

@@ -20,7 +20,7 @@ public final class InsightPlots {
     public static BarPlot shrunk(Shrunk shrunk) {
         return new BarPlot(
                 "shrunk",
-                "Size of the failing run and of the smallest run that fails in the same way",
+                "Size of the failing run before and after shrinking",
                 Axis.logarithmic("count"),
                 shrunk.sizes().stream().map(Size::what).toList(),
                 List.of(
@@ -54,7 +54,7 @@ public final class InsightPlots {
         }
         return new LinePlot(
                 "likelihood",
-                "Failing runs among those that are random after an event",
+                "Failure rate of runs that are randomized after an event",
                 Axis.linear("event"),
                 Axis.percent("failing runs (%)"),
                 lines,

@@ -69,7 +69,7 @@ public final class RunPlots {
                 attempts.windowNanos(), Math.max(1, result.extent().virtualNanos()));
         return Optional.of(new LinePlot(
                 "attempts",
-                "First attempts and retries of the clients",
+                "Client first attempts and retries",
                 RunTime.axis(result),
                 Axis.linear("attempts per second"),
                 List.of(

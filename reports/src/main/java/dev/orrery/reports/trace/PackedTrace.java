@@ -86,7 +86,7 @@ public record PackedTrace(
             try (BufferedReader lines = Files.newBufferedReader(file)) {
                 packing.readAll(lines);
             } catch (CharacterCodingException broken) {
-                packing.notices.add(FILE + " is damaged, so its last events are not shown.");
+                packing.notices.add(FILE + " is corrupt, so its last events are not shown.");
             }
         }
         return packing.finish();
@@ -118,13 +118,13 @@ public record PackedTrace(
                 if (event == null) {
                     notices.add(
                             last == 0
-                                    ? FILE + " cannot be read: its first event does not have Orrery's format."
-                                    : FILE + " is truncated or damaged after event " + last
+                                    ? FILE + " cannot be read: its first event is not in Orrery's format."
+                                    : FILE + " is truncated or corrupt after event " + last
                                             + ", so the viewer ends there.");
                     return;
                 }
                 if (!add(event)) {
-                    notices.add("The viewer ends with event " + last + ": later events do not fit into a page.");
+                    notices.add("The viewer ends at event " + last + ": later events do not fit in the report.");
                     return;
                 }
             }
@@ -203,7 +203,7 @@ public record PackedTrace(
                 next = packed.last() + 1;
             }
             if (!gaps.isEmpty()) {
-                notices.add("The viewer leaves out events " + String.join(", ", gaps) + ": they do not fit into a page"
+                notices.add("The viewer omits events " + String.join(", ", gaps) + ": they do not fit in the report"
                         + (eventful.isEmpty() ? "." : ", and are far from faults and outages."));
             }
         }

@@ -9,14 +9,14 @@ class Comparison {
   // Reads the report of another run, and shows the first event that differs.
   async open(file) {
     const run = readRun(new DOMParser().parseFromString(await file.text(), "text/html"));
-    if (!run) return this.say(`${file.name} is not a report with events: run the scenario with --trace.`);
+    if (!run) return this.say(`${file.name} is not a report with a trace: run the scenario with --trace.`);
     this.runs = [this.runs[0], run];
     const difference = await firstDifference(...this.runs.map(one => new Trace(one.index, one.texts)));
     if (!difference) return this.say(`${file.name} has the same events.`);
     const [here, there] = difference.events.map((event, number) => event
       ? this.words(number, event) + detail(event, difference.events[1 - number]) : "the run has ended");
     await this.show(0);
-    this.say(make("b", {}, `The runs are equal up to event ${count(difference.id - 1)}.`), ` Next in this run: ${here}; in the other: ${there}. `,
+    this.say(make("b", {}, `The runs are identical up to event ${count(difference.id - 1)}.`), ` Next in this run: ${here}; in the other: ${there}. `,
       this.button());
     return this.viewer.go(Math.min(difference.id, this.viewer.trace.last), { centered: true });
   }

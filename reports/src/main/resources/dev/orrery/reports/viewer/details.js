@@ -56,7 +56,7 @@ class Details {
     const list = fates.map(fate => make("li", {}, fate.k === "recv"
       ? this.link(fate, `arrives at ${fate.n} after ${durationText(fate.t - send.t)}`)
       : make("span", { class: "lost" }, `✕ lost, ${this.words.loss(fate.why)}`)));
-    if (list.length === 0) list.push(make("li", {}, "still on its way when the run ends"));
+    if (list.length === 0) list.push(make("li", {}, "still in flight when the run ends"));
     if (event !== send) list.unshift(make("li", {}, this.link(send, `sent by ${send.n} at ${moment(send.t)}${THIN}s`)));
     return [make("ul", { class: "fates" }, ...list), this.fields(send.body)];
   }

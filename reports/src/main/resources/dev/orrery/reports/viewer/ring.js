@@ -5,7 +5,7 @@ class Ring {
   static SIZE = 176;
   static TRACKS = 40;
   // For each condition of a server: its name, its colour, and the share of the track's height that it fills.
-  static CONDITIONS = { up: ["", "rest", 0.62], paused: ["Paused", "gray", 0.4], cut: ["Cut off", "purple", 0.4], down: ["Down", "vermilion", 0.22] };
+  static CONDITIONS = { up: ["", "rest", 0.62], paused: ["Paused", "gray", 0.4], cut: ["Partitioned", "purple", 0.4], down: ["Down", "vermilion", 0.22] };
 
   constructor(index, trace, states, diagram, meet) {
     this.index = index;
@@ -41,7 +41,7 @@ class Ring {
     this.key = this.keyOf([event, ...step.events, ...causes.flatMap(cause => cause.events)]);
     const others = [...numbers.keys()].filter(node => numbers.get(node) !== number);
     this.differing = others.length === 0 ? "" : `This is ${state} ${number}. ${names(others)} ${others.length === 1 ? "has" : "have"} a different version.`;
-    byId("ring-title").textContent = `Owners of the keys${numbers.has(step.node) ? ` according to ${step.node}` : ""}`;
+    byId("ring-title").textContent = `Key owners${numbers.has(step.node) ? ` according to ${step.node}` : ""}`;
     this.draw();
   }
 

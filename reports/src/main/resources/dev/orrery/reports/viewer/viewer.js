@@ -45,7 +45,7 @@ class Viewer {
     button.addEventListener("click", () => this.showViolation(first));
     const more = this.index.violations.length - 1;
     byId("broken").replaceChildren(make("span", {}, make("b", {}, `✗ ${first.property}`), ` ${first.message.split("\n")[0]}`,
-      more > 0 ? `; ${more} more with V` : ""), button);
+      more > 0 ? `; ${more} more (press V)` : ""), button);
   }
 
   get height() {

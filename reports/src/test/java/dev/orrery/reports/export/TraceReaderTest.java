@@ -31,7 +31,7 @@ class TraceReaderTest {
         IOException refused =
                 assertThrows(IOException.class, () -> open("{\"format\":\"orrery-trace\",\"v\":2,\"nodes\":[\"n1\"]}"));
         assertEquals(
-                folder.resolve("trace.jsonl") + " has version 2 of the format; this version of orrery reads version 1",
+                folder.resolve("trace.jsonl") + " has format version 2; this version of orrery reads version 1",
                 refused.getMessage());
     }
 }

@@ -99,7 +99,7 @@ final class PackedTraceTest {
 
         assertEquals(5, trace.last());
         assertEquals(
-                List.of("trace.jsonl is truncated or damaged after event 5, so the viewer ends there."),
+                List.of("trace.jsonl is truncated or corrupt after event 5, so the viewer ends there."),
                 trace.notices());
     }
 
@@ -108,7 +108,7 @@ final class PackedTraceTest {
         lines.append("{\"i\": 1, \"t\": 1, \"n\": \"n1\", \"k\": \"start\"}\n");
 
         assertEquals(
-                List.of("trace.jsonl cannot be read: its first event does not have Orrery's format."),
+                List.of("trace.jsonl cannot be read: its first event is not in Orrery's format."),
                 read().notices());
     }
 
@@ -120,7 +120,7 @@ final class PackedTraceTest {
 
         assertEquals(30_000, trace.last());
         assertEquals(24_577, trace.blocks().get(0).first());
-        assertEquals(List.of("The viewer leaves out events 1 to 24576: they do not fit into a page."), trace.notices());
+        assertEquals(List.of("The viewer omits events 1 to 24576: they do not fit in the report."), trace.notices());
     }
 
     @Test
@@ -137,8 +137,8 @@ final class PackedTraceTest {
                 List.of(1L, 32_769L),
                 trace.blocks().stream().map(PackedTrace.Packed::first).toList());
         assertEquals(
-                List.of("The viewer leaves out events 8193 to 32768: they do not fit into a page,"
-                        + " and are far from faults and outages."),
+                List.of("The viewer omits events 8193 to 32768: they do not fit in the report, and are far from"
+                        + " faults and outages."),
                 trace.notices());
     }
 
@@ -153,7 +153,7 @@ final class PackedTraceTest {
         assertEquals(1, trace.blocks().get(0).first());
         assertEquals(11, trace.violations().get(0).event());
         assertEquals(
-                List.of("The viewer ends with event " + trace.last() + ": later events do not fit into a page."),
+                List.of("The viewer ends at event " + trace.last() + ": later events do not fit in the report."),
                 trace.notices());
     }
 
