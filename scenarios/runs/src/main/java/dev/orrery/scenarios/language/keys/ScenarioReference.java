@@ -3,7 +3,10 @@ package dev.orrery.scenarios.language.keys;
 import dev.orrery.scenarios.language.form.Alias;
 import dev.orrery.scenarios.language.form.Key;
 import dev.orrery.scenarios.language.form.Shape;
+import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -12,19 +15,33 @@ import java.util.stream.Stream;
 public final class ScenarioReference {
 
     private static final String HEAD = """
-            # The scenario language
+            # Scenario reference
 
             <!-- Generated from the table of keys; do not edit. `scenarios/orrery schema --markdown > scenarios/REFERENCE.md` \
             regenerates it. -->
 
-            A scenario is one YAML file (YAML 1.2, UTF-8, at most 1 MiB) that describes a system, its
-            workload, the faults, and the properties that must hold. Every key below has an effect; any other key is an error.
-            `orrery validate FILE` reports all errors at once, each with its place, and `orrery explain` explains an error code,
-            a key, a fault or a check.
+            This reference lists every key that you can use in a scenario, with its type, its default and examples. A
+            scenario is one YAML file that describes a system, its workload, the faults to inject, and the properties
+            that must hold. If you are new to Orrery, start with the [manual](../docs/README.md).
 
-            Durations are a number and a unit of `ns us ms s m h`, such as `250ms` or `1m30s`. Texts with a `>`, a `<` or a `: `
-            in them need quotes. Anchors, aliases, tags and merge keys are not allowed.
+            To check a file, run `orrery validate FILE`. It reports all errors, each with its line and column. To look
+            up an error code, a key, a fault or a check, run `orrery explain NAME`.
+
+            - Files are YAML 1.2 in UTF-8, at most 1 MiB. Anchors, YAML aliases, tags and merge keys are not allowed.
+            - Every key listed here has an effect. Any other key is an error.
+            - A duration is a number with a unit (`ns`, `us`, `ms`, `s`, `m` or `h`), such as `250ms` or `1m30s`.
+            - Put strings that contain `>`, `<` or `: ` in quotes.
             """;
+
+    /** The labels in the list of contents, by the name of the first mapping of each group of sections. */
+    private static final Map<String, String> GROUPS = Map.of(
+            "fault", "Faults",
+            "every", "Fault timing",
+            "nemesis", "Random faults and healing",
+            "system", "System",
+            "profile", "Environment",
+            "workload", "Workload and clients",
+            "threshold", "Thresholds");
 
     /** The maximum number of alternative keys that a row lists by name. */
     private static final int MAX_ALTERNATIVES = 6;
@@ -33,8 +50,9 @@ public final class ScenarioReference {
 
     /** Returns the whole page. */
     public static String page() {
-        StringBuilder page = new StringBuilder(HEAD);
-        for (Shape<?> shape : shapes()) {
+        List<Shape<?>> sections = sections();
+        StringBuilder page = new StringBuilder(HEAD).append(contents(sections));
+        for (Shape<?> shape : sections) {
             page.append("\n## ")
                     .append(title(shape))
                     .append("\n\n")
@@ -43,7 +61,7 @@ public final class ScenarioReference {
             if (!shape.frame().equals("…")) {
                 page.append("\n```yaml\n").append(shape.frame()).append("\n```\n");
             }
-            page.append("\n| key | value | if left out | |\n|---|---|---|---|\n");
+            page.append("\n| key | value | default | description |\n|---|---|---|---|\n");
             KeyTable.keys(shape).forEach(key -> page.append(row(shape, key)));
             page.append(aliases(shape));
         }
@@ -83,15 +101,42 @@ public final class ScenarioReference {
         return shapes;
     }
 
+    /** Returns the mappings in the order of the page: those of faults, which most readers look for, come second. */
+    private static List<Shape<?>> sections() {
+        List<Shape<?>> shapes = shapes();
+        List<String> names = shapes.stream().map(Shape::name).toList();
+        int first = names.indexOf("fault");
+        int end = shapes.indexOf(HealKeys.SHAPE) + 1;
+        Collections.rotate(shapes.subList(1, end), end - first);
+        return shapes;
+    }
+
+    /** Returns the list of contents, with a link to each section. */
+    private static String contents(List<Shape<?>> sections) {
+        StringBuilder contents = new StringBuilder("\n## Contents\n");
+        for (Shape<?> shape : sections) {
+            String title = title(shape);
+            String group = GROUPS.get(shape.name());
+            if (group != null) {
+                contents.append("\n- ").append(group).append(": ");
+            } else {
+                contents.append(shape == ScenarioKeys.SHAPE || shape == StudyKeys.SHAPE ? "\n- " : ", ");
+            }
+            String anchor = plain(title).toLowerCase(Locale.ROOT).replace(' ', '-');
+            contents.append('[').append(title).append("](#").append(anchor).append(')');
+        }
+        return contents.append('\n').toString();
+    }
+
     private static boolean isShape(String name) {
         return KeyTable.shapes().stream().anyMatch(shape -> shape.name().equals(name));
     }
 
     private static String title(Shape<?> shape) {
         if (shape == StudyKeys.SHAPE) {
-            return "A study's file";
+            return "Study files";
         }
-        return shape.frame().equals("…") ? "The top of the file" : "`" + shape.name() + "`";
+        return shape.frame().equals("…") ? "Top-level keys" : "`" + shape.name() + "`";
     }
 
     /** Returns a paragraph with the other accepted spellings of a mapping's keys; empty if there are none. */
@@ -145,7 +190,7 @@ public final class ScenarioReference {
         }
         List<Key<?, ?>> alternatives = shape.alternatives(key);
         if (alternatives.size() > MAX_ALTERNATIVES) {
-            return "one kind of " + shape.name() + " is required";
+            return "one " + shape.name() + " type is required";
         }
         return alternatives.stream()
                 .map(alternative -> "`" + alternative.name() + "`")
@@ -160,9 +205,9 @@ public final class ScenarioReference {
         StringBuilder text = new StringBuilder(shape.name())
                 .append(": ")
                 .append(shape.description())
-                .append("\n\nPlace in a scenario:\n\n");
+                .append("\n\nUsage in a scenario:\n\n");
         shape.frame().lines().forEach(line -> text.append("  ").append(line).append('\n'));
-        text.append("\nIts keys:\n");
+        text.append("\nKeys:\n");
         for (Key<?, ?> key : KeyTable.keys(shape)) {
             text.append("\n  ")
                     .append(key.name())
@@ -187,11 +232,11 @@ public final class ScenarioReference {
                 .append(key.name())
                 .append(": ")
                 .append(key.description())
-                .append("\n\nValue:       ")
+                .append("\n\nValue:   ")
                 .append(key.form().expected());
         String leftOut = plain(leftOut(shape, key));
         if (!leftOut.isEmpty()) {
-            text.append("\nIf left out: ").append(leftOut);
+            text.append("\nDefault: ").append(leftOut);
         }
         text.append('\n');
         key.form()
