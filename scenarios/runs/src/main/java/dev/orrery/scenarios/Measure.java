@@ -23,17 +23,19 @@ public enum Measure {
             "p99",
             Unit.NANOSECONDS,
             -1,
-            "The latency that 99% of all operations do not exceed, from the intended time of the request. Any percentile can be"
-                    + " given: p999 is 99.9%. The latency of one kind of operation begins with its name, as in"
-                    + " read-latency.p99. For broadcast and g-set, stable-latency.p99 is the time from the acknowledgement of an element to the"
-                    + " last read that lacks it."),
-    MAX("max", Unit.NANOSECONDS, -1, "The longest latency of all operations, or of one kind, as in read-latency.max."),
-    MEAN("mean", Unit.NANOSECONDS, -1, "The mean latency of all operations, or of one kind, as in read-latency.mean."),
+            "The 99th percentile latency of all operations, measured from the intended time of the request. You can"
+                    + " use any percentile: p999 is 99.9%. For one operation type, start with its name, as in"
+                    + " read-latency.p99. For broadcast and g-set, stable-latency.p99 is the time from the"
+                    + " acknowledgement of an element to the last read that lacks it."),
+    MAX("max", Unit.NANOSECONDS, -1, "The maximum latency of all operations, or of one operation type, as in"
+            + " read-latency.max."),
+    MEAN("mean", Unit.NANOSECONDS, -1, "The mean latency of all operations, or of one operation type, as in"
+            + " read-latency.mean."),
     UNAVAILABLE(
             "unavailable",
             Unit.NANOSECONDS,
             -1,
-            "The longest outage: the longest time in which clients sent requests and no operation completed."),
+            "The longest outage, which is a period in which clients sent requests and no operation completed."),
     REPLICA_LAG(
             "replica-lag",
             Unit.NANOSECONDS,
@@ -43,50 +45,51 @@ public enum Measure {
             "several-leaders",
             Unit.NANOSECONDS,
             -1,
-            "The longest time for which several servers of a group called themselves leader, since one of them did not know"
-                    + " that it was replaced."),
+            "The longest time for which several servers in a group acted as leader, because one of them did not know"
+                    + " that it had been replaced."),
     SEVERAL_HOLDERS(
             "several-holders",
             Unit.NANOSECONDS,
             -1,
-            "The longest time for which several clients called themselves holder of the same lock, since one of them did not look at"
-                    + " its lease, or could not."),
+            "The longest time for which several clients believed that they held the same lock, because one of them"
+                    + " did not or could not check its lease."),
     TAKEOVER(
             "takeover",
             Unit.NANOSECONDS,
             -1,
-            "For the workload leader-election: the longest time from the failure of a leader until the next leader has the lock."),
+            "For the leader-election workload: the longest time from the failure of a leader until the next leader"
+                    + " has the lock."),
     NEEDLESS_LOSSES(
             "needless-losses",
             Unit.COUNT,
             -1,
-            "For the workload leader-election: the number of times that a leader lost its lease although it was running and could reach"
-                    + " the protected resource and the lock's servers."),
+            "For the leader-election workload: the number of times that a leader lost its lease although it was"
+                    + " running and could reach the protected resource and the lock's servers."),
     DUPLICATE_RUNS(
             "duplicate-runs",
             Unit.COUNT,
             -1,
-            "For the workload scheduled-job: the number of runs after the first run of their period."),
+            "For the scheduled-job workload: the number of extra job runs after the first run in each period."),
     MISSED_PERIODS(
             "missed-periods",
             Unit.COUNT,
             -1,
-            "For the workload scheduled-job: the number of periods without a completed run."),
+            "For the scheduled-job workload: the number of periods without a completed run."),
     THROUGHPUT("throughput", Unit.PER_SECOND, 1, "Completed operations per second of the run."),
-    FAILED("failed", Unit.PERCENT, -1, "The share of operations that failed, and certainly had no effect."),
-    UNKNOWN("unknown", Unit.PERCENT, -1, "The share of operations whose effect is unknown."),
-    ANSWERED("answered", Unit.PERCENT, 1, "The share of operations that succeeded, of those that have ended."),
+    FAILED("failed", Unit.PERCENT, -1, "The percentage of operations that failed and definitely had no effect."),
+    UNKNOWN("unknown", Unit.PERCENT, -1, "The percentage of operations whose effect is unknown."),
+    ANSWERED("answered", Unit.PERCENT, 1, "The percentage of finished operations that succeeded."),
     MESSAGES(
             "messages/op",
             Unit.COUNT,
             0,
-            "Messages between servers for each completed operation: a cost that clients do not notice."),
+            "The number of messages between servers per completed operation. This cost is not visible to clients."),
     OWNERSHIP_BALANCE(
             "balance.ownership",
             Unit.RATIO,
             -1,
-            "For a system with a hash ring: the largest part of the hash space that a server owns at the end, divided by its fair"
-                    + " share by weight (max/mean). 1x is perfectly balanced."),
+            "For a system with a hash ring: the largest fraction of the hash space that a server owns at the end,"
+                    + " divided by its fair share by weight (max/mean). 1x is perfectly balanced."),
     KEY_BALANCE(
             "balance.keys",
             Unit.RATIO,
@@ -106,7 +109,7 @@ public enum Measure {
             "For a system with a hash ring: the percentage of stored replicas that got a new owner, summed over all membership changes."),
     EVENT("leader-changed", Unit.COUNT, 0, "The number of times that the system reported this event."),
     /** This measure is compared only. */
-    FAILED_RUNS("failed runs", Unit.PERCENT, -1, "The share of runs that failed a check or missed a threshold.");
+    FAILED_RUNS("failed runs", Unit.PERCENT, -1, "The percentage of runs that failed a check or missed a threshold.");
 
     /** The units of measures. */
     public enum Unit {

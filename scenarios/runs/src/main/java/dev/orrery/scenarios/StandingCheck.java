@@ -7,21 +7,23 @@ public enum StandingCheck {
     /** Runs in scenarios with a heal. */
     AVAILABILITY(
             "availability",
-            "After the heal, operations complete again within the time of 'heal: converge-within', and continue to do so. Runs"
-                    + " in scenarios with a heal. A violation names the time that clients waited and, if the system can tell,"
-                    + " the reason: no leader, a pending request, or a replica that is behind."),
+            "After the heal, operations complete again within 'heal: converge-within', and continue to complete."
+                    + " Runs in scenarios with a heal. A violation reports how long clients waited and, if the"
+                    + " system can determine it, the reason: no leader, a pending request, or a lagging replica."),
     /** Runs in scenarios with a heal, if the system guarantees convergence. */
     CONVERGENCE(
             "convergence",
-            "After the heal, replicas become equal within the time of 'heal: converge-within', except for values written within"
-                    + " that time before the end. Runs in scenarios with a heal, if the system guarantees convergence; only the"
-                    + " healed servers are compared. A violation names the difference, and the time of the last change."),
+            "After the heal, replicas converge within 'heal: converge-within', except for values written within that"
+                    + " time before the end of the run. Runs in scenarios with a heal, if the system guarantees"
+                    + " convergence. Only the healed servers are compared. A violation reports the difference and"
+                    + " the time of the last change."),
     /** Runs always, and is reported only if it fails. */
     NO_EXCEPTION(
             "no-exception",
-            "No handler of a node throws an exception, no node handles endless events without virtual time advancing, and no"
-                    + " messages multiply without limit. Runs in every scenario, and is reported only if it fails. A violation ends"
-                    + " the run, and names the node, the event and the exception; the trace contains the events before it.");
+            "No handler throws an exception, no node handles events endlessly without virtual time advancing, and"
+                    + " messages do not multiply without limit. Runs in every scenario, and is reported only if it"
+                    + " fails. A violation ends the run, and reports the node, the event and the exception. The"
+                    + " trace contains the preceding events.");
 
     private final String text;
     private final String description;

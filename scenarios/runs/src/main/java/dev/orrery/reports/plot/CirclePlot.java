@@ -54,7 +54,7 @@ public record CirclePlot(String name, String title, List<Circle> circles) implem
         for (int i = 0; i < circles.size(); i++) {
             double from = 0;
             for (Arc arc : circles.get(i).arcs()) {
-                String tooltip = arc.owner() + ": " + Format.number(100 * (arc.to() - from)) + " % of the circle"
+                String tooltip = arc.owner() + ": " + Format.number(100 * (arc.to() - from)) + " % of the ring"
                         + (arc.changed() ? ", new owner" : "");
                 Style tint = new Style.Tint(hues.getOrDefault(arc.owner(), 0.0), arc.changed() ? 1 : unchanged);
                 sectors.add(new Sector(centre(i, width), outer, 0.7 * outer, from, arc.to(), tint, tooltip));
@@ -89,7 +89,7 @@ public record CirclePlot(String name, String title, List<Circle> circles) implem
         List<LegendEntry> legend = new ArrayList<>();
         hues().forEach((owner, hue) -> legend.add(new LegendEntry(owner, new Style.Tint(hue, 1))));
         if (isChanged()) {
-            legend.add(new LegendEntry("changes its owner", CHANGED));
+            legend.add(new LegendEntry("changes owner", CHANGED));
         }
         return List.copyOf(legend);
     }

@@ -90,7 +90,7 @@ public final class TextFile {
             long line = 1 + before.flip().chars().filter(unit -> unit == '\n').count();
             throw new NotTextException(String.format(
                     Locale.ROOT,
-                    "line %d: the byte 0x%02X is not %s: save the file as UTF-8",
+                    "line %d: the byte 0x%02X is not valid %s: save the file as UTF-8",
                     line,
                     bytes[in.position()],
                     charset));

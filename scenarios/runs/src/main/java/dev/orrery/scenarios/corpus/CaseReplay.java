@@ -62,7 +62,7 @@ public record CaseReplay(Outcome outcome, String reason) {
                     : new CaseReplay(Outcome.STILL_FAILS_WITH_OTHER_EVENTS, difference);
         }
         List<String> reasons = new ArrayList<>();
-        signature.ifPresent(other -> reasons.add("another failure: " + other));
+        signature.ifPresent(other -> reasons.add("a different failure: " + other));
         reasons.addAll(missing(run));
         boolean fixed = reasons.isEmpty();
         if (!difference.isEmpty()) {

@@ -47,7 +47,7 @@ public record SavedCase(
     private static final String COMMENT = "# ";
     private static final String STORY_LINE = "#   ";
     private static final String TITLE =
-            "# A failing run, as small as `orrery shrink` makes it. `orrery replay` says whether it still fails.";
+            "# A failing run, minimized by `orrery shrink`. Use `orrery replay` to check whether it still fails.";
 
     /** Keeps a copy of the list. */
     public SavedCase {
@@ -101,7 +101,7 @@ public record SavedCase(
         String digest = fields.get("digest");
         if (check == null || signature == null || digest == null) {
             throw new InvalidCaseException(
-                    name + " is not a saved case: the comments at its top must contain check, signature and digest");
+                    name + " is not a saved case: its header comments must contain check, signature and digest");
         }
         ScenarioReader.Reading reading = ScenarioReader.read(name, text);
         Scenario scenario = reading.scenario();

@@ -139,7 +139,7 @@ public final class Holes {
                 .toList();
         if (!missing.isEmpty()) {
             String first = missing.contains("kill") ? "kill" : missing.get(0);
-            add("faults of clients", missing, fault(first, "", Target.nodes("c1"), ""));
+            add("client faults", missing, fault(first, "", Target.nodes("c1"), ""));
         }
     }
 
@@ -152,7 +152,7 @@ public final class Holes {
                         .forEach(role -> missing.add(type + " to a later " + role)));
         String delay = "{percent: 20%, by: " + Durations.format(rounded(period / PARTS)) + ".."
                 + Durations.format(period) + "}";
-        add("late messages", missing, fault("reorder", delay, Target.all(), ""));
+        add("delayed messages", missing, fault("reorder", delay, Target.all(), ""));
     }
 
     private void addFates() {
@@ -174,7 +174,7 @@ public final class Holes {
                 }
             }
         }
-        add("faults of roles", names, remedy);
+        add("faults targeting roles", names, remedy);
     }
 
     /** Adds the kinds of faults that were active during some events, but never during another one that occurred. */
@@ -190,7 +190,7 @@ public final class Holes {
                 }
             }
         }
-        add("faults at events", names, remedy);
+        add("faults triggered by events", names, remedy);
     }
 
     /** Adds the events that no node reported, with the bundled scenario of the same system that has the most of them as goals. */
@@ -247,7 +247,7 @@ public final class Holes {
                     .filter(option -> !together.containsKey(option))
                     .forEach(option -> missing.add(first.substring(system.length()) + " with " + option));
         });
-        add("pairs of options", missing, "");
+        add("option pairs", missing, "");
     }
 
     private List<String> never(Aspect aspect) {

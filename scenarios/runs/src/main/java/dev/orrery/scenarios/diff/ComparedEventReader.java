@@ -71,7 +71,7 @@ final class ComparedEventReader {
             case "shows" -> {} // Follows from other events.
             case "note" ->
                 add(line, node, numbered(node + " notes " + line.path("event").asString()), text(line, "d"));
-            case "fault" -> add(line, "", "fault " + line.path("id").asString() + " begins", text(line, "what"));
+            case "fault" -> add(line, "", "fault " + line.path("id").asString() + " starts", text(line, "what"));
             case "heal" -> add(line, "", "fault " + line.path("id").asString() + " ends", "");
             case "violation" -> add(line, "", line.path("prop").asString() + " is violated", text(line, "msg"));
             default -> add(line, node, numbered(node + " " + kind), rest(line));

@@ -23,11 +23,11 @@ import tools.jackson.core.JsonGenerator;
 public final class Codec<V> {
     /** A text. */
     public static final Codec<String> TEXT = new Codec<>(
-            "a text", (text, json) -> json.writeString(text), json -> json instanceof String text ? text : null);
+            "a string", (text, json) -> json.writeString(text), json -> json instanceof String text ? text : null);
 
     /** A whole number. */
     public static final Codec<Long> NUMBER = new Codec<>(
-            "a whole number",
+            "an integer",
             (number, json) -> json.writeNumber(number),
             json -> json instanceof Long number ? number : null);
 
@@ -74,7 +74,7 @@ public final class Codec<V> {
 
     /** A text or a number, for rows of different values. */
     public static final Codec<Object> CELL = new Codec<>(
-            "a text or a number",
+            "a string or a number",
             JsonText::write,
             json -> json instanceof String || json instanceof Number ? json : null);
 

@@ -53,7 +53,7 @@ public record Document<V>(String format, int version, Function<Keys<V>, V> keys)
         if (!Long.valueOf(version).equals(json.get("v"))) {
             throw new InvalidDocumentException(
                     "has version " + json.get("v") + ", but this orrery reads version " + version
-                            + ": use the orrery that wrote it, or run the scenario again",
+                            + ": use the version of orrery that wrote it, or run the scenario again",
                     null);
         }
         return Codec.object(keys).read(json);

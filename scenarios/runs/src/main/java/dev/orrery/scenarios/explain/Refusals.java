@@ -68,7 +68,7 @@ public final class Refusals {
         Operation first = refused.get(0);
         Operation last = refused.get(refused.size() - 1);
         String meaning = errors.get(refusal.reason());
-        return refusal.client() + "'s " + refusal.f() + refusal.key() + " was refused "
+        return refusal.client() + "'s " + refusal.f() + refusal.key() + " was rejected "
                 + (refused.size() == 1
                         ? "at " + Durations.brief(first.invokedAt())
                         : refused.size() + " times from " + Durations.brief(first.invokedAt()) + " to "
@@ -84,7 +84,7 @@ public final class Refusals {
                 .filter(other -> !other.client().equals(refused.client()) && other.invokedAt() < refused.invokedAt())
                 .filter(other -> other.outcome() == Outcome.OK && !isErrorCode(other))
                 .reduce((earlier, latest) -> latest)
-                .map(user -> "; before, " + user.client() + " had used it (" + user.f() + " at "
+                .map(user -> "; earlier, " + user.client() + " had used it (" + user.f() + " at "
                         + Durations.brief(user.invokedAt()) + ")" + faultSince(user, refused.invokedAt()))
                 .orElse("");
     }

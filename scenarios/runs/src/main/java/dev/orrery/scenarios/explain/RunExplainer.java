@@ -42,7 +42,7 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
     /** Checks the numbers. */
     public RunExplainer {
         if (points < 2 || tries < 1) {
-            throw new IllegalArgumentException("at least 2 points and 1 run for each are required");
+            throw new IllegalArgumentException("at least 2 points and 1 run per point are required");
         }
     }
 

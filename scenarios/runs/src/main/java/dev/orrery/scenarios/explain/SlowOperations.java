@@ -166,7 +166,7 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
             }
             return sent.stream()
                     .map(event ->
-                            new Request(trace.time(event), trace.peer(event), results.getOrDefault(event, "no answer")))
+                            new Request(trace.time(event), trace.peer(event), results.getOrDefault(event, "no response")))
                     .toList();
         }
 
@@ -175,7 +175,7 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
             String words = trace.words(event);
             String received = " receives ";
             int begin = words.indexOf(received) + received.length();
-            return "answered after " + Durations.brief(trace.time(event) - trace.time(trace.message(event))) + ": "
+            return "response after " + Durations.brief(trace.time(event) - trace.time(trace.message(event))) + ": "
                     + EMPTY_FIELD
                             .matcher(words.substring(begin, words.lastIndexOf(" from ")))
                             .replaceAll("");

@@ -42,13 +42,13 @@ public final class FolderException extends Exception {
             return "permission denied";
         }
         if (cause instanceof FileAlreadyExistsException || cause instanceof NotDirectoryException) {
-            return "there is a file of that name";
+            return "a file with that name exists";
         }
         if (cause instanceof NoSuchFileException) {
-            return "there is no such file";
+            return "no such file";
         }
         if (cause instanceof FileSystemException system && system.getReason() != null) {
-            return system.getReason().equals(NOT_A_FOLDER) ? "there is a file of that name" : system.getReason();
+            return system.getReason().equals(NOT_A_FOLDER) ? "a file with that name exists" : system.getReason();
         }
         return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
     }

@@ -79,7 +79,7 @@ public record Insight(@Nullable Shrunk shrunk, @Nullable FailureProbability like
         try {
             return codec.read(JsonReader.read(TextFile.read(file)));
         } catch (JacksonException | InvalidDocumentException broken) {
-            notices.add(file.getFileName() + " is damaged, so it is not shown: " + broken.getMessage());
+            notices.add(file.getFileName() + " is corrupt, so it is not shown: " + broken.getMessage());
             return null;
         }
     }

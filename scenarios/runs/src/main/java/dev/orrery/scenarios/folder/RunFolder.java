@@ -159,7 +159,7 @@ public final class RunFolder implements AutoCloseable {
             }
             name = aside(number);
             replaced.addAll(List.of(SHRUNK, SHRINKING));
-            notices.add("the shrunk case of another scenario of this name was renamed to " + path.resolve(name));
+            notices.add("the shrunk case of a different scenario with the same name was renamed to " + path.resolve(name));
         } else if (Files.exists(earlier.resolve(SHRINKING))) {
             Files.copy(earlier.resolve(SHRINKING), file(SHRINKING));
         }
@@ -186,7 +186,7 @@ public final class RunFolder implements AutoCloseable {
             Files.createDirectories(path.toAbsolutePath().getParent());
             return new RunFolder(base, scenario, path, Draft.begin(path));
         } catch (IOException failed) {
-            throw FolderException.of("create the folder", path, failed);
+            throw FolderException.of("create the directory", path, failed);
         }
     }
 
@@ -264,7 +264,7 @@ public final class RunFolder implements AutoCloseable {
      */
     public void finish(boolean interrupted) throws FolderException {
         if (interrupted && isWhole(path)) {
-            notices.add("this run was interrupted, so " + path + " still contains the earlier one");
+            notices.add("this run was interrupted, so " + path + " still contains the previous run");
         } else {
             finish();
             link();
@@ -289,7 +289,7 @@ public final class RunFolder implements AutoCloseable {
             draft.exchange(replaced);
             finished = true;
             if (replacesAnother) {
-                notices.add("replaced the run of a scenario of the same name with other values; --set keeps both");
+                notices.add("replaced a run of a different scenario with the same name; use --set to keep both");
             }
         } catch (IOException failed) {
             throw FolderException.of("replace", path, failed);

@@ -110,7 +110,7 @@ public record SavedRun(
         try {
             return ResultJson.DOCUMENT.read(TextFile.read(file));
         } catch (NoSuchFileException e) {
-            throw new RunFolderException(folder + " is not the folder of a run: it has no " + RunFolder.RESULT, e);
+            throw new RunFolderException(folder + " is not a run directory: it has no " + RunFolder.RESULT, e);
         } catch (InvalidDocumentException e) {
             throw new RunFolderException("cannot read " + file + ": " + e.getMessage(), e);
         }

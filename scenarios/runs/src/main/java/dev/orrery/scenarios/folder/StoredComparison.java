@@ -67,7 +67,7 @@ public record StoredComparison(@Nullable Different difference, List<String> comp
             skipped.add(RunFolder.HISTORY + ": the file is missing");
         }
         if (!sameVersion) {
-            skipped.add(RunFolder.RESULT + ": another version wrote it");
+            skipped.add(RunFolder.RESULT + ": written by a different version");
         } else if (stored.outcome().interrupted()) {
             skipped.add(RunFolder.RESULT + ": the run was interrupted");
         } else if (difference == null) {

@@ -21,7 +21,7 @@ public record AnomalyName(String name, String text) {
             String commonName = anomaly.commonName().isEmpty() ? "" : anomaly.commonName() + ". ";
             all.add(new AnomalyName(
                     anomaly.text(),
-                    "an anomaly of transactions: " + commonName + anomaly.description() + "\n\nForbidden by "
+                    "a transaction anomaly: " + commonName + anomaly.description() + "\n\nForbidden by "
                             + anomaly.refuted().stream()
                                     .map(IsolationLevel::name)
                                     .collect(Collectors.joining(", "))

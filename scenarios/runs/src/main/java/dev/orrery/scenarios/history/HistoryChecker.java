@@ -109,7 +109,7 @@ public record HistoryChecker(String model, String description, List<String> leve
         }
         all.add(new HistoryChecker(
                 "unique-ids",
-                "Identifiers of any type, each generated once: generate.",
+                "Identifiers of any type, each generated only once: generate.",
                 List.of(UNIQUE),
                 (level, budget) -> EventualCheck.ofIdentifiers()));
         all.add(new HistoryChecker(
@@ -139,7 +139,8 @@ public record HistoryChecker(String model, String description, List<String> leve
                 UNIQUE,
                 "Each identifier is generated once.",
                 IN_ORDER,
-                "The messages of a log are polled in one order, each once, and no acknowledged one is missing.");
+                "The messages in a log are polled in a single order, each exactly once, and no acknowledged message"
+                        + " is missing.");
     }
 
     private static HistoryCheck transactions(TransactionModel model, String level, SearchBudget budget) {
@@ -186,8 +187,8 @@ public record HistoryChecker(String model, String description, List<String> leve
             case "predicate" ->
                 "Pairs of rows, of which at most one may exist: insert of [pair [id nil]] or [pair [nil id]].";
             case "write-skew" ->
-                "Pairs of accounts, with enough for one of two: withdraw of [pair [amount nil]] or [pair [nil amount]]."
-                        + " The answer is false if there was not enough.";
+                "Pairs of accounts with enough funds for only one of two withdrawals: withdraw of [pair [amount"
+                        + " nil]] or [pair [nil amount]]. The result is false if the funds were insufficient.";
             default -> "Transactions.";
         };
     }

@@ -84,7 +84,7 @@ public record HistoryFile(HistoryFormat format, History history) {
             if (!own.equals(known)) {
                 throw text.error(
                         file.begin(),
-                        "this file is not in the format of the first one, "
+                        "this file does not have the same format as the first file, "
                                 + known.map(HistoryFormat::text).orElse("none"));
             }
         }

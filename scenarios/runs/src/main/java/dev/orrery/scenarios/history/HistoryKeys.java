@@ -50,7 +50,7 @@ public final class HistoryKeys {
                                             .map(HistoryKeys::name)
                                             .collect(Collectors.joining(", "))
                                     + (keys.size() > MAX_NAMED ? " and " + (keys.size() - MAX_NAMED) + " more" : "")
-                            : "several keys are written " + name + ", perhaps a number and a string");
+                            : "several keys match " + name + ", perhaps a number and a string");
         }
         return select(history, named.get(0));
     }

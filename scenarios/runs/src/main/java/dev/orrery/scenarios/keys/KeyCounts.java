@@ -82,7 +82,8 @@ public final class KeyCounts {
                     throw new KeyFileException(
                             batch.get(i).line(),
                             "the file has more than " + Format.count(maxKeys)
-                                    + " distinct keys, which is the limit; use a part of it, such as the lines before this one");
+                                    + " distinct keys, which is the limit; use only part of it, such as the lines"
+                                            + " before this one");
                 }
                 counts.add(numbers[i], batch.get(i));
             }

@@ -37,7 +37,7 @@ public final class KeyReader {
         int invalid = text.indexOf('\uFFFD');
         // The head may end in the middle of a character.
         if (invalid >= 0 && invalid < text.length() - 1) {
-            anomalies.add("the file is not valid UTF-8; keys are hashed with the bytes that the file has");
+            anomalies.add("the file is not valid UTF-8; keys are hashed as raw bytes");
         }
     }
 
@@ -73,7 +73,7 @@ public final class KeyReader {
         if (notText != null) {
             reader.anomalies.add(notText);
         } else if (other != null) {
-            reader.anomalies.add("this looks like " + other + ", but each whole line was taken as a key; " + fix);
+            reader.anomalies.add("this looks like " + other + ", but each whole line was read as a key; " + fix);
         }
         return reader;
     }
@@ -94,7 +94,7 @@ public final class KeyReader {
         } else if (AccessLog.matches(sample)) {
             return "an access log";
         } else if (Delimiter.detect(sample) != null) {
-            return content.size() == 1 ? "a list in one line" : "a table or a log";
+            return content.size() == 1 ? "a list on one line" : "a table or a log";
         }
         boolean quoted = sample.mostly(line -> line.startsWith("\"") && line.endsWith("\""));
         return quoted || (content.size() > 1 && KeyTable.isKeyHeading(content.get(0))) ? "a table" : null;
@@ -125,7 +125,7 @@ public final class KeyReader {
         }
         Delimiter delimiter = Delimiter.detect(sample);
         if (delimiter != null && !hasColumns && sample.content().size() == 1) {
-            throw KeyFileException.needingField(1, "this looks like a list in one line; write one key per line");
+            throw KeyFileException.needingField(1, "this looks like a list on one line; write one key per line");
         }
         return new KeyTable(sample, delimiter == null ? Delimiter.COMMA : delimiter, fields);
     }

@@ -112,7 +112,7 @@ final class KeyStore {
                 }
             }
         } catch (IOException failed) {
-            throw new UncheckedIOException("cannot read the temporary file of keys", failed);
+            throw new UncheckedIOException("cannot read the temporary key file", failed);
         }
         return loaded.flip();
     }

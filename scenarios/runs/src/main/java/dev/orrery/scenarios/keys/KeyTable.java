@@ -178,7 +178,7 @@ final class KeyTable implements KeyFormat {
         }
         if (isLog && line.startsWith("#")) {
             if (line.startsWith(Sample.FIELDS) && !columnsOfLog(line).equals(firstRow)) {
-                throw new KeyFileException(number, "the columns change in this line; split the file here");
+                throw new KeyFileException(number, "the columns change on this line; split the file here");
             }
             return null;
         }
@@ -229,7 +229,7 @@ final class KeyTable implements KeyFormat {
         while (cells == null) {
             String next = rest.next();
             if (next == null || row.length() > KeyReader.MAX_LINE_BYTES) {
-                throw new KeyFileException(start, "a quoted cell starts in this line and is never closed");
+                throw new KeyFileException(start, "a quoted cell starts on this line and is never closed");
             }
             row += "\n" + next;
             cells = next.indexOf('"') < 0 ? null : delimiter.split(row);

@@ -15,13 +15,13 @@ record PlainList(boolean keepsEmptyLines) implements KeyFormat {
             anomalies.add("skipped %s without a key", rest.number());
             return null;
         } else if (line.isEmpty()) {
-            anomalies.add("took the empty key from %s with no text", rest.number());
+            anomalies.add("read the empty key from %s with no text", rest.number());
         } else if (line.indexOf('\r') >= 0) {
-            anomalies.add("kept a carriage return as part of the key in %s, as line endings are mixed", rest.number());
+            anomalies.add("kept a carriage return as part of the key in %s, because line endings are mixed", rest.number());
         } else if (isSpace(line.charAt(0)) || isSpace(line.charAt(line.length() - 1))) {
             anomalies.add("kept leading or trailing whitespace as part of the key in %s", rest.number());
         } else if (line.startsWith("# ")) {
-            anomalies.add("took what looks like a comment as a key in %s", rest.number());
+            anomalies.add("read what looks like a comment as a key in %s", rest.number());
         }
         return new Entry(line, 1, 0);
     }

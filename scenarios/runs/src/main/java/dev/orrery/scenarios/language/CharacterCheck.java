@@ -18,7 +18,7 @@ final class CharacterCheck {
             String line = source.line(number);
             int nul = line.indexOf('\0');
             if (nul >= 0) {
-                String message = "the file contains the character NUL, so it is not text";
+                String message = "the file contains a NUL character, so it is not a text file";
                 problems.add(ProblemCode.NOT_TEXT, number, line.codePointCount(0, nul) + 1, 1, message);
                 return false;
             }
@@ -96,12 +96,12 @@ final class CharacterCheck {
         int[] points = line.codePoints().toArray();
         for (int i = 0; i < points.length && !line.isBlank(); i++) {
             if (points[i] == '\t') {
-                problems.add(ProblemCode.TAB, number, i + 1, 1, "a tab cannot indent a line: use spaces");
+                problems.add(ProblemCode.TAB, number, i + 1, 1, "tabs are not allowed in indentation: use spaces");
                 return false;
             }
             if (isNoBreakSpace(points[i])) {
                 String message = String.format(
-                        Locale.ROOT, "a no-break space (U+%04X) cannot indent a line: use spaces", points[i]);
+                        Locale.ROOT, "a no-break space (U+%04X) is not allowed in indentation: use spaces", points[i]);
                 problems.add(ProblemCode.SYNTAX, number, i + 1, 1, message);
                 return false;
             }
@@ -121,7 +121,7 @@ final class CharacterCheck {
         for (int number = 1; number <= source.lines().size(); number++) {
             String line = source.line(number).stripTrailing();
             if (line.startsWith("%")) {
-                String message = "a directive is not allowed, a scenario is always YAML 1.2";
+                String message = "YAML directives are not allowed: a scenario is always YAML 1.2";
                 problems.add(ProblemCode.DIRECTIVE, number, 1, line.codePointCount(0, line.length()), message);
             } else if (!line.isEmpty() && !line.stripLeading().startsWith("#")) {
                 return;

@@ -47,7 +47,7 @@ public record Overrides(List<String> arguments) {
         for (String argument : arguments) {
             if (!ARGUMENT.matcher(argument).matches()) {
                 throw new IllegalArgumentException(Problem.quoted(argument)
-                        + " is not a key and a value: write, for example, system.nodes=3 or faults.0.for=2s");
+                        + " is not of the form KEY=VALUE: write, for example, system.nodes=3 or faults.0.for=2s");
             }
         }
     }
@@ -174,7 +174,7 @@ public record Overrides(List<String> arguments) {
             report(
                     depth,
                     Problem.quoted(keyBefore(depth)) + " is " + Problem.quoted(found.text())
-                            + ", which has no keys: set all of it, for example to {"
+                            + ", which has no keys: set the whole value, for example to {"
                             + path.get(depth).text()
                             + ": …}",
                     Optional.empty());
@@ -227,8 +227,8 @@ public record Overrides(List<String> arguments) {
                 }
             } else {
                 String list = Problem.quoted(keyBefore(depth)) + " is a list with " + size
-                        + (size == 1 ? " element" : " elements") + ", counted from 0";
-                report(depth, list + (isLast ? "; the key " + size + " adds one" : ""), Optional.empty());
+                        + (size == 1 ? " element" : " elements") + ", indexed from 0";
+                report(depth, list + (isLast ? "; use index " + size + " to append one" : ""), Optional.empty());
             }
             return new Sequence(items, sequence.line(), sequence.column(), sequence.length());
         }

@@ -13,437 +13,447 @@ public enum ProblemCode {
     EMPTY(1, "the file is empty", """
             The file is empty, or contains only comments.
 
-            Why: an empty file is most likely the wrong one, or was truncated.
+            Why: an empty file is most likely the wrong file, or was truncated.
 
-            Cure: write the scenario, or name the file that contains it."""),
+            Fix: write the scenario, or specify the file that contains it."""),
     TOO_LARGE(2, "the file is too large", """
             The file is larger than 1 MiB (1048576 bytes).
 
-            Why: a scenario is written by hand and is some hundred lines long. A file of that size is most likely a
-            trace or another result that was named by mistake.
+            Why: a scenario is written by hand and is at most a few hundred lines long. A file this large is most likely
+            a trace or another result that was passed by mistake.
 
-            Cure: name the scenario's file."""),
-    NOT_TEXT(3, "the file is not text in UTF-8", """
-            The file contains bytes that are not UTF-8, or the character NUL, which no text contains.
+            Fix: specify the scenario file."""),
+    NOT_TEXT(3, "the file is not UTF-8 text", """
+            The file contains invalid UTF-8 or a NUL character.
 
-            Why: guessing an encoding would make one file mean different things on different machines. UTF-16 is read
-            where the file begins with a byte order mark.
+            Why: if Orrery guessed the encoding, the same file could mean different things on different machines. UTF-16
+            is accepted if the file starts with a byte order mark.
 
-            Cure: save the file as UTF-8, or name the scenario's file if this one is an archive or a picture."""),
+            Fix: save the file as UTF-8. If it is an archive or an image, specify the scenario file instead."""),
     CONTROL_CHARACTER(4, "a control character", """
-            The file contains a character that YAML does not allow: a control character other than the end of a line, or
-            a byte order mark that is not at the very beginning.
+            The file contains a character that YAML does not allow: a control character other than a line break, or a
+            byte order mark that is not at the start of the file.
 
-            Why: such a character is invisible, so the file differs from what you see.
+            Why: these characters are invisible, so the file differs from what you see.
 
-            Cure: delete the character. In double quotes it can be written as an escape: "\\u0007"."""),
-    TAB(5, "a tab in an indentation", """
+            Fix: delete the character. Inside double quotes, you can write it as an escape sequence: "\\u0007"."""),
+    TAB(5, "a tab in the indentation", """
             A line is indented with a tab.
 
-            Why: in YAML, the indentation determines the structure, and programs differ in how far a tab indents. Tabs
-            are allowed elsewhere, and also at the beginning of lines in JSON form, where indentation has no meaning.
+            Why: in YAML, indentation determines the structure, and programs disagree on the width of a tab. Tabs are
+            allowed elsewhere, including at the start of lines in JSON syntax, where indentation has no meaning.
 
-            Cure: use spaces; most editors can insert spaces for the tab key."""),
-    SYNTAX(6, "this is not YAML", """
-            The file breaks the rules of YAML at this place. Nothing after it was checked.
+            Fix: use spaces. Most editors can insert spaces when you press the tab key."""),
+    SYNTAX(6, "invalid YAML", """
+            The file has a YAML syntax error at this position. The rest of the file was not checked.
 
-            Why: the usual reasons are a bracket or a quote that is not closed (the message then says where it was
-            opened), a line that is indented unlike its neighbours, a colon without a space after it, and a text that
-            contains ': ' or begins with one of @ ` % & * ! | > { [ and is not in quotes.
+            Why: common causes are an unclosed bracket or quote (the message then shows where it was opened),
+            inconsistent indentation, a colon without a space after it, and an unquoted string that contains ': ' or
+            starts with one of @ ` % & * ! | > { [.
 
-            Cure: look at the marked place and at the line before it."""),
+            Fix: check the marked position and the line before it."""),
     TOO_DEEP(7, "nested too deeply", """
             Mappings and sequences are nested more than 64 levels deep.
 
-            Why: a scenario is nearly flat, so this is a mistake, or a file made to exhaust the parser.
+            Why: a scenario has only a few levels, so this is a mistake, or a file designed to exhaust the parser.
 
-            Cure: remove brackets or indentation."""),
+            Fix: remove the extra brackets or indentation."""),
     SEVERAL_DOCUMENTS(8, "more than one document", """
-            The file contains several YAML documents, separated by a line '---'.
+            The file contains several YAML documents, separated by a '---' line.
 
-            Why: a file is one scenario. A reader that takes only the first document silently drops the others.
+            Why: a file holds one scenario. Reading only the first document would silently drop the others.
 
-            Cure: write each document into a file of its own."""),
+            Fix: put each document in a separate file."""),
     DIRECTIVE(9, "a directive", """
-            The file begins with a YAML directive: %YAML or %TAG.
+            The file starts with a YAML directive: %YAML or %TAG.
 
             Why: a scenario is always YAML 1.2 and has no tags, so a directive that asks for anything else would be
             ignored.
 
-            Cure: delete the line."""),
+            Fix: delete the line."""),
     ANCHOR(10, "an anchor", """
-            A value is given a name with &name, so that it can be repeated elsewhere.
+            A value has an anchor (&name), so that it can be reused elsewhere.
 
-            Why: a scenario has each value at its place. Repeated values make the place of an error unclear, and a few
-            lines of them can stand for billions of values.
+            Why: in a scenario, each value is written where it is used. Reused values make error locations ambiguous,
+            and a few lines can expand to billions of values.
 
-            Cure: delete the anchor and write the value out wherever it is needed. If a text begins with &, put it in
+            Fix: delete the anchor and write the value wherever you need it. If a string starts with &, put it in
             quotes."""),
     ALIAS(11, "an alias", """
-            A value is repeated with *name.
+            A value is reused with an alias (*name).
 
-            Why: a scenario has each value at its place. Some YAML parsers read an alias as plain text, which is then a
-            wrong value without an error.
+            Why: in a scenario, each value is written where it is used. Some YAML parsers read an alias as a plain
+            string, which silently produces a wrong value.
 
-            Cure: write the value out. If a text begins with *, put it in quotes."""),
+            Fix: replace the alias with the value. If a string starts with *, put it in quotes."""),
     MERGE_KEY(12, "a merge key", """
-            A mapping includes the keys of another one with <<.
+            A mapping includes the keys of another mapping with <<.
 
-            Why: merging belongs to YAML 1.1 and is not part of YAML 1.2. A scenario has each value at its place.
+            Why: merge keys belong to YAML 1.1 and are not part of YAML 1.2. In a scenario, each value is written where
+            it is used.
 
-            Cure: write the keys out."""),
+            Fix: write the keys explicitly."""),
     TAG(13, "a tag", """
-            A value is given a type with !tag or !!type.
+            A value has a type tag: !tag or !!type.
 
-            Why: the key decides what its value means, so a tag could only agree or contradict.
+            Why: the key determines the type of its value, so a tag is either redundant or wrong.
 
-            Cure: delete the tag. If a text begins with !, put it in quotes."""),
+            Fix: delete the tag. If a string starts with !, put it in quotes."""),
     UNKNOWN_KEY(14, "an unknown key", """
-            A key is unknown in its mapping.
+            A mapping contains a key that it does not support.
 
-            Why: if unknown keys were ignored, a run would silently test less than its file seems to ask for. So each of
-            them is an error.
+            Why: if unknown keys were ignored, a run would silently test less than the file appears to specify.
 
-            Cure: correct the spelling, or move the key to the mapping that it belongs to."""),
-    DUPLICATE_KEY(15, "a key is given twice", """
+            Fix: correct the spelling, or move the key to the mapping that it belongs to."""),
+    DUPLICATE_KEY(15, "a duplicate key", """
             A mapping contains the same key twice.
 
-            Why: only one of the values could apply, and YAML parsers differ in which.
+            Why: only one of the values can apply, and YAML parsers disagree on which one.
 
-            Cure: delete one of them."""),
-    KEY_NOT_TEXT(16, "a key that is not a text", """
-            A key is itself a mapping or a sequence. Nothing after it was checked.
+            Fix: delete one of them."""),
+    KEY_NOT_TEXT(16, "a key that is not a string", """
+            A key is itself a mapping or a sequence. The rest of the file was not checked.
 
-            Why: YAML allows it, but every key of a scenario is a plain word. Most often a bracket or a brace was meant
-            to be part of a text.
+            Why: YAML allows this, but every key in a scenario is a plain word. Usually a bracket or a brace was meant
+            to be part of a string.
 
-            Cure: write a word, or put the text in quotes."""),
-    WRONG_KIND(17, "a text where a mapping or a list belongs, or the other way round", """
-            A value is of another kind than its key takes: a text, a list and a mapping are three different things, and
-            a key with nothing after its colon has no value.
+            Fix: use a plain word, or put the string in quotes."""),
+    WRONG_KIND(17, "a value of the wrong type", """
+            A value does not have the type that its key expects. Strings, lists and mappings are different types, and a
+            key with nothing after its colon has no value.
 
-            Why: guessing what was meant would make a run do something that its file does not say.
+            Why: guessing what you meant could make a run do something that the file does not specify.
 
-            Cure: write what the message expects. A list is written [a, b], a mapping {key: value}, and both can be
-            written in lines of their own."""),
+            Fix: use the type shown in the message. Write a list as [a, b] and a mapping as {key: value}, or spread
+            either over several lines."""),
     MISSING_KEY(18, "a key is missing", """
-            A mapping lacks a required key.
+            A required key is missing from a mapping.
 
-            Why: no value is right for every scenario, so there is no default.
+            Why: no single value suits every scenario, so the key has no default.
 
-            Cure: add the key. `orrery explain KEY` shows how it is written."""),
+            Fix: add the key. `orrery explain KEY` shows its syntax."""),
     NOT_A_DURATION(19, "not a duration", """
             A value is not a duration, or is out of range.
 
-            Why: a duration is a number and its unit: ns, us, ms, s, m or h. A number alone could be seconds to one
-            reader and milliseconds to another. It is never negative, and at most 292 years, the longest time that 64
-            bits can count in nanoseconds.
+            Why: a duration is a number with a unit: ns, us, ms, s, m or h. A bare number could mean seconds or
+            milliseconds. A duration is never negative, and is at most 292 years, the limit of a 64-bit nanosecond
+            count.
 
-            Cure: write, for example, 250us, 1.5s or 2h."""),
-    NOT_A_NUMBER(20, "not a number, or out of its range", """
-            A value is not a whole number, or lies outside the range that the message names.
+            Fix: write, for example, 250us, 1.5s or 2h."""),
+    NOT_A_NUMBER(20, "not a number, or out of range", """
+            A value is not an integer, or is outside the range shown in the message.
 
-            Why: the limits keep a run within the memory and the time of an ordinary machine; a number beyond them is
-            most likely a typing error.
+            Why: the limits keep a run's memory use and run time within reach of a typical machine. A number outside
+            them is most likely a typo.
 
-            Cure: write a number within the range, in digits alone."""),
+            Fix: write an integer within the range, using only digits."""),
     NOT_A_PERCENTAGE(21, "not a percentage", """
             A value is not a percentage from 0% to 100%.
 
-            Why: 0.5 could mean one half or half a percent, so the sign is required.
+            Why: 0.5 could mean one half or half a percent, so the % sign is required.
 
-            Cure: write, for example, 0.1% or 50%."""),
+            Fix: write, for example, 0.1% or 50%."""),
     NOT_A_RATE(22, "not a rate", """
             A value is not a rate greater than 0.
 
-            Why: a rate is a whole number from 1 on, a slash and a unit of time: ns, us, ms, s, m or h.
+            Why: a rate is a positive integer, a slash and a time unit: ns, us, ms, s, m or h.
 
-            Cure: write, for example, 200/s or 30/m."""),
+            Fix: write, for example, 200/s or 30/m."""),
     NOT_A_SIZE(23, "not a size", """
-            A value is not a number of bytes.
+            A value is not a size in bytes.
 
-            Why: a size is a whole number and its unit: B, KiB, MiB, GiB, or kB, MB, GB for powers of ten. A number
-            alone does not say which.
+            Why: a size is an integer with a unit: B, KiB, MiB or GiB, or kB, MB or GB for powers of ten. A bare number
+            is ambiguous.
 
-            Cure: write, for example, 512B, 64KiB or 1GiB."""),
+            Fix: write, for example, 512B, 64KiB or 1GiB."""),
     NOT_A_RANGE(24, "not a range of durations", """
             A value is neither a duration nor a range of durations.
 
-            Why: a range is two durations with two dots between them, the shorter one first. Each time that a duration
-            is needed, it is drawn from the range.
+            Why: a range is two durations separated by two dots, with the shorter one first. Each time a duration is
+            needed, it is chosen at random from the range.
 
-            Cure: write, for example, 150ms..300ms, or 2s for a constant."""),
+            Fix: write, for example, 150ms..300ms, or 2s for a constant."""),
     NOT_A_DISTRIBUTION(25, "not a distribution", """
-            The numbers of a distribution do not fit together, such as a 99th percentile below the median.
+            The parameters of a distribution are inconsistent. For example, the 99th percentile is below the median.
 
-            Why: no values could be drawn from it.
+            Why: no values can be sampled from such a distribution.
 
-            Cure: see the reference page for what each distribution takes."""),
+            Fix: see the scenario reference for the parameters of each distribution."""),
     NOT_A_SEED(26, "not a seed", """
             A value is not a seed, or needs more than 64 bits.
 
-            Why: a seed is a number from 0 to 18446744073709551615, decimal or as 0x and up to 16 digits.
+            Why: a seed is an integer from 0 to 18446744073709551615, written in decimal or as 0x followed by up to 16
+            hexadecimal digits.
 
-            Cure: write, for example, 42 or 0x2A."""),
-    UNKNOWN_WORD(27, "a word that is not allowed here", """
-            A value is not one of the words that its key allows.
+            Fix: write, for example, 42 or 0x2A."""),
+    UNKNOWN_WORD(27, "a value that is not allowed here", """
+            A value is not one of the choices that its key allows.
 
-            Why: a value without a meaning cannot be applied.
+            Why: Orrery cannot apply a value that it does not know.
 
-            Cure: choose one of the words that the message names; the reference page explains each of them."""),
+            Fix: use one of the values listed in the message. The scenario reference explains each of them."""),
     NOT_A_FLAG(28, "neither true nor false", """
             A value is not true or false.
 
             Why: yes, on and 1 mean true to some YAML parsers, but not to others.
 
-            Cure: write true or false."""),
-    NOT_A_NAME(29, "not a name", """
-            A name is empty, too long, or contains a character that names may not have.
+            Fix: write true or false."""),
+    NOT_A_NAME(29, "an invalid name", """
+            A name is empty, is too long, or contains a character that is not allowed.
 
-            Why: names become folders, columns and arguments of commands, so they are made of lower-case letters, digits
-            and hyphens, and begin with a letter.
+            Why: names are used for directories, columns and command-line arguments, so they consist of lower-case
+            letters, digits and hyphens, and start with a letter.
 
-            Cure: write, for example, raft-leader-isolated."""),
+            Fix: write, for example, raft-leader-isolated."""),
     UNKNOWN_SYSTEM(30, "an unknown system", """
-            No system has the name that 'system' gives.
+            The name in 'system' is not a known system.
 
-            Why: a system is found on the program's class path; this name was not found there.
+            Why: Orrery looks for systems on the class path, and did not find this name there.
 
-            Cure: `orrery list systems` shows the names. Your own system is found when its jar is on the class path and
-            names it in META-INF/services/dev.orrery.sim.system.SystemProvider."""),
+            Fix: run `orrery list systems` to see the names. To use your own system, put its jar on the class path and
+            list its provider in META-INF/services/dev.orrery.sim.system.SystemProvider."""),
     UNKNOWN_NODE(31, "an unknown node", """
-            The scenario has no node of that name.
+            The scenario has no node with this name.
 
-            Why: the servers are those of 'system.nodes', n1, n2 and so on if it is a number; the clients are c1, c2 and
-            so on, as many as 'workload.clients' says.
+            Why: 'system.nodes' defines the servers, which are named n1, n2 and so on if it is a number. The clients are
+            named c1, c2 and so on, up to 'workload.clients'.
 
-            Cure: correct the name, or the number of nodes."""),
+            Fix: correct the name or the number of nodes."""),
     UNKNOWN_ZONE(32, "an unknown zone", """
-            No node is in the zone of that name.
+            No node is in a zone with this name.
 
-            Why: a server's zone is given in 'system.nodes', a client's in 'workload'; a fault in a zone without nodes
-            would have no effect. Clients may be in a zone without servers if a distance or a partition names it.
+            Why: a fault in a zone without nodes would have no effect. You set the servers' zones in 'system.nodes' and
+            the clients' zones in 'workload'. Clients can be in a zone without servers if a distance or a partition
+            refers to that zone.
 
-            Cure: correct the name, or put nodes into the zone: nodes: [{name: n1, zone: a}, {name: n2, zone: b}]."""),
+            Fix: correct the name, or put nodes in the zone: nodes: [{name: n1, zone: a}, {name: n2, zone: b}]."""),
     UNKNOWN_ROLE(33, "an unknown role", """
-            The system's nodes have no role of that name.
+            The system has no role with this name.
 
-            Why: each system defines its roles; a fault that targets another one would never happen.
+            Why: each system defines its own roles. A fault that targets any other role would never fire.
 
-            Cure: `orrery list systems` shows the roles of each system."""),
+            Fix: run `orrery list systems` to see the roles of each system."""),
     UNKNOWN_EVENT(34, "an unknown event", """
-            The system has no event of that name, or the event has no such field.
+            The system has no event with this name, or the event has no such field.
 
-            Why: a trigger or a goal on such an event would wait forever.
+            Why: a trigger or a goal would wait forever for this event.
 
-            Cure: `orrery list systems` shows the events of each system."""),
+            Fix: run `orrery list systems` to see the events of each system."""),
     UNKNOWN_OPERATION(35, "an unknown operation", """
-            The workload has no operation of that name, or the system does not support it.
+            The workload has no operation with this name, or the system does not support it.
 
-            Why: the operations are those that both the workload and the system support; all others would fail.
+            Why: an operation would fail unless both the workload and the system support it.
 
-            Cure: use one of those that the message names, or another workload."""),
+            Fix: use one of the operations listed in the message, or choose another workload."""),
     UNKNOWN_WORKLOAD(36, "an unknown workload", """
-            No workload has the name that 'workload' gives.
+            The name in 'workload' is not a known workload.
 
-            Why: a workload is found on the program's class path; this name was not found there.
+            Why: Orrery looks for workloads on the class path, and did not find this name there.
 
-            Cure: `orrery list workloads` shows the names. Your own workload is found when its jar is on the class path
-            and names it in META-INF/services/dev.orrery.sim.workload.WorkloadProvider."""),
+            Fix: run `orrery list workloads` to see the names. To use your own workload, put its jar on the class path
+            and list its provider in META-INF/services/dev.orrery.sim.workload.WorkloadProvider."""),
     UNKNOWN_CHECK(37, "an unknown check", """
-            No check that fits this system and this workload has that name.
+            No check with this name applies to this system and workload.
 
-            Why: a check belongs to a system, to a workload, or to a CheckProvider on the class path. One that belongs
-            to another system has nothing to check here.
+            Why: a check belongs to a system, a workload, or a CheckProvider on the class path. Another system's check
+            has nothing to verify here.
 
-            Cure: `orrery list checks` shows the names and their owners."""),
+            Fix: run `orrery list checks` to see the checks and what they belong to."""),
     UNKNOWN_OPTION(38, "an unknown option", """
-            The system, or the workload, has no option of that name.
+            The system or the workload has no option with this name.
 
-            Why: if unknown options were ignored, a run would silently test less than its file seems to ask for.
+            Why: if unknown options were ignored, a run would silently test less than the file appears to specify.
 
-            Cure: `orrery list systems` and `orrery list workloads` show the options of each."""),
+            Fix: run `orrery list systems` or `orrery list workloads` to see the options."""),
     UNKNOWN_FAULT(39, "an unknown fault", """
-            An entry of 'faults' has a key that is neither a fault nor one of at, every, when and for.
+            An entry in 'faults' has a key that is neither a fault type nor one of at, every, when and for.
 
-            Why: each entry has one key for the fault, and one for the time at which it begins.
+            Why: each entry has one key for the fault type, and one key for when the fault starts.
 
-            Cure: `orrery list faults` shows all faults."""),
-    GIVEN_TWICE(40, "the same thing is given twice", """
-            A list, or several lists together, contain the same name twice.
+            Fix: run `orrery list faults` to see all fault types."""),
+    GIVEN_TWICE(40, "a duplicate name", """
+            The same name appears twice in a list, or in several related lists.
 
-            Why: each name must be unique, and a node cannot be in two groups at once.
+            Why: each name must be unique, and a node cannot be in two groups simultaneously.
 
-            Cure: delete one of them."""),
+            Fix: delete one of them."""),
     LIST_TOO_SHORT(41, "a list with too few entries", """
-            A list is empty, or has fewer entries than it needs.
+            A list is empty, or has too few entries.
 
-            Why: an empty list could mean nothing or everything.
+            Why: an empty list could mean either nothing or everything.
 
-            Cure: add the missing entries, or leave the key out."""),
-    EXCLUDE_EACH_OTHER(42, "two keys that exclude each other", """
-            A mapping has two keys of which only one can apply.
+            Fix: add the missing entries, or omit the key."""),
+    EXCLUDE_EACH_OTHER(42, "mutually exclusive keys", """
+            A mapping has two keys that cannot be used together.
 
-            Why: for example, 'at' means once and 'every' means repeatedly, and a closed loop has no rate.
+            Why: the keys contradict each other. For example, 'at' means once and 'every' means repeatedly, and a closed
+            loop has no rate.
 
-            Cure: delete one of them, or make two entries."""),
-    NEEDS_ANOTHER_KEY(43, "a key that needs another one, or has no effect as it stands", """
-            A key has an effect only together with another key, or only with another value of it.
+            Fix: delete one of the keys, or split the entry in two."""),
+    NEEDS_ANOTHER_KEY(43, "a key that requires another key, or has no effect", """
+            A key only has an effect together with another key, or with a different value of that key.
 
-            Why: if keys without an effect were ignored, a run would silently test less than its file seems to ask for.
+            Why: if keys without an effect were ignored, a run would silently test less than the file appears to
+            specify.
 
-            Cure: add the other key, or delete this one."""),
+            Fix: add the other key, or delete this one."""),
     TOO_LATE(44, "after the end of the run", """
-            Something is planned for a time after the end of the run.
+            Something is scheduled after the end of the run.
 
-            Why: it would never happen, and the run would seem to have passed the test.
+            Why: it would never happen, and the run would appear to have passed the test.
 
-            Cure: make 'duration' longer, or plan it earlier."""),
-    CUTS_OFF_NO_NODE(45, "a partition without an effect", """
-            A partition cuts off no node: there is only one group, or only one node.
+            Fix: increase 'duration', or schedule it earlier."""),
+    CUTS_OFF_NO_NODE(45, "a partition that has no effect", """
+            A partition does not separate any nodes, because there is only one group or only one node.
 
             Why: a partition needs two sides, so the fault would have no effect.
 
-            Cure: name two groups, or use more nodes."""),
+            Fix: specify two groups, or use more nodes."""),
     EXPECT_NO_CHECK(46, "the check that is expected to fail does not run", """
-            The value of 'expect' is neither 'pass' nor one of the checks of this run.
+            The value of 'expect' is neither 'pass' nor one of this run's checks.
 
             Why: a check that does not run cannot fail, so the run could never end as expected.
 
-            Cure: add the check to 'checks', or correct the name."""),
+            Fix: add the check to 'checks', or correct the name."""),
     NOT_A_THRESHOLD(47, "not a threshold", """
-            A threshold is not a comparison and a limit, its limit has the wrong unit, or its key is not a measure.
+            A threshold is not a comparison with a limit, its limit has the wrong unit, or its key is not a metric.
 
-            Why: a threshold is one of < <= > >= and a limit in the unit of what is measured, in quotes, as > has a
-            meaning of its own in YAML: "< 500ms".
+            Why: a threshold is one of < <= > >= followed by a limit in the metric's unit, for example "< 500ms". It
+            needs quotes because > has a special meaning in YAML.
 
-            Cure: see the reference page for the measures and their units."""),
-    WRONG_OPTION(48, "an option with a wrong value", """
-            The value of an option of the system or the workload is not of the form that the option takes.
+            Fix: see the scenario reference for the metrics and their units."""),
+    WRONG_OPTION(48, "an invalid option value", """
+            An option of the system or the workload has an invalid value.
 
-            Why: the message says what is wrong with it.
+            Why: each option accepts only certain values. The message explains what is wrong with this one.
 
-            Cure: `orrery list systems` and `orrery list workloads` show the options, their forms and their defaults."""),
+            Fix: run `orrery list systems` or `orrery list workloads` to see the options, their types and their
+            defaults."""),
     NOT_SERVED(49, "a workload that the system does not support", """
             The workload has an operation that the system does not support.
 
-            Why: all such operations would fail, and the run would test nothing.
+            Why: every such operation would fail, and the run would test nothing.
 
-            Cure: choose another workload; `orrery list systems` and `orrery list workloads` show the operations of both. The
-            workload for a store that can return several values for one key is mv-register."""),
+            Fix: choose another workload. `orrery list systems` and `orrery list workloads` show the operations of each.
+            For a store that can return several values for one key, use mv-register."""),
     NOT_A_COMPARISON(50, "not a comparison", """
-            A trigger's condition is not a comparison and a whole number.
+            A trigger's condition is not a valid comparison with an integer.
 
-            Why: a condition is a whole number, or one of == != < <= > >= and a whole number, in quotes, as > has a
-            meaning of its own in YAML: {term: ">= 2"}.
+            Why: a condition is an integer, or one of == != < <= > >= followed by an integer, for example {term: ">=
+            2"}. A comparison needs quotes because > has a special meaning in YAML.
 
-            Cure: write the condition in this form."""),
-    HITS_NO_NODE(51, "a fault that can hit no node", """
-            A fault needs more nodes than there are, or targets nodes that it cannot hit.
+            Fix: write the condition in this form."""),
+    HITS_NO_NODE(51, "a fault that cannot affect any node", """
+            A fault needs more nodes than the scenario has, or targets nodes that it cannot affect.
 
-            Why: it would have no effect, and the run would seem to have passed the test.
+            Why: the fault would have no effect, and the run would appear to have passed the test.
 
-            Cure: name existing servers, or fewer of them."""),
+            Fix: specify existing servers, or fewer servers."""),
 
     UNKNOWN_STUDY(52, "an unknown study", """
-            No study has the name that 'study' gives.
+            The name in 'study' is not a known study.
 
-            Why: a study is found on the program's class path; this name was not found there.
+            Why: Orrery looks for studies on the class path, and did not find this name there.
 
-            Cure: `orrery list studies` shows the names. Your own study is found when its jar is on the class path and
-            names it in META-INF/services/dev.orrery.scenarios.study.StudyProvider."""),
-    WRONG_ARGUMENT(53, "an operation with a wrong argument", """
-            The key or the value of a planned operation is not what the operation takes.
+            Fix: run `orrery list studies` to see the names. To use your own study, put its jar on the class path and
+            list its provider in META-INF/services/dev.orrery.scenarios.study.StudyProvider."""),
+    WRONG_ARGUMENT(53, "an operation with an invalid argument", """
+            The key or the value of a planned operation is not valid for that operation.
 
-            Why: the system or a check could not use it. Where checks tell writes apart by their values, the load writes
-            numbers, and planned operations write texts.
+            Why: the system or a check could not use it. If checks identify writes by their values, the generated load
+            writes numbers, and planned operations write strings.
 
-            Cure: write an argument like that in the message. `orrery list workloads` shows an example of each operation."""),
+            Fix: follow the example in the message. `orrery list workloads` shows an example of each operation."""),
     UNKNOWN_PROFILE(54, "an unknown profile", """
-            No product, place or disk has the name that 'like' or 'profile' gives.
+            The name in 'like' or 'profile' is not a known product, environment or disk.
 
-            Why: a profile has the documented or measured figures of one version or place, so no other can stand in for it.
+            Why: a profile contains the documented or measured values for one version or environment, so no other
+            profile can replace it.
 
-            Cure: `orrery list profiles` shows the names. Or name the system, and write its options yourself."""),
+            Fix: run `orrery list profiles` to see the names. Alternatively, specify the system and set its options
+            yourself."""),
     UNUSABLE_FILE(55, "a data file that cannot be used", """
-            A ping matrix, a histogram file or a key file is missing, has an error, or is ambiguous.
+            A ping matrix, a histogram file or a key file is missing, invalid or ambiguous.
 
-            Why: a guess about your measurements would make every result of the run wrong.
+            Why: a wrong guess about your measurements would invalidate every result of the run.
 
-            Cure: the message gives the line in the data file, or the key to add. Paths are relative to the scenario file."""),
-    OVERLAPS_ITSELF(1, "a fault that is still active when it begins again", """
-            A fault is repeated, and lasts as long as its period or longer.
+            Fix: the message shows the line in the data file, or the key to add. Paths are relative to the scenario
+            file."""),
+    OVERLAPS_ITSELF(1, "a fault that is still active when it starts again", """
+            A periodic fault lasts at least as long as its period.
 
-            What happens: it begins again while it is active, so it never ends. If that is intended, a single fault with
-            a longer 'for' is clearer.""", true),
-    NOTHING_AFTER_HEAL(2, "no time left after the heal", """
-            The run ends earlier after the heal than 'converge-within' allows the system to make progress.
+            What happens: the fault starts again while it is still active, so it never ends. If you intend that, a
+            single fault with a longer 'for' is clearer.""", true),
+    NOTHING_AFTER_HEAL(2, "too little time after the heal", """
+            The time from the heal to the end of the run is shorter than 'converge-within'.
 
-            What happens: progress is checked over the shorter time that is left.""", true),
-    NO_QUORUM(3, "fewer than a quorum may be left", """
-            The faults planned at fixed times can take down half of the servers or more at once.
+            What happens: progress is checked over the shorter time that remains.""", true),
+    NO_QUORUM(3, "the quorum may be lost", """
+            The faults scheduled at fixed times can take down half of the servers or more simultaneously.
 
-            What happens: the run continues. A system that needs a majority is unavailable meanwhile, which may be what
-            the scenario is meant to show.""", true),
+            What happens: the run continues. A system that needs a majority is unavailable during that time, which may
+            be what you want to show.""", true),
     NOTHING_CHECKED(4, "nothing is checked", """
-            The scenario names no check, and neither the system nor the workload has one of its own.
+            The scenario lists no checks, and neither the system nor the workload has a default check.
 
             What happens: the run continues, and its verdict is inconclusive.""", true),
-    LASTS_TO_THE_END(5, "a fault without an end", """
-            A fault has no 'for', and the run does not heal.
+    LASTS_TO_THE_END(5, "a fault that never ends", """
+            A fault has no 'for', and the scenario has no heal.
 
-            What happens: it lasts to the end of the run. Limit it with 'for', or add 'heal'.""", true),
-    NEVER_BEGINS(6, "a stage of the load after the end of the run", """
-            The stages before it last as long as the run, or longer.
+            What happens: the fault lasts until the end of the run. Limit it with 'for', or add 'heal'.""", true),
+    NEVER_BEGINS(6, "a load stage that starts after the end of the run", """
+            The earlier stages last at least as long as the run.
 
-            What happens: its rate is never used. Make 'duration' longer, or the stages shorter.""", true),
+            What happens: this stage's rate is never used. Increase 'duration', or shorten the stages.""", true),
     ODD_OPTIONS(7, "an unusual combination of options", """
-            Each option is in its range, but their combination is unlikely to be intended; the message says why.
+            Each option is valid, but the combination is probably unintended. The message explains why.
 
-            What happens: the run uses them as they are. If that is what you want to test, ignore the warning.""", true),
-    CUT_TEXT(8, "a text that ends at a number sign", """
-            A description without quotes contains a word that begins with #.
+            What happens: the run uses the options unchanged. If that is what you want to test, ignore the warning.""", true),
+    CUT_TEXT(8, "a string that is truncated at a #", """
+            An unquoted description contains a word that starts with #.
 
-            What happens: to YAML that is a comment, so that "Ticket #123" is read as "Ticket". Put the text in quotes
-            if the rest belongs to it, or a space after the sign if it is a comment.""", true),
-    CLIENTS_STAY_CONNECTED(9, "a partition that does not cut off the clients of its zone", """
+            What happens: YAML treats the rest of the line as a comment, so "Ticket #123" is read as "Ticket". Put the
+            string in quotes if the rest belongs to it, or add a space after the # if it is a comment.""", true),
+    CLIENTS_STAY_CONNECTED(9, "a partition that does not isolate the clients in its zone", """
             The scenario has clients in zones, and a partition isolates the servers of a zone.
 
-            What happens: each of these servers loses its links to all other servers, also to those in its zone, but clients
-            reach it as before. To cut off the zone as a whole, with its clients, write shape: zone.""", true),
-    CLOCKS_EXCEED_BOUND(10, "clocks that are wrong by more than the system allows", """
-            What the system promises depends on a bound on the errors of clocks, and the scenario exceeds it.
+            What happens: each of these servers loses its links to all other servers, including servers in the same
+            zone, but clients can still reach it. To isolate the whole zone together with its clients, write shape:
+            zone.""", true),
+    CLOCKS_EXCEED_BOUND(10, "clock errors that exceed the system's bound", """
+            The system's guarantees depend on a bound on clock error, and the scenario exceeds that bound.
 
-            What happens: the run is checked as usual, but a violation is no bug of the system. Raise its option clock-bound, or
-            make the errors of clocks smaller. If you want to see what happens beyond the bound, ignore the warning.""", true),
-    HIDDEN_FAULT(11, "a fault that the system hides", """
-            A fault slows down the disk of one server, and the system, as it is configured, does not wait for it.
+            What happens: the run is checked as usual, but a violation does not indicate a bug in the system. Increase
+            the clock-bound option, or reduce the clock errors. To see what happens beyond the bound, ignore the
+            warning.""", true),
+    HIDDEN_FAULT(11, "a fault that the system masks", """
+            A fault slows down one server's disk, but the system, as configured, does not wait for that disk.
 
-            What happens: clients notice nothing. Other products do wait: etcd's leader handles no request while its own disk
-            syncs. The message says which options behave like that. If you want the system as it is, write the option with its
-            present value, and the warning disappears.""", true),
+            What happens: clients are not affected. Other products do wait. For example, etcd's leader handles no
+            requests while its own disk syncs. The message shows which options reproduce that behaviour. To keep the
+            current behaviour and silence the warning, set the option explicitly to its current value.""", true),
     MISSING_DISTANCE(12, "a pair of zones without a distance", """
             The scenario has distances between zones, but not for every pair of zones that exchange messages.
 
-            What happens: messages between these zones take network.latency, so they may be much faster than in reality. Add the
-            pair to 'distances' or to the ping matrix.""", true),
+            What happens: messages between these zones use network.latency, so they may be much faster than in reality.
+            Add the pair to 'distances' or to the ping matrix.""", true),
     UNUSED_DISTANCE(13, "a distance that never applies", """
             An earlier entry covers the same pair of zones, or no messages travel between the zones.
 
             What happens: the entry has no effect. A distance applies in both directions, and the first matching entry wins.
             Remove the entry, or correct its zones.""", true),
-    PARTIAL_KEY_FILE(14, "a key file that is not used in full", """
+    PARTIAL_KEY_FILE(14, "a key file that is only partly used", """
             The file has more distinct keys than a run can store, or lines that were skipped or look suspicious.
 
             What happens: the run uses the keys that the message describes. In a sample, the most requested keys keep their
             fraction of the requests, but the other requests go to fewer keys than in the file. To count every key, use
             `orrery balance`.""", true),
     UNFIT_CHECK(15, "a check that the system does not guarantee", """
-            The system, as it is configured, can fail this check without any fault. For example, dynamo-kv returns all concurrent
-            values of a key, which is not linearizable.
+            The system, as configured, can fail this check without any fault. For example, dynamo-kv returns all
+            concurrent values of a key, which is not linearizable.
 
-            What happens: the check runs as usual, but a failure does not indicate a bug in the system. The message names a
-            workload, check or option that fits.""", true);
+            What happens: the check runs as usual, but a failure does not indicate a bug in the system. The message
+            suggests a suitable workload, check or option.""", true);
 
     private final int number;
     private final String title;

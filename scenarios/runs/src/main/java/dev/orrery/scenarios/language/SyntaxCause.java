@@ -43,7 +43,8 @@ record SyntaxCause(int line, int column, String message) {
                     new SyntaxCause(context.getLine() + 1, context.getColumn() + 1, "this quote is never closed"));
         }
         if (problem.startsWith("found unknown escape character")) {
-            String message = "a backslash in double quotes begins an escape: write two of them, or use single quotes";
+            String message = "a backslash in double quotes starts an escape sequence: write two of them, or use"
+                    + " single quotes";
             return Optional.of(new SyntaxCause(line, column, message));
         }
         if (problem.startsWith("mapping values are not allowed here") || problem.startsWith("expected <block end>")) {
@@ -57,7 +58,7 @@ record SyntaxCause(int line, int column, String message) {
             return new SyntaxCause(line, column, "a Markdown code fence is not YAML: remove the lines with " + FENCE);
         }
         int start = source.line(line).codePointAt(source.line(line).offsetByCodePoints(0, column - 1));
-        return new SyntaxCause(line, column, "a text that begins with " + Character.toString(start) + " needs quotes");
+        return new SyntaxCause(line, column, "a string that starts with " + Character.toString(start) + " needs quotes");
     }
 
     /** Describes a line that should be a key and its value, but has no colon followed by a space. */
@@ -78,7 +79,7 @@ record SyntaxCause(int line, int column, String message) {
                 ? new SyntaxCause(
                         line,
                         column,
-                        String.format(Locale.ROOT, "this is a no-break space (U+%04X): write a space", after))
+                        String.format(Locale.ROOT, "this is a no-break space (U+%04X): replace it with a normal space", after))
                 : new SyntaxCause(line, column, "a space is missing after '" + key.group(2) + ":'");
     }
 
@@ -93,11 +94,11 @@ record SyntaxCause(int line, int column, String message) {
             String value = key.group(4).strip();
             return value.startsWith("'") || value.startsWith("\"")
                     ? new SyntaxCause(
-                            line, column, "the quoted text ends before this: to write a quote in it, double it: ''")
+                            line, column, "the quoted string ends before this: to include a quote, double it: ''")
                     : new SyntaxCause(
                             line,
                             text.codePointCount(0, key.start(4)) + 1,
-                            "a text that contains ': ' needs quotes, such as \"" + value.replace("\"", "'") + "\"");
+                            "a string that contains ': ' needs quotes, such as \"" + value.replace("\"", "'") + "\"");
         }
         int previous = previous(source, line);
         SyntaxCause joined = joined(source, previous);
@@ -115,7 +116,7 @@ record SyntaxCause(int line, int column, String message) {
         int column = key.end(1) + 1;
         if (column == openColumn
                 && source.line(previousAt(source, line, column)).strip().startsWith("-")) {
-            return new SyntaxCause(line, column, "the lines above are a list: begin this one with '- ' too");
+            return new SyntaxCause(line, column, "the lines above are a list: start this one with '- ' too");
         }
         List<Integer> lines = new ArrayList<>();
         int leftmost = Integer.MAX_VALUE;
@@ -131,9 +132,9 @@ record SyntaxCause(int line, int column, String message) {
                 .map(above -> new SyntaxCause(
                         line,
                         column,
-                        "this indentation matches no line above: indent '" + key.group(2) + "' by "
-                                + (keyColumn(source, above) - 1) + " spaces, like the key of line " + above))
-                .orElse(new SyntaxCause(line, column, "this indentation matches no line above"));
+                        "this indentation does not match any line above: indent '" + key.group(2) + "' by "
+                                + (keyColumn(source, above) - 1) + " spaces, like the key on line " + above))
+                .orElse(new SyntaxCause(line, column, "this indentation does not match any line above"));
     }
 
     private static int keyColumn(SourceText source, int line) {

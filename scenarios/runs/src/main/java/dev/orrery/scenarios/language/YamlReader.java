@@ -128,7 +128,7 @@ public final class YamlReader {
                 SourceText.of("", withoutMark(out.flip().toString())).lines();
         String last = before.get(before.size() - 1);
         String message = String.format(
-                Locale.ROOT, "the byte 0x%02X is not UTF-8: save the file as UTF-8", bytes[in.position()]);
+                Locale.ROOT, "the byte 0x%02X is not valid UTF-8: save the file as UTF-8", bytes[in.position()]);
         problems.add(ProblemCode.NOT_TEXT, before.size(), last.codePointCount(0, last.length()) + 1, 1, message);
         return false;
     }

@@ -93,7 +93,7 @@ final class YamlTree {
         while (!source.line(line).startsWith(DOCUMENT_START)) {
             line--;
         }
-        String message = "a second document begins here: a file contains one scenario";
+        String message = "a second document starts here: a file can contain only one scenario";
         problems.add(ProblemCode.SEVERAL_DOCUMENTS, line, 1, DOCUMENT_START.length(), message);
     }
 
@@ -111,7 +111,7 @@ final class YamlTree {
         while (nextKey() != JsonToken.END_OBJECT) {
             Scalar key = scalar();
             if (key.text().equals("<<") && key.plain()) {
-                report(ProblemCode.MERGE_KEY, key, "a merge key is not allowed: write the keys out");
+                report(ProblemCode.MERGE_KEY, key, "a merge key is not allowed: write the keys explicitly");
             }
             Entry entry = new Entry(key, node(parser.nextToken()));
             Entry earlier = entries.putIfAbsent(key.text(), entry);
@@ -249,7 +249,7 @@ final class YamlTree {
         if (isDecoration(index(at))) {
             refuseDecoration(at);
         } else if (atKey) {
-            problems.add(ProblemCode.KEY_NOT_TEXT, at.getLineNr(), at.getColumnNr(), 1, "a key must be a text");
+            problems.add(ProblemCode.KEY_NOT_TEXT, at.getLineNr(), at.getColumnNr(), 1, "a key must be a string");
         } else {
             syntax(at.getLineNr(), at.getColumnNr(), String.valueOf(error.getMessage()));
         }
@@ -270,7 +270,7 @@ final class YamlTree {
         }
         String opened = error.getContextMark()
                 .filter(context -> context.getIndex() != mark.getIndex())
-                .map(context -> ", " + error.getContext() + " that begins at " + place(context))
+                .map(context -> ", " + error.getContext() + " that starts at " + place(context))
                 .orElse("");
         syntax(line, column, message + opened);
     }

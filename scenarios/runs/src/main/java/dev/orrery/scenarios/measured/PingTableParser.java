@@ -79,7 +79,7 @@ final class PingTableParser {
             throw new MeasurementException("this is a matrix, so it has no column to choose: remove 'column'");
         } else if (names.cells().isEmpty()) {
             throw new MeasurementException(
-                    rows.get(0).line(), "the zones are missing: name them in the first row and the first column");
+                    rows.get(0).line(), "the zones are missing: put them in the first row and the first column");
         } else {
             readMatrix(names, body, titles);
         }
@@ -129,7 +129,7 @@ final class PingTableParser {
 
     private static void checkNew(String zone, Set<String> seen, Row row, String what) throws MeasurementException {
         if (zone.isEmpty()) {
-            throw new MeasurementException(row.line(), "a " + what + " has no zone: name it or remove it");
+            throw new MeasurementException(row.line(), "a " + what + " has no zone: add a zone name or remove it");
         }
         if (!seen.add(PingMatrix.normalized(zone))) {
             throw new MeasurementException(
@@ -185,7 +185,7 @@ final class PingTableParser {
             throw new MeasurementException(
                     header.line(),
                     (column == null
-                                    ? "cannot tell which column has the times"
+                                    ? "cannot determine which column contains the times"
                                     : "no column " + quoted(column) + " has times")
                             + ": set 'column' to one of "
                             + numeric.stream().map(i -> quoted(header.cell(i))).collect(Collectors.joining(", ")));

@@ -70,7 +70,7 @@ public record TraceFile(
         if (version != TraceHeader.VERSION) {
             throw new UnreadableRunException(
                     path,
-                    "has version " + version + " of the format; this version of orrery reads version "
+                    "has format version " + version + ", but this version of orrery reads version "
                             + TraceHeader.VERSION);
         }
         try {
@@ -86,7 +86,8 @@ public record TraceFile(
                     end(path));
         } catch (JacksonException | IllegalArgumentException incomplete) {
             throw new UnreadableRunException(
-                    path, "is not a complete trace: its first line does not contain everything to repeat the run");
+                    path, "is not a complete trace: its first line does not contain everything needed to replay the"
+                            + " run");
         }
     }
 

@@ -3,9 +3,9 @@ package dev.orrery.scenarios.result;
 /** A group of faults that share a colour in pictures. */
 public enum FaultFamily {
     /** Partitions and other cut links. */
-    CUT("cut links"),
+    CUT("partitions"),
     /** Links that delay, lose, duplicate, reorder or corrupt messages. */
-    NOISE("bad links"),
+    NOISE("degraded network"),
     /** Crashed, paused and slow processes. */
     CRASH("crash or pause"),
     /** Wrong clocks. */

@@ -55,7 +55,7 @@ public record RunOutcome(Verdict verdict, String expect, boolean expected, Strin
         if (limits.isEmpty()) {
             return ofChecks;
         }
-        String ofLimits = list(limits) + (limits.size() == 1 ? " is beyond its limit" : " are beyond their limits");
+        String ofLimits = list(limits) + (limits.size() == 1 ? " missed its threshold" : " missed their thresholds");
         return checks.isEmpty() ? ofLimits : ofChecks + ", and " + ofLimits;
     }
 
@@ -79,7 +79,7 @@ public record RunOutcome(Verdict verdict, String expect, boolean expected, Strin
         String reason;
         if (!others.isEmpty()) {
             reason = list(others) + " failed" + (failedAsExpected ? " as well as " + expect : "") + "; only " + expect
-                    + " was expected to";
+                    + " was expected to fail";
         } else if (failedAsExpected) {
             reason = "";
         } else if (interrupted || unknown.contains(expect) || (verdict == Verdict.INCONCLUSIVE && unknown.isEmpty())) {
@@ -96,7 +96,7 @@ public record RunOutcome(Verdict verdict, String expect, boolean expected, Strin
             return "the run was interrupted";
         }
         if (operations.ok() == 0) {
-            return "no operation was answered";
+            return "no operation succeeded";
         }
         if (checks.isEmpty()) {
             return "nothing was checked";

@@ -172,7 +172,7 @@ final class CapacityReport {
         servers.forEach(server -> unseen.retainAll(simulation.unseenKinds(server.node())));
         return unseen.isEmpty()
                 ? List.of()
-                : List.of("'cpu.kinds' names " + String.join(", ", unseen) + ", but no server received such a message");
+                : List.of("'cpu.kinds' lists " + String.join(", ", unseen) + ", but no server received such a message");
     }
 
     /** Returns charts of the CPUs, the queues, and the keys with the most operations; none if messages took no time. */
@@ -195,8 +195,8 @@ final class CapacityReport {
         return new Exhibit.HeatMap(
                 "cpu",
                 servers.size() > CHARTED_SERVERS
-                        ? "CPU use of the " + CHARTED_SERVERS + " busiest servers"
-                        : "CPU use of each server, the busiest first",
+                        ? "CPU usage of the " + CHARTED_SERVERS + " busiest servers"
+                        : "CPU usage per server, busiest first",
                 "percent",
                 perWindow(
                         servers.get(0).usage(),
@@ -227,7 +227,7 @@ final class CapacityReport {
             }
             curves.add(new Exhibit.Curve(server.node().name(), points));
         }
-        return new Exhibit.Curves("cpu-queue", "Messages waiting for a core, at most", "messages", curves);
+        return new Exhibit.Curves("cpu-queue", "Maximum CPU queue length", "messages", curves);
     }
 
     private Exhibit mostUsedKeys() {

@@ -29,7 +29,7 @@ record ExitReasons(List<ProcessExit> exits) implements StallReason {
         long count = exits.stream()
                 .filter(other -> other.node().equals(exit.node()) && other.at() <= exit.at())
                 .count();
-        return exit.node() + " ended itself at " + Durations.brief(exit.at()) + " " + exit.reason()
-                + (count == 1 ? "" : "; until then, it had done so " + Counted.times(count - 1));
+        return exit.node() + " exited at " + Durations.brief(exit.at()) + " " + exit.reason()
+                + (count == 1 ? "" : "; before that, it had exited " + Counted.times(count - 1));
     }
 }

@@ -61,8 +61,8 @@ final class LatencyRemarks {
                 .filter(operation -> operation.outcome() != Operation.Outcome.OK)
                 .count();
         if (failed > 0) {
-            sentences.add("leaves out the warm-up of " + Durations.format(scenario.warmUp()) + ", in which "
-                    + Counted.of(failed, "operation") + " failed or had no known result");
+            sentences.add("excludes the warm-up of " + Durations.format(scenario.warmUp()) + ", in which "
+                    + Counted.of(failed, "operation") + " failed or had an unknown result");
         }
     }
 
@@ -92,7 +92,8 @@ final class LatencyRemarks {
         // Zones with longer ways need more clients than the median says.
         if (open.clients() <= 2 * usual / rate.gap()) {
             sentences.add(Counted.of(open.clients(), "client") + " cannot send "
-                    + String.format(Locale.ROOT, "%,d/s", SECOND / rate.gap()) + ": latency includes their waiting");
+                    + String.format(Locale.ROOT, "%,d/s", SECOND / rate.gap()) + ": latency includes client-side"
+                            + " queueing");
         }
     }
 
@@ -169,7 +170,7 @@ final class LatencyRemarks {
         if (!withoutStart.isEmpty()
                 && all.get(0).p99() > 0
                 && all.get(0).p99() >= MIN_FACTOR * withoutStart.get(0).p99()) {
-            sentences.add("includes the start, with no answer until " + Durations.brief(firstAnswer)
+            sentences.add("includes startup, with no response until " + Durations.brief(firstAnswer)
                     + ": with 'warm-up: " + Durations.format(warmUp) + "', p99 is "
                     + Durations.brief(withoutStart.get(0).p99()));
         }

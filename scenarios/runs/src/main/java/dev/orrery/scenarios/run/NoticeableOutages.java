@@ -268,7 +268,7 @@ final class NoticeableOutages {
                 ? ""
                 : (outage.to() == turn.at() ? "when " : Durations.brief(outage.to() - turn.at()) + " after ")
                         + turn.what()
-                        + (waitedForRetry(outage, turn.at()) ? ", when a client sent its request again" : "");
+                        + (waitedForRetry(outage, turn.at()) ? ", when a client retried its request" : "");
         return new Outage(
                 outage.from(),
                 outage.to(),

@@ -79,7 +79,7 @@ record ReportFigures(
         List<String> notices = new ArrayList<>();
         String reason = commonReason(history);
         if (reason != null) {
-            notices.add("most operations were not answered: " + reason);
+            notices.add("most operations did not succeed: " + reason);
         }
         notices.addAll(capacity.notices());
         if (scenario.workload().provider() instanceof Broadcast) {

@@ -98,15 +98,15 @@ final class ReportKeeper implements Observer {
         List<String> notices = new ArrayList<>();
         if (rolesLeftOut > 0) {
             notices.add(
-                    "the last " + rolesLeftOut + " changes of roles are left out: a result holds " + MAX_ROLE_CHANGES);
+                    "the last " + rolesLeftOut + " role changes are omitted: a result stores at most " + MAX_ROLE_CHANGES);
         }
         if (seriesLeftOut) {
-            notices.add("the states of some nodes are left out: a result holds " + MAX_SERIES + " of them");
+            notices.add("some node states are omitted: a result stores at most " + MAX_SERIES + " state series");
         }
         long thinned = series.values().stream().filter(StateSeries::isThinned).count();
         if (thinned > 0) {
-            notices.add("of " + thinned + " states that changed very often only some changes are kept, "
-                    + StateSeries.CAPACITY + " at most");
+            notices.add(thinned + (thinned == 1 ? " state series was" : " state series were")
+                    + " downsampled to at most " + StateSeries.CAPACITY + " points");
         }
         return notices;
     }

@@ -95,8 +95,8 @@ final class RoleOverlap implements Observer {
                 .findFirst()
                 .map(overlap -> overlap.nodes().stream().map(NodeId::name).collect(Collectors.joining(" and "))
                         + (overlap.nodes().size() == 2 ? " both" : " all")
-                        + RunResult.AT_ONCE + overlap.role() + " for " + Durations.brief(longest) + ", from "
-                        + Durations.brief(overlap.from()) + " on")
+                        + RunResult.AT_ONCE + overlap.role() + " for " + Durations.brief(longest) + ", starting at "
+                        + Durations.brief(overlap.from()))
                 .orElse(null);
     }
 }

@@ -86,13 +86,13 @@ final class ThresholdCheck {
         return switch (measure) {
             case TAKEOVER, NEEDLESS_LOSSES ->
                 !(lock instanceof Leadership)
-                        ? "needs the workload leader-election"
+                        ? "needs the leader-election workload"
                         : measure == Measure.TAKEOVER ? "no takeover to measure" : nothing;
             case UNAVAILABLE ->
                 lock instanceof JobRuns ? "not measured for a scheduled job: use missed-periods" : nothing;
             case SEVERAL_HOLDERS -> hasTwoLeadersAt(endedAt) ? "the run ended with two leaders" : nothing;
             case DUPLICATE_RUNS, MISSED_PERIODS ->
-                lock instanceof JobRuns ? nothing : "needs the workload scheduled-job";
+                lock instanceof JobRuns ? nothing : "needs the scheduled-job workload";
             default -> measure.isBalance() && balance == null ? "no hash ring to measure" : nothing;
         };
     }
@@ -190,7 +190,7 @@ final class ThresholdCheck {
             }
             return switch (threshold.measure()) {
                 case UNAVAILABLE ->
-                    operations().findAny().isEmpty() ? "no client sent a request in the measured time" : null;
+                    operations().findAny().isEmpty() ? "no client sent a request in the measured period" : null;
                 case SEVERAL_LEADERS -> events.hadRole(threshold.measure()) ? null : "no server became a leader";
                 case SEVERAL_HOLDERS -> events.hadRole(threshold.measure()) ? null : "no client held a lock";
                 case MOVED_KEYS ->

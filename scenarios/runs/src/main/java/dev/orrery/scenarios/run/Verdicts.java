@@ -44,7 +44,7 @@ final class Verdicts {
             }
         }
         return interrupted
-                ? unknown(check.name(), "not violated until the run was interrupted")
+                ? unknown(check.name(), "not violated before the run was interrupted")
                 : new CheckVerdict(
                         check.name(),
                         Verdict.PASS,

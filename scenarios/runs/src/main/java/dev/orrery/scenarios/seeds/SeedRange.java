@@ -18,7 +18,8 @@ public record SeedRange(long first, long last) {
                     "the first seed, " + text(first) + ", must not be greater than the last one, " + text(last));
         }
         if (last - first + 1 <= 0) {
-            throw new IllegalArgumentException(text(first) + BETWEEN + text(last) + " is more than a sweep can count");
+            throw new IllegalArgumentException(text(first) + BETWEEN + text(last) + " contains too many seeds for a"
+                    + " sweep");
         }
     }
 
@@ -42,7 +43,7 @@ public record SeedRange(long first, long last) {
         }
         long count = Seed.parse(text).value();
         if (count == 0) {
-            throw new IllegalArgumentException("a sweep has at least 1 seed");
+            throw new IllegalArgumentException("a sweep needs at least 1 seed");
         }
         return new SeedRange(0, count - 1);
     }

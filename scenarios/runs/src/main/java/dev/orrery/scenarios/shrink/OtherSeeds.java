@@ -151,7 +151,7 @@ final class OtherSeeds {
 
         @Override
         public String dimension() {
-            return "world, under another seed";
+            return "environment, under another seed";
         }
 
         @Override

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 final class SimplerFaults implements Reduction {
     @Override
     public String dimension() {
-        return "targets, times and lengths of faults";
+        return "fault targets, times and durations";
     }
 
     @Override

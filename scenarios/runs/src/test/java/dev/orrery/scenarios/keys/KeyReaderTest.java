@@ -211,7 +211,7 @@ final class KeyReaderTest {
         assertRejected("this row has 3 cells, but the table has 2 columns", "key,size\na,1\nb,c,2\nd,3\n", null);
         assertRejected("'1k' in column 'count' is not a number of requests", "key,count\na,1k\n", null);
         assertRejected("there is no column 'url' in this table with the columns key, size", "key,size\na,1\n", "url");
-        assertRejected("a quoted cell starts in this line and is never closed", "key,n\na,1\n\"b,2\nc,3\n", null);
+        assertRejected("a quoted cell starts on this line and is never closed", "key,n\na,1\n\"b,2\nc,3\n", null);
     }
 
     @Test

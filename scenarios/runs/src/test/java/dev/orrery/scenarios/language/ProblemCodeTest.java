@@ -24,7 +24,7 @@ final class ProblemCodeTest {
     @Test
     void explanationsHaveCauseAndSolution() {
         for (ProblemCode code : ProblemCode.values()) {
-            String rest = code.isWarning() ? "What happens: .*" : "Why: .*\n\nCure: .*";
+            String rest = code.isWarning() ? "What happens: .*" : "Why: .*\n\nFix: .*";
             assertTrue(code.explanation().matches("(?s)\\S.*\n\n" + rest + "\\."), code.id());
         }
     }

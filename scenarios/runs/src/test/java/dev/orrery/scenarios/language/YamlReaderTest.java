@@ -119,16 +119,16 @@ final class YamlReaderTest {
     void bytesThatAreNotUtf8AreRefused() throws IOException {
         byte[] bytes = "a: 1\n\u00e4: x\n".getBytes(StandardCharsets.UTF_8);
         bytes[9] = (byte) 0xFF;
-        assertEquals(List.of("S003 2:4+1 the byte 0xFF is not UTF-8: save the file as UTF-8"), errors(bytes));
+        assertEquals(List.of("S003 2:4+1 the byte 0xFF is not valid UTF-8: save the file as UTF-8"), errors(bytes));
         assertEquals(
-                List.of("S003 1:2+1 the byte 0xC3 is not UTF-8: save the file as UTF-8"),
+                List.of("S003 1:2+1 the byte 0xC3 is not valid UTF-8: save the file as UTF-8"),
                 errors(new byte[] {'a', (byte) 0xC3}));
     }
 
     @Test
     void binaryFileGivesOneError() throws IOException {
         assertEquals(
-                List.of("S003 2:2+1 the file contains the character NUL, so it is not text"),
+                List.of("S003 2:2+1 the file contains a NUL character, so it is not a text file"),
                 errors("PK\nx\0\0\0\n\0\n*x"));
     }
 
@@ -143,7 +143,7 @@ final class YamlReaderTest {
 
     @Test
     void tabForIndentationGivesOneError() throws IOException {
-        assertEquals(List.of("S005 2:1+1 a tab cannot indent a line: use spaces"), errors("a:\n\tb: 2\n\tc: 2\n"));
+        assertEquals(List.of("S005 2:1+1 tabs are not allowed in indentation: use spaces"), errors("a:\n\tb: 2\n\tc: 2\n"));
     }
 
     @Test
@@ -168,16 +168,16 @@ final class YamlReaderTest {
     void commonSyntaxErrorsHaveSpecificMessages() throws IOException {
         assertSlip("3:10 a space is missing after 'duration:'", "a: 1\n# b\nduration:5s\nc: 1\n");
         assertSlip("1:6 a space is missing after 'name:'", "name:shop\nb: 1\n");
-        assertSlip("1:3 this is a no-break space (U+00A0): write a space", "a:\u00a05s\nb: 1\n");
-        assertSlip("2:1 a no-break space (U+00A0) cannot indent a line: use spaces", "a:\n\u00a0 b: 1\n");
-        assertSlip("1:4 a text that contains ': ' needs quotes, such as \"Shop: what if\"", "a: Shop: what if\n");
-        assertSlip("1:8 the quoted text ends before this: to write a quote in it, double it: ''", "a: 'it's'\n");
+        assertSlip("1:3 this is a no-break space (U+00A0): replace it with a normal space", "a:\u00a05s\nb: 1\n");
+        assertSlip("2:1 a no-break space (U+00A0) is not allowed in indentation: use spaces", "a:\n\u00a0 b: 1\n");
+        assertSlip("1:4 a string that contains ': ' needs quotes, such as \"Shop: what if\"", "a: Shop: what if\n");
+        assertSlip("1:8 the quoted string ends before this: to include a quote, double it: ''", "a: 'it's'\n");
         assertSlip("1:1 a Markdown code fence is not YAML: remove the lines with ```", "```yaml\na: 1\n```\n");
         assertSlip("2:3 a space is missing after '-'", "a:\n  -b: 1\n   c: 1\n");
         assertSlip("2:1 this line has no ': ' after its key", "a: 1\nb 5s\nc: 1\n");
-        assertSlip("4:3 the lines above are a list: begin this one with '- ' too", "a:\n  - b: 1\n    c: 1\n  d: 1\n");
+        assertSlip("4:3 the lines above are a list: start this one with '- ' too", "a:\n  - b: 1\n    c: 1\n  d: 1\n");
         assertSlip(
-                "4:4 this indentation matches no line above: indent 'd' by 4 spaces, like the key of line 3",
+                "4:4 this indentation does not match any line above: indent 'd' by 4 spaces, like the key on line 3",
                 "a:\n  - b: 1\n    c: 1\n   d: 1\n");
     }
 
@@ -190,18 +190,18 @@ final class YamlReaderTest {
     @Test
     void syntaxErrorsHaveThePositionOfTheProblem() throws IOException {
         assertEquals(
-                List.of("S006 2:2+1 this indentation matches no line above: indent 'b' by 0 spaces, like the key of"
+                List.of("S006 2:2+1 this indentation does not match any line above: indent 'b' by 0 spaces, like the key on"
                         + " line 1"),
                 errors("a: 1\n b: 2\n"));
         assertEquals(
                 List.of("S006 3:1+1 expected ',' or ']', but got <stream end>,"
-                        + " while parsing a flow sequence that begins at 1:4"),
+                        + " while parsing a flow sequence that starts at 1:4"),
                 errors("a: [1,\n b\n"));
         assertEquals(List.of("S006 1:4+1 this quote is never closed"), errors("a: 'x\n"));
-        assertEquals(List.of("S006 1:4+1 a text that begins with @ needs quotes"), errors("a: @x\n"));
+        assertEquals(List.of("S006 1:4+1 a string that starts with @ needs quotes"), errors("a: @x\n"));
         assertEquals(
                 List.of("S006 2:1+1 expected <block end>, but found '-',"
-                        + " while parsing a block mapping that begins at 1:1"),
+                        + " while parsing a block mapping that starts at 1:1"),
                 errors("a: x\n- b\n"));
     }
 
@@ -215,7 +215,7 @@ final class YamlReaderTest {
 
     @Test
     void severalDocumentsInOneFileAreRefused() throws IOException {
-        String message = "a second document begins here: a file contains one scenario";
+        String message = "a second document starts here: a file can contain only one scenario";
         assertEquals(List.of(), errors("---\na: 1\n...\n"));
         assertEquals(List.of("S008 2:1+3 " + message), errors("a: 1\n---\nb: 1\n"));
         assertEquals(List.of("S008 2:1+3 " + message), errors("a: 1\n--- b\n"));
@@ -229,7 +229,7 @@ final class YamlReaderTest {
     @Test
     void directivesAreRefused() throws IOException {
         assertEquals(
-                List.of("S009 2:1+9 a directive is not allowed, a scenario is always YAML 1.2"),
+                List.of("S009 2:1+9 YAML directives are not allowed: a scenario is always YAML 1.2"),
                 errors("# c\n%YAML 1.1\n---\na: no\n"));
     }
 
@@ -252,7 +252,7 @@ final class YamlReaderTest {
     void mergeKeysAreRefused() throws IOException {
         assertEquals(
                 List.of(
-                        "S012 2:1+2 a merge key is not allowed: write the keys out",
+                        "S012 2:1+2 a merge key is not allowed: write the keys explicitly",
                         "S011 2:5+2 the alias '*x' is not allowed"),
                 errors("a: 1\n<<: *x\n"));
     }
@@ -279,8 +279,8 @@ final class YamlReaderTest {
 
     @Test
     void keysMustBeText() throws IOException {
-        assertEquals(List.of("S016 1:3+1 a key must be a text"), errors("? [a]\n: b\n"));
-        assertEquals(List.of("S016 1:2+1 a key must be a text"), errors("{{a: b}: c}\n"));
+        assertEquals(List.of("S016 1:3+1 a key must be a string"), errors("? [a]\n: b\n"));
+        assertEquals(List.of("S016 1:2+1 a key must be a string"), errors("{{a: b}: c}\n"));
     }
 
     @Test

@@ -45,7 +45,7 @@ final class PingMatrixTest {
                     ,a,b/a,0,1/a,0,2 => line 3: the zone 'a' has a second row
                     ;a;b/a;0,5;1.234 => line 2: '1.234' in column 3 may have a thousands separator
                     0,68/68,0 => line 1: the zones are missing
-                    from,to,min,max/a,b,1,2 => line 1: cannot tell which column has the times
+                    from,to,min,max/a,b,1,2 => line 1: cannot determine which column contains the times
                     ,a,b,c/a,0,1,2/b,3 => line 3: this row has 2 cells, but the header has 4
                     just words => found no ping times
                     """)

@@ -37,7 +37,7 @@ final class RunOutcomeTest {
     @Test
     void runWithoutCompletedOperationsIsInconclusive() {
         RunOutcome outcome = outcome(UNANSWERED, "pass", pass("a"));
-        assertEquals(new RunOutcome(Verdict.INCONCLUSIVE, "pass", false, "no operation was answered", false), outcome);
+        assertEquals(new RunOutcome(Verdict.INCONCLUSIVE, "pass", false, "no operation succeeded", false), outcome);
     }
 
     @Test
@@ -48,7 +48,7 @@ final class RunOutcomeTest {
     @Test
     void missedThresholdIsAFailure() {
         RunOutcome outcome = RunOutcome.of(List.of(pass("a")), List.of(KEPT, MISSED), SOME, "pass", false);
-        assertEquals(new RunOutcome(Verdict.FAIL, "pass", false, "op-latency.p99 is beyond its limit", false), outcome);
+        assertEquals(new RunOutcome(Verdict.FAIL, "pass", false, "op-latency.p99 missed its threshold", false), outcome);
         assertTrue(RunOutcome.of(List.of(pass("a")), List.of(KEPT), SOME, "pass", false)
                 .expected());
     }
@@ -78,7 +78,7 @@ final class RunOutcomeTest {
     void additionalFailureIsNotAsExpected() {
         RunOutcome outcome = outcome(SOME, "b", fail("a"), fail("b"), fail("c"));
         assertFalse(outcome.expected());
-        assertEquals("a and c failed as well as b; only b was expected to", outcome.reason());
+        assertEquals("a and c failed as well as b; only b was expected to fail", outcome.reason());
     }
 
     @Test

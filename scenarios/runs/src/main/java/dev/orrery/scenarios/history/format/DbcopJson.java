@@ -48,7 +48,7 @@ final class DbcopJson {
 
     private History history(@Nullable Object sessions) throws UnreadableHistoryException {
         int session = 0;
-        for (Object transactionsOfSession : list(sessions, "an array of sessions is expected")) {
+        for (Object transactionsOfSession : list(sessions, "expected an array of sessions")) {
             int number = 0;
             for (Object transaction :
                     list(transactionsOfSession, "session " + session + " is not an array of transactions")) {

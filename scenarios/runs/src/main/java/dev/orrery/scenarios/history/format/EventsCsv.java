@@ -92,7 +92,7 @@ final class EventsCsv {
             removeBlankEnd(cells, names.size());
             if (cells.size() != names.size()) {
                 throw source.error(
-                        start, "this line has " + cells.size() + " columns, but the first one names " + names.size());
+                        start, "this line has " + cells.size() + " columns, but the header has " + names.size());
             }
             latest = new RecordedEvent(start, latest);
             for (int i = 0; i < cells.size(); i++) {

@@ -210,7 +210,7 @@ public enum HistoryFormat {
      */
     public History read(HistoryText text) throws UnreadableHistoryException {
         if (text.files().size() > 1 && !WITH_TIMES.contains(this)) {
-            throw text.error(0, "only files of " + names(WITH_TIMES) + " can be joined, not of " + text());
+            throw text.error(0, "only files in the formats " + names(WITH_TIMES) + " can be merged, not " + text());
         }
         return reader.read(text);
     }

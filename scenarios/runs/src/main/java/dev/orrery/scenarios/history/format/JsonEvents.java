@@ -28,7 +28,7 @@ final class JsonEvents {
     /** The maximum number of digits of an integer; longer ones, such as 1e999, stay decimals. */
     private static final int MAX_DIGITS = 1_000;
 
-    private static final String AN_OBJECT = "an object is expected, in braces";
+    private static final String AN_OBJECT = "expected an object in braces";
 
     /** Receives the objects and their fields in the order of the text. */
     interface Listener {
@@ -107,25 +107,25 @@ final class JsonEvents {
         boolean inObject = parser.streamReadContext().inObject();
         char close = inObject ? '}' : ']';
         if (place == json.length()) {
-            return "the text ends, but '" + close + "' is expected";
+            return "unexpected end of input: expected '" + close + "'";
         }
         if (inString) {
             return "this character is not allowed in a string";
         }
         char before = lastBefore(json, place);
         if (inObject && (before == '{' || before == ',')) {
-            return "the name of a field is expected, in double quotes";
+            return "expected a field name in double quotes";
         }
         if (before == ':' || before == '[' || before == ',') {
-            return "a value is expected";
+            return "expected a value";
         }
         if (before == '"' && parser.currentToken() == JsonToken.PROPERTY_NAME) {
-            return "':' is expected";
+            return "expected ':'";
         }
         char here = json.charAt(place);
         return here == ',' || here == close
                 ? "the text before this is not a value"
-                : "',' or '" + close + "' is expected";
+                : "expected ',' or '" + close + "'";
     }
 
     private static char lastBefore(String json, int place) {

@@ -92,7 +92,8 @@ final class StreamJson implements JsonEvents.Listener {
                     || !Long.valueOf(hashes.size()).equals(append.get("num_records"))) {
                 throw source.error(
                         place,
-                        "a start must be \"Read\", \"CheckTail\" or {\"Append\":{…}} with \"num_records\" and as many \"record_hashes\"");
+                        "a start must be \"Read\", \"CheckTail\" or {\"Append\":{…}} with \"num_records\" and the"
+                                + " same number of \"record_hashes\"");
             }
             batch = new Batch(
                     hashes(hashes),

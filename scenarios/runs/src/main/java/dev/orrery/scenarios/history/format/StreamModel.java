@@ -120,6 +120,6 @@ public final class StreamModel implements Model<StreamModel.Stream>, ModelProvid
     @Override
     public String expectedAnswer(Stream stream, Operation operation) {
         Stream next = operation.input() instanceof Batch batch ? appended(stream, batch) : stream;
-        return next == null ? "a refusal" : answer(next, operation).toString();
+        return next == null ? "a rejection" : answer(next, operation).toString();
     }
 }

@@ -118,7 +118,7 @@ final class ForeignWords {
             delay    | correlation | delays are independent of each other: remove the key
             bandwidth | buffer | there is no token bucket: remove the key, and limit the waiting bytes with queue
             target   | count | write mode: fixed, value: 2 for two nodes
-            mode     | random-max-percent | write mode: fixed-percent, which always hits the percentage given by value
+            mode     | random-max-percent | write mode: fixed-percent, which always affects the percentage given by value
             """;
 
     private ForeignWords() {}

@@ -112,7 +112,7 @@ final class MappingSchema {
 
     private static String documentation(Key<?, ?> key) {
         String initial = key.defaultDescription().isEmpty() ? key.defaultValue() : key.defaultDescription();
-        String left = initial == null ? "" : " If left out: " + initial + ".";
+        String left = initial == null ? "" : " Default: " + initial + ".";
         String examples = key.examples().stream().distinct().collect(Collectors.joining(", or "));
         return key.description() + left + " For example: " + examples;
     }

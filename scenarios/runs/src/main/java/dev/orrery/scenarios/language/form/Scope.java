@@ -144,13 +144,13 @@ public final class Scope {
         String names = keys.stream().map(key -> "'" + key.text() + "'").collect(Collectors.joining(" and "));
         int columns = first.column() - beside.column();
         String where = first.line() == beside.line() || columns <= 0
-                ? ", not in it"
-                : ": indent " + (keys.size() == 1 ? "it" : "them") + " by " + columns
-                        + (columns == 1 ? " space less" : " spaces less");
+                ? ", not inside it"
+                : ": unindent " + (keys.size() == 1 ? "it" : "them") + " by " + columns
+                        + (columns == 1 ? " space" : " spaces");
         problem(
                 ProblemCode.UNKNOWN_KEY,
                 first,
-                names + (keys.size() == 1 ? " belongs" : " belong") + " beside '" + beside.text() + "'" + where);
+                names + (keys.size() == 1 ? " belongs" : " belong") + " at the same level as '" + beside.text() + "'" + where);
     }
 
     /** Reports a node that is empty or of the wrong kind, such as a list in place of a text. */
@@ -160,7 +160,7 @@ public final class Scope {
 
     /** As {@link #wrongKind(YamlNode, String)}, with a cure at the end of the message. */
     void wrongKind(YamlNode at, String expected, String cure) {
-        String found = "a text";
+        String found = "a string";
         if (at instanceof YamlNode.Mapping) {
             found = "a mapping";
         } else if (at instanceof YamlNode.Sequence) {

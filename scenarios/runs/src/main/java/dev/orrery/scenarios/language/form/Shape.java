@@ -236,7 +236,7 @@ public final class Shape<R> implements Form<R> {
                 scope.problem(
                         ProblemCode.UNKNOWN_KEY,
                         entry.key(),
-                        "'" + name + "' belongs to '" + owner + "': indent it further, or write " + owner + ": {" + name
+                        "'" + name + "' belongs under '" + owner + "': indent it further, or write " + owner + ": {" + name
                                 + ": …}");
                 values.leaveEmpty(owner);
                 good = false;
@@ -288,7 +288,7 @@ public final class Shape<R> implements Form<R> {
                 .or(() -> Scope.meant(word, keys.keySet())
                         .map(keys::get)
                         .filter(key -> key.form() instanceof Shape<?>)
-                        .map(key -> "write the kind of " + name + " as the key, such as " + key + ": "
+                        .map(key -> "write the type of " + name + " as the key, such as " + key + ": "
                                 + key.examples().get(0)));
     }
 
@@ -313,7 +313,7 @@ public final class Shape<R> implements Form<R> {
                     owners.stream().filter(owner -> mapping.find(owner) != null).toList();
         }
         if (owners.size() == 1) {
-            scope.problem(unknownKeyCode, key, "'" + text + "' belongs to '" + owners.get(0) + "': write it there");
+            scope.problem(unknownKeyCode, key, "'" + text + "' belongs under '" + owners.get(0) + "': move it there");
             return Optional.empty();
         }
         for (Key<R, ?> owner : keys.values()) {
@@ -389,7 +389,7 @@ public final class Shape<R> implements Form<R> {
     private static boolean holds(Exclusion exclusion, Values values, Scope scope) {
         List<Key<?, ?>> there = exclusion.keys().stream().filter(values::has).toList();
         if (there.size() > 1) {
-            String message = "'" + there.get(1) + "' and '" + there.get(0) + "' exclude each other";
+            String message = "'" + there.get(1) + "' and '" + there.get(0) + "' are mutually exclusive";
             scope.problem(ProblemCode.EXCLUDE_EACH_OTHER, values.keyAt(there.get(1)), message);
             return false;
         }
@@ -398,7 +398,7 @@ public final class Shape<R> implements Form<R> {
             return false;
         }
         if (there.isEmpty() && exclusion.exactlyOne()) {
-            String message = "one of these keys is missing: " + exclusion.names();
+            String message = "one of these keys is required: " + exclusion.names();
             scope.problem(ProblemCode.MISSING_KEY, values.mapping(), message);
             return false;
         }

@@ -31,7 +31,7 @@ public record Vocabulary(
 
     @Override
     public String expected() {
-        return ("aeio".indexOf(what.charAt(0)) < 0 ? "a " : "an ") + what + "'s name";
+        return ("aeio".indexOf(what.charAt(0)) < 0 ? "a " : "an ") + what + " name";
     }
 
     @Override

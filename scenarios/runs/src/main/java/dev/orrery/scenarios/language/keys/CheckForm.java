@@ -41,7 +41,7 @@ final class CheckForm implements Form<String> {
                         && scope.known(Facts.SYSTEM)
                                 .filter(system -> !system.converges())
                                 .isPresent()
-                ? "is not promised by this system: leave it out"
+                ? "is not guaranteed by this system: remove it"
                 : null;
     }
 

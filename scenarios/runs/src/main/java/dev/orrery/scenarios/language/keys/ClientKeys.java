@@ -21,9 +21,10 @@ final class ClientKeys {
                     Scalars.NAME,
                     workload ->
                             isOne(workload.zones()) ? workload.zones().names().get(0) : null,
-                    "The zone of all clients. They have its distances to the servers, and are cut off with it by a"
-                            + " partition of the shape zone. Faults of servers, such as kill, do not hit them.")
-            .defaultDescription("no zone: `network.latency` applies to all links of clients")
+                    "The zone of all clients. They use this zone's distances to the servers, and a partition with"
+                            + " the shape zone isolates them together with the zone. Server faults, such as kill, do"
+                            + " not affect them.")
+            .defaultDescription("no zone: `network.latency` applies to all client links")
             .examples("a", "b")
             .exampleFrame(FAR_ZONES)
             .provides((zone, scope) -> scope.provide(Facts.CLIENT_ZONES, List.of(zone)));
@@ -34,9 +35,9 @@ final class ClientKeys {
                     workload -> workload.zones().equals(ClientZones.NONE) || isOne(workload.zones())
                             ? null
                             : workload.zones(),
-                    "The zones of the clients: a list assigns them in turn, a mapping gives the number of clients in"
-                            + " each zone. Results are shown for each zone.")
-            .defaultDescription("that of `zone`")
+                    "The zones of the clients. A list assigns zones round-robin, and a mapping gives the number of"
+                            + " clients in each zone. Results are reported per zone.")
+            .defaultDescription("the value of `zone`")
             .examples("[a, b]", "{a: 4, b: 2}")
             .exampleFrame(FAR_ZONES)
             .provides((zones, scope) -> {
@@ -82,14 +83,14 @@ final class ClientKeys {
             scope.problem(
                     ProblemCode.NOT_A_NUMBER,
                     values.at(ZONES),
-                    "the zones have " + zones.total() + " clients together, but 'clients' is " + clients
-                            + ": correct one of them, or leave out 'clients'");
+                    "the zones have " + zones.total() + " clients in total, but 'clients' is " + clients
+                            + ": correct one of them, or omit 'clients'");
         } else if (zones.total() == 0 && zones.names().size() > clients) {
             scope.problem(
                     ProblemCode.NOT_A_NUMBER,
                     values.at(ZONES),
                     "'clients' is " + clients + ", too few for " + zones.names().size()
-                            + " zones: raise it, or name fewer zones");
+                            + " zones: increase it, or list fewer zones");
         }
     }
 

@@ -21,7 +21,7 @@ final class ClientZonesForm implements Form<ClientZones> {
 
     @Override
     public String expected() {
-        return "a list of zones such as [a, b], or a mapping of zones to numbers of clients such as {a: 4, b: 2}";
+        return "a list of zones such as [a, b], or a mapping of zones to client counts such as {a: 4, b: 2}";
     }
 
     @Override
@@ -49,7 +49,7 @@ final class ClientZonesForm implements Form<ClientZones> {
             scope.problem(
                     ProblemCode.NOT_A_NUMBER,
                     node,
-                    "the zones have " + zones.total() + " clients together, and the maximum is " + Load.MAX_CLIENTS);
+                    "the zones have " + zones.total() + " clients in total, but the maximum is " + Load.MAX_CLIENTS);
             return null;
         }
         return names.size() == mapping.entries().size() ? zones : null;

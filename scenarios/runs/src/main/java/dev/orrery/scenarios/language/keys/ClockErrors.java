@@ -28,7 +28,7 @@ final class ClockErrors {
     void check(ClockSpec clock, long durationNanos, YamlNode place) {
         long error = clock.skew() + durationNanos / MILLION * clock.driftPpm();
         if (error > bound) {
-            warn("clocks may be wrong by " + Durations.format(error), place);
+            warn("clocks may be off by " + Durations.format(error), place);
         }
     }
 
@@ -37,7 +37,7 @@ final class ClockErrors {
             PlannedFault planned = faults.get(i);
             if (planned.fault().action() instanceof ClockFault clock && exceeds(clock)) {
                 warn(
-                        "'" + planned.fault().kind() + "' makes clocks wrong",
+                        "'" + planned.fault().kind() + "' introduces clock errors",
                         places.items().get(i));
             }
         }
@@ -47,7 +47,7 @@ final class ClockErrors {
         boolean hasClockFaults =
                 nemesis.profile() == Nemesis.Profile.CLOCKS || nemesis.profile() == Nemesis.Profile.ALL;
         if (hasClockFaults && bound < Long.MAX_VALUE) {
-            warn("this nemesis makes clocks wrong", place);
+            warn("this nemesis introduces clock errors", place);
         }
     }
 
@@ -60,7 +60,7 @@ final class ClockErrors {
         scope.problem(
                 ProblemCode.CLOCKS_EXCEED_BOUND,
                 place,
-                cause + ", but the system relies on an error of at most " + Durations.format(bound)
-                        + " (clock-bound): a violation is then not its fault");
+                cause + ", but the system assumes an error of at most " + Durations.format(bound)
+                        + " (clock-bound): a violation may not be a bug in the system");
     }
 }

@@ -26,8 +26,9 @@ final class ClockFaultKeys {
     private ClockFaultKeys() {}
 
     private static Key<PlannedFault, Fault> skew() {
-        Key<Fault, Long> by = by(Skew::by, "The offset: ahead, or behind if it is negative.");
-        return withOffset("clock-skew", "Offsets the time of day by a constant until the fault ends.", by)
+        Key<Fault, Long> by = by(Skew::by, "The clock offset. A positive value sets the clock ahead, and a negative"
+                + " value sets it behind.");
+        return withOffset("clock-skew", "Shifts the wall clock by a constant offset until the fault ends.", by)
                 .ofNodes(values -> new Skew(values.get(by)));
     }
 
@@ -36,35 +37,35 @@ final class ClockFaultKeys {
                         "by",
                         Scalars.DRIFT,
                         Drift::ppm,
-                        "The microseconds that a clock gains each second, or loses if the number is negative.")
+                        "The drift, in microseconds gained per second. A negative value makes the clock run slow.")
                 .required()
                 .examples("100000ppm", "-200000ppm");
         return new FaultForm(
                         "clock-drift",
-                        "Makes clocks run fast or slow until the fault ends; the accumulated offset stays."
-                                + " Overlapping drifts add up, to at most half of the true rate either way.")
+                        "Makes clocks run fast or slow until the fault ends. The accumulated offset remains."
+                                + " Overlapping drifts add up, to at most half of the true rate in either direction.")
                 .examples("{by: 100000ppm}", "{by: -200000ppm}")
                 .key(ppm)
                 .ofNodes(values -> new Drift(values.get(ppm)));
     }
 
     private static Key<PlannedFault, Fault> jump() {
-        Key<Fault, Long> by = by(Jump::by, "The distance: forward, or back if it is negative.");
-        return withOffset("clock-jump", "Sets the time of day forward or back, for good.", by)
+        Key<Fault, Long> by = by(Jump::by, "The size of the jump. A negative value sets the clock back.");
+        return withOffset("clock-jump", "Sets the wall clock forward or back permanently.", by)
                 .atOnce()
                 .ofNodes(values -> new Jump(values.get(by)));
     }
 
     private static Key<PlannedFault, Fault> strobe() {
-        Key<Fault, Long> by = by(Strobe::by, "The distance of the first jump: forward, or back if it is negative.");
+        Key<Fault, Long> by = by(Strobe::by, "The size of the first jump. A negative value sets the clock back.");
         Key<Fault, Long> period = parameter(
-                        "period", Scalars.DURATION, Strobe::period, "The time between two jumps, at least 1us.")
+                        "period", Scalars.DURATION, Strobe::period, "The time between jumps, at least 1us.")
                 .required()
                 .examples("100ms", "250ms");
         return withOffset(
                         "clock-strobe",
-                        "Makes the time of day jump back and forth: forward at once, back after a period, forward"
-                                + " after another, until the fault ends. The clock is then correct again.",
+                        "Makes the wall clock jump back and forth until the fault ends. The clock jumps forward"
+                                + " immediately, and then alternates once per period. Afterwards it is correct again.",
                         by)
                 .examples("{by: 5s, period: 100ms}", "{by: 5s, period: 250ms}")
                 .key(period)

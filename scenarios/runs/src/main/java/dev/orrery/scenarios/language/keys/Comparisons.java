@@ -22,7 +22,7 @@ final class Comparisons {
         Matcher words = WORDS.matcher(text.strip());
         if (!words.matches() || !words.group(2).matches("-?[0-9]{1,18}")) {
             throw new IllegalArgumentException("'" + text
-                    + "' is not a comparison: write a whole number, or a comparison in quotes, such as" + " \">= 2\"");
+                    + "' is not a comparison: write an integer, or a comparison in quotes, such as \">= 2\"");
         }
         return new Bound(comparison(words.group(1) == null ? "==" : words.group(1)), Long.parseLong(words.group(2)));
     }

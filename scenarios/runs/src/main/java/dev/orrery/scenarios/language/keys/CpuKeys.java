@@ -23,7 +23,7 @@ final class CpuKeys {
                     "cores",
                     Scalars.count(1, CpuConfig.MAX_CORES),
                     CpuConfig::cores,
-                    "The number of messages that a server handles at the same time.")
+                    "The number of messages that a server can process simultaneously.")
             .defaultValue("1")
             .examples("1", "4")
             .exampleSiblings("service-time: 20ms");
@@ -32,7 +32,7 @@ final class CpuKeys {
                     "service-time",
                     DistributionKeys.FORM,
                     CpuConfig::serviceTime,
-                    "The time for which a message occupies a core. Timers and disk operations occupy none.")
+                    "The CPU time needed to process a message. Timers and disk operations use no CPU time.")
             .defaultValue("100us")
             .examples("50us", "2ms", "{distribution: exponential, mean: 1ms}");
 
@@ -40,8 +40,8 @@ final class CpuKeys {
                     "per-kilobyte",
                     Scalars.TIME,
                     CpuConfig::perKilobyteNanos,
-                    "The additional time for each full 1,024 bytes of a message, received or sent, and of a snapshot. So"
-                            + " work grows with the data.")
+                    "The additional CPU time for each full 1,024 bytes of a snapshot, or of a message that is sent"
+                            + " or received. Use it to make the cost grow with the data size.")
             .defaultValue("0s")
             .examples("10us", "20ms")
             .exampleFrame("system: {name: raft-kv, nodes: 3, options: {snapshot-after: 10}}\n"
@@ -54,17 +54,17 @@ final class CpuKeys {
                             new Vocabulary("message", ProblemCode.UNKNOWN_OPERATION, scope -> Optional.empty()),
                             DistributionKeys.FORM),
                     cpu -> cpu.kinds().isEmpty() ? null : cpu.kinds(),
-                    "Service times of their own: for the request of an operation, such as read, or for a type of"
-                            + " messages, such as AppendEntries, as results name it.")
-            .defaultDescription("all messages need the same service-time")
+                    "Service times for specific operations, such as read, or message types, such as AppendEntries."
+                            + " Use the names that appear in the results.")
+            .defaultDescription("service-time applies to all messages")
             .examples("{write: 5ms}", "{AppendEntries: 20us, read: 1ms..2ms}");
 
     private static final Key<CpuConfig, Integer> QUEUE = Key.<CpuConfig, Integer>of(
                     "queue",
                     Scalars.count(1, MAX_QUEUE),
                     CpuConfig::queue,
-                    "The number of messages that may wait for a core. A message that finds the queue full is lost, and"
-                            + " the result counts it.")
+                    "The maximum number of messages that can wait for a core. If the queue is full, a new message is"
+                            + " dropped and counted in the result.")
             .defaultValue("1000")
             .examples("1", "100")
             .exampleSiblings("service-time: 20ms");
@@ -75,7 +75,8 @@ final class CpuKeys {
     static Shape<CpuConfig> shape() {
         return Shape.<CpuConfig>of(
                         "cpu",
-                        "The capacity of each server: messages take time, and wait while all cores are busy.",
+                        "The CPU capacity of each server. Messages take time to process, and are queued while all"
+                                + " cores are busy.",
                         "workload: {name: register, clients: 8, rate: 200/s}\ncpu: {…}")
                 .key(CORES)
                 .key(SERVICE_TIME)
@@ -123,13 +124,12 @@ final class CpuKeys {
                     ProblemCode.TOO_LATE,
                     values.at(SERVICE_TIME),
                     "a message that takes " + Durations.format(time.mean())
-                            + " is not handled before the end of the run, which is at " + Durations.format(end));
+                            + " cannot be processed before the run ends at " + Durations.format(end));
         } else if (time.mean() == 0 && perKilobyte == 0 && !values.has(KINDS)) {
             scope.problem(
                     ProblemCode.NEEDS_ANOTHER_KEY,
                     values.at(SERVICE_TIME),
-                    "with a 'service-time' of 0 the CPU has no effect: write a duration such as 100us, or leave out"
-                            + " 'cpu'");
+                    "with a 'service-time' of 0 the CPU has no effect: write a duration such as 100us, or omit 'cpu'");
         }
     }
 }

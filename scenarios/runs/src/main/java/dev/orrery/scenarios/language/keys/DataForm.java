@@ -23,7 +23,7 @@ enum DataForm implements Form<Object> {
 
     @Override
     public String expected() {
-        return "a whole number, a text, or a list of them";
+        return "an integer, a string, or a list of them";
     }
 
     @Override

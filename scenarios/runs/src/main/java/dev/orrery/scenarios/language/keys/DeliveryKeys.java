@@ -36,7 +36,7 @@ final class DeliveryKeys {
             .exampleSiblings("from: n2, kind: RequestPreVote, number: 1, lost: true");
 
     private static final Key<Delivery, String> KIND = Key.<Delivery, String>of(
-                    "kind", KIND_NAME, Delivery::kind, "The type of the message, as results and traces name it.")
+                    "kind", KIND_NAME, Delivery::kind, "The message type, as shown in results and traces.")
             .required()
             .examples("RequestPreVote", "AppendEntries")
             .exampleSiblings("from: n2, to: n1, number: 1, lost: true");
@@ -45,7 +45,7 @@ final class DeliveryKeys {
                     "number",
                     Scalars.count(1, Integer.MAX_VALUE),
                     Delivery::number,
-                    "The message's ordinal among those of its kind on this link, from 1.")
+                    "The sequence number of the message among messages of this type on this link, starting at 1.")
             .required()
             .examples("1", "2")
             .exampleSiblings("from: n2, to: n1, kind: AppendEntries, after: 300ms");
@@ -74,7 +74,7 @@ final class DeliveryKeys {
     static Shape<Delivery> shape() {
         return Shape.<Delivery>of(
                         "delivery",
-                        "The fate of a single message: its latency, or its loss.",
+                        "A fixed outcome for a single message: either its latency or its loss.",
                         "network: {deliveries: [{…}]}")
                 .key(FROM)
                 .key(TO)
@@ -99,17 +99,17 @@ final class DeliveryKeys {
             scope.problem(
                     ProblemCode.NEEDS_ANOTHER_KEY,
                     values.at(LOST),
-                    "'lost' must be true: write 'after' for a message that arrives");
+                    "'lost' must be true: use 'after' for a message that is delivered");
         }
         if (values.has(LOST) && values.has(AGAIN)) {
-            scope.problem(ProblemCode.EXCLUDE_EACH_OTHER, values.keyAt(AGAIN), "a lost message cannot arrive again");
+            scope.problem(ProblemCode.EXCLUDE_EACH_OTHER, values.keyAt(AGAIN), "a lost message cannot be duplicated");
         }
     }
 
     private static String kind(String text) {
         if (!text.matches("[A-Za-z_][A-Za-z0-9_]{0,99}")) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is not a message type: write the simple name of its class");
+                    "'" + text + "' is not a message type: write its simple class name");
         }
         return text;
     }

@@ -24,39 +24,40 @@ final class DiskFaultKeys {
             slow(),
             new FaultForm(
                             "disk-stall",
-                            "Blocks the disk: no operation completes, not even those in progress. They complete in order"
+                            "Blocks all disk operations, including operations in progress. They complete in order"
                                     + " when the fault ends.")
                     .ofNodes(values -> new DiskFault.Stall()),
-            new FaultForm("disk-full", "Fills the disk: writes that would extend a file fail.")
+            new FaultForm("disk-full", "Fills the disk, so that writes that would extend a file fail.")
                     .ofNodes(values -> new DiskFault.Full()),
             withPercent(
                     "disk-read-error",
-                    "Makes reads fail; the data stays intact.",
+                    "Makes reads fail. The data stays intact.",
                     "The probability that a read fails.",
                     ReadError::percent,
                     ReadError::new),
             withPercent(
                     "disk-sync-error",
-                    "Makes syncs fail. The data they covered is lost at the next kill: no later sync writes it.",
+                    "Makes syncs fail. Later syncs do not write the affected data, so it is lost at the next kill.",
                     "The probability that a sync fails.",
                     SyncError::percent,
                     SyncError::new),
             withPercent(
                     "disk-ignored-sync",
-                    "Makes syncs succeed without an effect, like a drive that ignores flushes of its volatile cache. The"
-                            + " data they covered can be lost at the next kill that loses unsynced data.",
+                    "Makes syncs succeed without persisting anything, like a drive that ignores flushes of its"
+                            + " volatile cache. The affected data can be lost at the next kill that loses unsynced"
+                            + " data.",
                     "The probability that a sync is ignored.",
                     IgnoredSync::percent,
                     IgnoredSync::new),
             bitRot(),
             new FaultForm(
                             "disk-torn",
-                            "Tears the last unsynced write at the next kill that loses unsynced data: a part of the write"
-                                    + " survives.")
+                            "Tears the last unsynced write at the next kill that loses unsynced data, so that only"
+                                    + " part of the write survives.")
                     .ofNodes(values -> new DiskFault.Torn()),
             withPercent(
                     "disk-misdirected",
-                    "Writes data to the wrong place on the disk.",
+                    "Writes data to the wrong location on the disk.",
                     "The probability that a write is misdirected.",
                     Misdirected::percent,
                     Misdirected::new));
@@ -64,8 +65,8 @@ final class DiskFaultKeys {
     private DiskFaultKeys() {}
 
     private static Key<PlannedFault, Fault> slow() {
-        Key<Fault, Long> factor = ProcessFaultKeys.factor(Slow::factor, "The factor by which operations take longer.");
-        return new FaultForm("disk-slow", "Slows down the disk: operations issued meanwhile take longer.")
+        Key<Fault, Long> factor = ProcessFaultKeys.factor(Slow::factor, "The slowdown factor for disk operations.");
+        return new FaultForm("disk-slow", "Slows down the disk. Operations issued during the fault take longer.")
                 .examples("{factor: 10}", "{factor: 100}")
                 .key(factor)
                 .ofNodes(values -> new Slow(values.get(factor)));
@@ -80,12 +81,12 @@ final class DiskFaultKeys {
                         "file",
                         Scalars.TEXT,
                         BitRot::file,
-                        "The file to damage, by the system's name for it: Raft has raft-log and raft-snapshot,"
-                                + " Multi-Paxos paxos-log and paxos-snapshot, a file system blocks. If no node has synced a file of that"
-                                + " name, the run lists the existing ones.")
+                        "The name of the file to corrupt. Raft has raft-log and raft-snapshot, Multi-Paxos has"
+                                + " paxos-log and paxos-snapshot, and a file system has blocks. If no node has"
+                                + " synced a file with this name, the run lists the existing files.")
                 .defaultDescription("any")
                 .examples("raft-log", "paxos-log");
-        return new FaultForm("disk-bit-rot", "Flips bits of durable data, at once and for good.")
+        return new FaultForm("disk-bit-rot", "Flips bits in durable data, immediately and permanently.")
                 .atOnce()
                 .examples("{target: {nodes: [n1]}}", "{bits: 8}")
                 .key(bits)

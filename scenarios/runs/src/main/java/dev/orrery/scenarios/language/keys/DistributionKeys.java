@@ -46,7 +46,7 @@ final class DistributionKeys {
             Scalars.RANGE_FROM_0.schema(new Definitions()));
 
     private static final Form<Distribution> NAMED = new Tagged<>(
-            "a mapping with the key distribution and the keys of that distribution",
+            "a mapping with the key distribution and that distribution's parameters",
             "distribution",
             SHAPES,
             distribution -> Parameters.of(distribution).kind());
@@ -106,26 +106,27 @@ final class DistributionKeys {
         Key<Distribution, Long> mean = time("mean", "The mean.", "2ms", "20ms", "stddev: 1ms");
         Key<Distribution, Long> deviation =
                 time("stddev", "The standard deviation. Negative values become 0.", "1ms", "10ms", "mean: 20ms");
-        shape("normal", "The normal distribution: most values are near the mean, on both sides alike.")
+        shape("normal", "The normal distribution. Values are spread symmetrically around the mean.")
                 .key(mean)
                 .key(deviation)
                 .make(values -> Distribution.normal(values.get(mean), values.get(deviation)));
     }
 
     private static void exponential() {
-        Key<Distribution, Long> mean = time("mean", "The mean; 63 of 100 values are below it.", "2ms", "20ms", "");
-        shape("exponential", "The exponential distribution: the time until an event that happens at a constant rate.")
+        Key<Distribution, Long> mean = time("mean", "The mean. 63% of values are below it.", "2ms", "20ms", "");
+        shape("exponential", "The exponential distribution. It models the time until an event that occurs at a"
+                + " constant rate.")
                 .key(mean)
                 .make(values -> Distribution.exponential(values.get(mean)));
     }
 
     private static void lognormal() {
-        Key<Distribution, Long> median = some("median", "Half the values are at most this.", "1ms", "4ms", "p99: 8ms");
-        Key<Distribution, Long> p99 = some("p99", "99 of 100 values are at most this.", "8ms", "80ms", "median: 1ms");
+        Key<Distribution, Long> median = some("median", "The median (50th percentile).", "1ms", "4ms", "p99: 8ms");
+        Key<Distribution, Long> p99 = some("p99", "The 99th percentile.", "8ms", "80ms", "median: 1ms");
         shape(
                         "lognormal",
-                        "The lognormal distribution, typical of latencies: most values are near the median, with a"
-                                + " long tail.")
+                        "The lognormal distribution, which is typical of latencies. Most values are near the median,"
+                                + " with a long tail.")
                 .key(median)
                 .key(p99)
                 .rule((values, scope) -> inOrder(values, scope, median, p99))
@@ -144,11 +145,11 @@ final class DistributionKeys {
                         "alpha",
                         exponent,
                         distribution -> exponent(Parameters.of(distribution).part("alpha")),
-                        "The exponent of the tail: the share of values above x is (min / x) to the power of alpha.")
+                        "The tail exponent. The fraction of values above x is (min / x) to the power of alpha.")
                 .required()
                 .examples("1.5", "5.0")
                 .exampleSiblings("min: 1ms");
-        shape("pareto", "The Pareto distribution, a power law: a few values are very large.")
+        shape("pareto", "The Pareto distribution, a power law in which a few values are very large.")
                 .key(min)
                 .key(alpha)
                 .make(values -> Distribution.pareto(values.get(min), values.get(alpha)));
@@ -161,11 +162,11 @@ final class DistributionKeys {
                         "slow-share",
                         Scalars.PERCENT,
                         distribution -> Parameters.of(distribution).share(),
-                        "The share of values that are slow.")
+                        "The percentage of values that are slow.")
                 .required()
                 .examples("1%", "25%")
                 .exampleSiblings("fast: 1ms, slow: 50ms");
-        shape("bimodal", "A fast path and a rare slow one, such as a cache with occasional misses.")
+        shape("bimodal", "A fast path and a rare slow path, such as a cache with occasional misses.")
                 .key(fast)
                 .key(slow)
                 .key(share)
@@ -178,8 +179,8 @@ final class DistributionKeys {
                         "quantiles",
                         new ListForm<>("a list of durations", Scalars.TIME, 1, false),
                         distribution -> Parameters.of(distribution).durations(),
-                        "Measured quantiles at equal distances, in ascending order: three of them are the minimum,"
-                                + " the median and the maximum.")
+                        "Evenly spaced measured quantiles, in ascending order. For example, three values are the"
+                                + " minimum, the median and the maximum.")
                 .required()
                 .examples("[1ms, 2ms, 40ms]", "[4ms, 8ms, 40ms]");
         shape("empirical", "A measured distribution, interpolated linearly between its quantiles.")

@@ -33,19 +33,20 @@ public final class DriverKeys {
     private static final String OUTAGE = "\nfaults: [{pause: {target: {mode: all}}, at: 1s, for: 1s}]";
 
     private static final Choice<LoadBalancing> LOAD_BALANCINGS = new Choice<LoadBalancing>("load-balancing")
-            .word("leader", LoadBalancing.LEADER, "The server that answered last, which is the leader if there is one.")
-            .word("sticky", LoadBalancing.STICKY, "The same server until it does not answer, as gRPC's pick_first.")
+            .word("leader", LoadBalancing.LEADER, "The server that responded last, which is the leader if there is"
+                    + " one.")
+            .word("sticky", LoadBalancing.STICKY, "The same server until it stops responding, like gRPC's pick_first.")
             .word("round-robin", LoadBalancing.ROUND_ROBIN, "Each server in turn.")
             .word("random", LoadBalancing.RANDOM, "A random server.")
             .word(
                     "nearest",
                     LoadBalancing.NEAREST,
-                    "The server that answers fastest, measured at least every ten seconds.");
+                    "The server that responds fastest, measured at least every ten seconds.");
 
     private static final Choice<Jitter> JITTERS = new Choice<Jitter>("jitter")
-            .word("none", Jitter.NONE, "None of it: clients that fail together retry together.")
-            .word("equal", Jitter.EQUAL, "Half of it.")
-            .word("full", Jitter.FULL, "All of it.");
+            .word("none", Jitter.NONE, "No jitter, so clients that fail together retry together.")
+            .word("equal", Jitter.EQUAL, "Half of the delay is random.")
+            .word("full", Jitter.FULL, "The whole delay is random.");
 
     /** A ratio of retries to operations, more than 0% and at most 100%. */
     private static final Form<Probability> BUDGET_PERCENT = new TextForm<>(
@@ -59,8 +60,8 @@ public final class DriverKeys {
                     "max-attempts",
                     Scalars.count(1, MAX_ATTEMPTS),
                     retry -> retry.maxAttempts() == 0 ? null : retry.maxAttempts(),
-                    "The maximum number of attempts for an operation, the first one included. A redirection to the"
-                            + " leader is not an attempt.")
+                    "The maximum number of attempts per operation, including the first. A redirect to the leader"
+                            + " does not count as an attempt.")
             .defaultDescription("unlimited, until the operation's timeout")
             .examples("1", "3");
 
@@ -68,8 +69,8 @@ public final class DriverKeys {
                     "initial-backoff",
                     Scalars.DURATION,
                     retry -> retry.initialBackoffNanos() == 0 ? null : retry.initialBackoffNanos(),
-                    "The delay before the first retry. It grows exponentially with each further one.")
-            .defaultDescription("no delay after a timeout, and a short one after an error")
+                    "The delay before the first retry. It grows exponentially with each further retry.")
+            .defaultDescription("no delay after a timeout, and a short delay after an error")
             .examples("10ms", "100ms");
 
     private static final Key<Retry, Long> MAX_BACKOFF = Key.<Retry, Long>of(
@@ -82,7 +83,7 @@ public final class DriverKeys {
                     "backoff-multiplier",
                     Scalars.count(1, 10),
                     Retry::backoffMultiplier,
-                    "The factor by which each delay exceeds the one before it; 1 for a constant delay.")
+                    "The factor by which the delay grows after each retry. Use 1 for a constant delay.")
             .defaultValue("2")
             .examples("1", "3")
             .exampleSiblings("initial-backoff: 100ms");
@@ -97,14 +98,15 @@ public final class DriverKeys {
                     "budget",
                     BUDGET_PERCENT,
                     Retry::budget,
-                    "The maximum ratio of retries to operations, for each client. A client saves up to ten retries, and begins"
-                            + " with them. Without budget, an operation fails at its first timeout or error.")
+                    "The maximum ratio of retries to operations, per client. A client can accumulate up to ten"
+                            + " retries, and starts with ten. When the budget is exhausted, an operation fails at"
+                            + " its first timeout or error.")
             .defaultDescription("unlimited")
             .examples("10%", "50%");
 
     private static final Shape<Retry> RETRY_SHAPE = Shape.<Retry>of(
                     "retry",
-                    "The limits and delays of retries, as in gRPC's retryPolicy and Envoy's retry budget.",
+                    "Retry limits and backoff, as in gRPC's retryPolicy and Envoy's retry budget.",
                     "workload: {name: register, driver: {attempt-timeout: 50ms, retry: {…}}}" + OUTAGE)
             .key(RETRY_ATTEMPTS)
             .key(INITIAL_BACKOFF)
@@ -129,7 +131,7 @@ public final class DriverKeys {
                     "delay",
                     Scalars.DURATION,
                     Hedging::delayNanos,
-                    "The time without an answer after which the request is also sent to another server.")
+                    "The time to wait for a response before also sending the request to another server.")
             .required()
             .examples("2ms", "5ms");
 
@@ -137,15 +139,15 @@ public final class DriverKeys {
                     "max-attempts",
                     Scalars.count(2, MAX_ATTEMPTS),
                     Hedging::maxAttempts,
-                    "The maximum number of servers that get the request.")
+                    "The maximum number of servers that receive the request.")
             .defaultValue("2")
             .examples("2", "3")
             .exampleSiblings("delay: 2ms");
 
     private static final Shape<Hedging> HEDGING_SHAPE = Shape.<Hedging>of(
                     "hedging",
-                    "The repetition of slow reads on other servers, of which the first answer counts; as in gRPC's"
-                            + " hedgingPolicy. Hedges count as retries.",
+                    "Hedged reads, as in gRPC's hedgingPolicy. A slow read is also sent to other servers, and the"
+                            + " first response is used. Hedged requests count as retries.",
                     "system: {name: dynamo-kv, nodes: 3}\nworkload: {name: mv-register, mix: {read: 1}, driver: {hedging: {…}}}")
             .key(HEDGING_DELAY)
             .key(HEDGING_ATTEMPTS)
@@ -155,7 +157,7 @@ public final class DriverKeys {
                     "consecutive-failures",
                     Scalars.count(1, 1_000_000),
                     CircuitBreaker::consecutiveFailures,
-                    "The number of timeouts in a row after which a client stops using a server.")
+                    "The number of consecutive timeouts after which a client stops using a server.")
             .defaultValue("5")
             .examples("1", "3");
 
@@ -163,14 +165,15 @@ public final class DriverKeys {
                     "open-for",
                     Scalars.DURATION,
                     CircuitBreaker::openNanos,
-                    "The time for which it does not use the server. Then a single request tests it.")
+                    "The time for which the client avoids the server. It then probes the server with a single"
+                            + " request.")
             .defaultValue("5s")
             .examples("100ms", "1s");
 
     private static final Shape<CircuitBreaker> BREAKER_SHAPE = Shape.<CircuitBreaker>of(
                     "circuit-breaker",
-                    "The protection of servers that do not answer. If no other server can serve an operation, it fails at"
-                            + " once.",
+                    "Stops sending requests to unresponsive servers. If no other server can handle an operation, the"
+                            + " operation fails immediately.",
                     "workload: {name: register, driver: {attempt-timeout: 50ms, circuit-breaker: {…}}}" + OUTAGE)
             .key(FAILURES)
             .key(OPEN_FOR)
@@ -180,8 +183,8 @@ public final class DriverKeys {
                     "load-balancing",
                     LOAD_BALANCINGS,
                     DriverConfig::loadBalancing,
-                    "The server to which an operation is sent first. If it does not lead, it redirects the client to the"
-                            + " leader.")
+                    "The policy for choosing the first server for an operation. If that server is not the leader, it"
+                            + " redirects the client to the leader.")
             .defaultDescription("leader if the system has one, otherwise random")
             .examples("round-robin", "nearest");
 
@@ -189,30 +192,31 @@ public final class DriverKeys {
                     "attempt-timeout",
                     Scalars.DURATION,
                     driver -> driver.attemptTimeoutNanos() == 0 ? null : driver.attemptTimeoutNanos(),
-                    "The time after which a request without an answer is retried. `workload.timeout` limits the operation"
-                            + " as a whole.")
-            .defaultDescription("the system's option client-retry")
+                    "The time to wait for a response before retrying a request. `workload.timeout` limits the whole"
+                            + " operation.")
+            .defaultDescription("the system's client-retry option")
             .examples("5ms", "50ms");
 
     private static final Key<DriverConfig, Integer> MAX_POOL_SIZE = Key.<DriverConfig, Integer>of(
                     "max-pool-size",
                     Scalars.count(1, Load.MAX_CLIENTS),
                     driver -> driver.maxPoolSize() == 0 ? null : driver.maxPoolSize(),
-                    "The number of connections that the clients of a zone share, like the threads of a process; others"
-                            + " wait for one.")
-            .defaultDescription("a connection for each client")
+                    "The size of the connection pool that the clients in a zone share, like the threads of a"
+                            + " process. A client waits if no connection is free.")
+            .defaultDescription("one connection per client")
             .examples("1", "5");
 
     private static final Key<DriverConfig, Retry> RETRY = Key.<DriverConfig, Retry>of(
                     "retry",
                     RETRY_SHAPE,
                     driver -> driver.retry().equals(Retry.UNLIMITED) ? null : driver.retry(),
-                    "The limits and delays of retries.")
+                    "Retry limits and backoff.")
             .defaultDescription("unlimited, until the operation's timeout")
             .examples("{max-attempts: 1}", "{initial-backoff: 50ms, max-backoff: 1s, budget: 20%}");
 
     private static final Key<DriverConfig, Hedging> HEDGING = Key.<DriverConfig, Hedging>of(
-                    "hedging", HEDGING_SHAPE, DriverConfig::hedging, "The repetition of slow reads on other servers.")
+                    "hedging", HEDGING_SHAPE, DriverConfig::hedging, "Hedged reads: a slow read is also sent to"
+                            + " other servers.")
             .defaultDescription("none")
             .examples("{delay: 2ms}", "{delay: 5ms, max-attempts: 3}")
             .exampleFrame(
@@ -222,7 +226,7 @@ public final class DriverKeys {
                     "circuit-breaker",
                     BREAKER_SHAPE,
                     DriverConfig::circuitBreaker,
-                    "The protection of servers that do not answer.")
+                    "Stops sending requests to unresponsive servers.")
             .defaultDescription("none")
             .examples("{consecutive-failures: 1}", "{consecutive-failures: 3, open-for: 1s}")
             .exampleFrame("workload: {name: register, driver: {attempt-timeout: 50ms, …}}" + OUTAGE);
@@ -231,8 +235,9 @@ public final class DriverKeys {
                     "cache",
                     Scalars.DURATION,
                     driver -> driver.cacheNanos() == 0 ? null : driver.cacheNanos(),
-                    "The time for which a client answers reads from what it has read before, so that the servers get only the rest."
-                            + " A restart of the client empties its cache. Such reads may be old, which the checks of answers find.")
+                    "The time for which a client serves reads from its local cache instead of sending them to the"
+                            + " servers. Restarting the client clears its cache. Cached reads can be stale, which"
+                            + " the history checks detect.")
             .defaultDescription("no cache")
             .examples("100ms", "10s");
 
@@ -240,8 +245,9 @@ public final class DriverKeys {
                     "keepalive-timeout",
                     Scalars.DURATION,
                     driver -> driver.keepaliveNanos() == 0 ? null : driver.keepaliveNanos(),
-                    "The time for which a client keeps to a silent server, since its connection looks alive: a machine without power closes none. Many"
-                            + " libraries wait for the operating system, which gives up after about 15 minutes.")
+                    "The time for which a client keeps using an unresponsive server. The connection still looks"
+                            + " alive, because a machine that loses power does not close its connections. Many"
+                            + " libraries rely on the operating system, which gives up after about 15 minutes.")
             .defaultDescription("until one request has timed out")
             .examples("100ms", "15m")
             .exampleFrame(
@@ -249,7 +255,7 @@ public final class DriverKeys {
 
     private static final Shape<DriverConfig> SHAPE = Shape.<DriverConfig>of(
                     "driver",
-                    "The habits of the clients' library: the choice of servers, timeouts, retries.",
+                    "The behaviour of the client library: server selection, timeouts and retries.",
                     "workload: {name: register, driver: {…}}")
             .key(LOAD_BALANCING)
             .key(ATTEMPT_TIMEOUT)
@@ -282,7 +288,7 @@ public final class DriverKeys {
                     "driver",
                     SHAPE,
                     workload -> workload.driver().equals(DriverConfig.DEFAULT) ? null : workload.driver(),
-                    "The habits of the clients' library: the choice of servers, timeouts, retries.")
+                    "The behaviour of the client library: server selection, timeouts and retries.")
             .defaultDescription("the system's own client, which retries until the operation's timeout")
             .examples("{attempt-timeout: 5ms}", "{load-balancing: round-robin, retry: {budget: 20%}}")
             .exampleSiblings("name: register");
@@ -354,22 +360,22 @@ public final class DriverKeys {
             scope.problem(
                     ProblemCode.WRONG_OPTION,
                     values.keyAt(HEDGING),
-                    "'hedging' has no use with " + system.name() + ", where only the leader answers: remove it");
+                    "'hedging' has no effect with " + system.name() + ", where only the leader responds: remove it");
         }
         if (values.has(MAX_POOL_SIZE) && !features.contains(DriverFeature.POOL)) {
             scope.problem(
                     ProblemCode.WRONG_OPTION,
                     values.keyAt(MAX_POOL_SIZE),
                     "the clients of " + system.name()
-                            + " cannot share connections, since one that waits for a lock would keep"
-                            + " its holder from releasing it: remove 'max-pool-size'");
+                            + " cannot share connections, because a waiting client could block the lock holder's"
+                                    + " release: remove 'max-pool-size'");
         }
         if (values.has(CACHE) && !features.contains(DriverFeature.POOL)) {
             scope.problem(
                     ProblemCode.WRONG_OPTION,
                     values.keyAt(CACHE),
                     "the clients of " + system.name()
-                            + " hold a lock and read nothing that they could keep: remove 'cache'");
+                            + " use a lock and have no reads to cache: remove 'cache'");
         }
         if (values.find(LOAD_BALANCING) == LoadBalancing.LEADER && !features.contains(DriverFeature.LEADER)) {
             scope.problem(
@@ -397,7 +403,7 @@ public final class DriverKeys {
             scope.problem(
                     ProblemCode.NOT_A_DURATION,
                     values.at(DRIVER),
-                    "'attempt-timeout' must be at most the timeout of the operation, " + Durations.format(timeout)
+                    "'attempt-timeout' must be at most the operation timeout, " + Durations.format(timeout)
                             + ", not " + Durations.format(attempt));
         }
         Hedging hedging = driver.hedging();
@@ -406,7 +412,7 @@ public final class DriverKeys {
             scope.problem(
                     ProblemCode.NOT_A_DURATION,
                     values.at(DRIVER),
-                    "the delay of 'hedging' must be less than the timeout of the request, " + Durations.format(request)
+                    "the 'hedging' delay must be less than the request timeout, " + Durations.format(request)
                             + ", not " + Durations.format(hedging.delayNanos()));
         }
     }

@@ -49,7 +49,7 @@ public final class FaultKeys {
                     "at",
                     Scalars.TIME,
                     planned -> planned.timing() instanceof At at ? at.time() : null,
-                    "Begins the fault once, at this time.")
+                    "Starts the fault once, at this time.")
             .examples("1s", "1500ms")
             .exampleSiblings("pause: {target: {nodes: [n1]}}, for: 500ms");
 
@@ -57,7 +57,7 @@ public final class FaultKeys {
                     "period",
                     Scalars.RANGE,
                     Every::period,
-                    "The time from one beginning to the next, drawn each time if it is a range.")
+                    "The time from one start to the next. For a range, it is chosen at random each time.")
             .required()
             .examples("700ms", "500ms..1s");
 
@@ -65,8 +65,8 @@ public final class FaultKeys {
                     "first",
                     Scalars.TIME,
                     every -> every.first() == every.period().max() ? null : every.first(),
-                    "The time of the first one.")
-            .defaultDescription("after one period, the longest if it is a range")
+                    "The time of the first occurrence.")
+            .defaultDescription("after one period (the maximum, if it is a range)")
             .examples("200ms", "1s")
             .exampleSiblings("period: 700ms");
 
@@ -74,14 +74,14 @@ public final class FaultKeys {
                     "times",
                     Scalars.number(1, 1_000_000_000),
                     every -> every.times() == Every.WITHOUT_END ? null : every.times(),
-                    "The maximum number of times.")
+                    "The maximum number of occurrences.")
             .defaultDescription("unlimited")
             .examples("1", "2")
             .exampleSiblings("period: 700ms");
 
     private static final Shape<Every> REPETITION = Shape.<Every>of(
                     "every",
-                    "A repetition of a fault until the run heals or ends.",
+                    "Repeats a fault until the heal or the end of the run.",
                     "faults: [{pause: {target: {nodes: [n1]}}, every: {…}, for: 200ms}]")
             .key(PERIOD)
             .key(FIRST)
@@ -110,7 +110,7 @@ public final class FaultKeys {
                             REPETITION,
                             every -> every.equals(new Every(every.period())) ? PERIOD_ALONE : REPETITION),
                     planned -> planned.timing() instanceof Every every ? every : null,
-                    "Begins the fault periodically, for the first time after one period.")
+                    "Starts the fault periodically. The first occurrence is after one period.")
             .examples("700ms", "500ms..1s", "{period: 10s, first: 2s, times: 3}")
             .exampleSiblings("pause: {target: {nodes: [n1]}}, for: 200ms");
 
@@ -118,7 +118,7 @@ public final class FaultKeys {
                     "when",
                     TriggerKeys.SHAPE,
                     planned -> planned.timing() instanceof When when ? when.trigger() : null,
-                    "Begins the fault when the system reports an event, a role or a state.")
+                    "Starts the fault when the system reports an event, a role or a state.")
             .examples(
                     "{event: leader-elected}",
                     "{event: leader-elected, after: 200ms}",
@@ -129,7 +129,8 @@ public final class FaultKeys {
                     "for",
                     Scalars.RANGE,
                     PlannedFault::length,
-                    "The duration of the fault, drawn each time if it is a range. For kill and stop, it is the time until the restart. Other faults that happen at once have no duration.")
+                    "The duration of the fault. For a range, it is chosen at random each time. For kill and stop, it"
+                            + " is the time until the restart. Other instantaneous faults have no duration.")
             .defaultDescription("until the heal, or the end of the run")
             .examples("300ms", "500ms..1s")
             .exampleSiblings("pause: {target: {nodes: [n1]}}, at: 1s");
@@ -196,7 +197,7 @@ public final class FaultKeys {
 
     private static Shape<PlannedFault> shape() {
         Shape<PlannedFault> shape =
-                Shape.of("fault", "One fault: its kind, when it begins, and how long it lasts.", "faults: [{…}]");
+                Shape.of("fault", "A planned fault: its type, start time and duration.", "faults: [{…}]");
         KINDS.forEach(shape::key);
         return shape.key(AT)
                 .key(EVERY)
@@ -253,7 +254,7 @@ public final class FaultKeys {
             scope.problem(
                     ProblemCode.TOO_LATE,
                     values.at(EVERY),
-                    "the first one would begin after " + Durations.format(every.first()) + ", but "
+                    "the first occurrence would be at " + Durations.format(every.first()) + ", but "
                             + (heal == null ? "the run ends" : "the faults end") + " at " + Durations.format(end));
         }
     }
@@ -272,7 +273,7 @@ public final class FaultKeys {
             scope.problem(
                     ProblemCode.HITS_NO_NODE,
                     values.mapping(),
-                    "the zone '" + zone + "' has only clients, which only a partition of the shape zone cuts off");
+                    "the zone '" + zone + "' has only clients, so only a partition with the shape zone can affect it");
         }
     }
 
@@ -282,7 +283,7 @@ public final class FaultKeys {
                 .ifPresent(fault -> scope.problem(
                         ProblemCode.NEEDS_ANOTHER_KEY,
                         values.keyAt(FOR),
-                        "'for' has no effect: the fault '" + fault.kind() + "' happens at once"
+                        "'for' has no effect: the fault '" + fault.kind() + "' is instantaneous"
                                 + (fault.action() instanceof ClockFault.Jump
                                         ? "; for a temporary offset, use clock-skew"
                                         : "")));
@@ -294,7 +295,7 @@ public final class FaultKeys {
                 .ifPresent(fault -> scope.problem(
                         ProblemCode.NEEDS_ANOTHER_KEY,
                         values.mapping(),
-                        "the target 'reporter' needs 'when': only then is there a report"));
+                        "the target 'reporter' requires 'when', which selects the event to be reported"));
     }
 
     private static void checkOverlap(Values values, Scope scope) {
@@ -307,7 +308,7 @@ public final class FaultKeys {
             scope.problem(
                     ProblemCode.OVERLAPS_ITSELF,
                     values.at(FOR),
-                    "the fault may still be active when it begins again, after "
+                    "the fault may still be active when it starts again, after "
                             + Durations.format(every.period().min()));
         }
     }

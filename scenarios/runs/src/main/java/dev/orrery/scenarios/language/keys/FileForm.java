@@ -86,7 +86,7 @@ record FileForm<T>(String expected, Form<T> inline, Shape<Values> reference, Loa
             return null;
         }
         Source files = scope.known(Facts.FILES).orElse(null);
-        String cause = "data files are not available here: use the scenario.yaml of a run, which contains the data";
+        String cause = "data files are not available here: use a run's scenario.yaml, which contains the data";
         try {
             if (files != null) {
                 return files.load(this, node, values, scope);

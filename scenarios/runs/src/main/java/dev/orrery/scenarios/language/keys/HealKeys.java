@@ -19,8 +19,8 @@ final class HealKeys {
     static final long CONVERGE_NANOS = 5_000_000_000L;
 
     private static final Form<List<String>> WORDED_CORE = new Choice<List<String>>("core")
-            .word("random-quorum", List.of(), "A smallest majority of all servers, drawn at random.")
-            .word("all", Heal.ALL, "All servers, including those that joined during the run.");
+            .word("random-quorum", List.of(), "A randomly chosen minimal majority of the servers.")
+            .word("all", Heal.ALL, "All servers, including servers that joined during the run.");
 
     private static final Form<List<String>> NAMED_CORE =
             new ListForm<>("a list of servers", Vocabularies.SERVER, 1, true);
@@ -38,7 +38,7 @@ final class HealKeys {
                             NAMED_CORE,
                             core -> core.isEmpty() || core.equals(Heal.ALL) ? WORDED_CORE : NAMED_CORE),
                     Heal::core,
-                    "The servers to heal. Faults outside the core last to the end of the run.")
+                    "The servers to heal. Faults outside the core last until the end of the run.")
             .defaultValue("random-quorum")
             .examples("[n1, n2]", "[n2, n3]")
             .exampleSiblings("at: 1500ms");
@@ -47,8 +47,8 @@ final class HealKeys {
                     "converge-within",
                     Scalars.DURATION,
                     Heal::convergeWithin,
-                    "The maximum time, after the heal, for which clients may be without an answer (the check"
-                            + " availability) and replicas may differ (the check convergence).")
+                    "The maximum time after the heal for which clients may get no response (the availability check)"
+                            + " and replicas may differ (the convergence check).")
             .defaultValue(Durations.format(CONVERGE_NANOS))
             .examples("1s", "1ms")
             .exampleSiblings("at: 1500ms");
@@ -56,8 +56,8 @@ final class HealKeys {
     /** The form of {@code heal}. */
     static final Shape<Heal> SHAPE = Shape.<Heal>of(
                     "heal",
-                    "The end of the faults: a core of servers is healed and must make progress. Safety is checked"
-                            + " over the whole run, availability after the heal.",
+                    "The end of the faults. A core of servers is healed and must make progress. Safety is checked"
+                            + " throughout the run, and availability is checked after the heal.",
                     "faults: [{partition: {shape: isolate, target: {nodes: [n1]}}, at: 500ms}]\nheal: {…}")
             .key(AT)
             .key(CORE)
@@ -78,7 +78,7 @@ final class HealKeys {
                     ProblemCode.NOTHING_AFTER_HEAL,
                     values.at(AT),
                     "only " + Durations.format(end - at)
-                            + " are left after the heal, less than converge-within, which is "
+                            + " remain after the heal, less than converge-within, which is "
                             + Durations.format(within));
         }
     }

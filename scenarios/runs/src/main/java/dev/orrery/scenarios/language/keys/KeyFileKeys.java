@@ -20,7 +20,7 @@ final class KeyFileKeys {
             .examples("keys.txt", "access.log");
 
     private static final Key<Values, String> FIELD = FileForm.key(
-                    "field", FileForm.STRING, "The column of a table, or the field of an access log, that has the key.")
+                    "field", FileForm.STRING, "The table column or access log field that contains the key.")
             .defaultDescription("the whole line of a list, the URL of an access log, or the column named key")
             .examples("user", "item")
             .exampleSiblings("file: trace.csv");
@@ -31,7 +31,7 @@ final class KeyFileKeys {
     static Form<Keys> orKeyFile(Form<Keys> keys) {
         Shape<Values> reference = Shape.<Values>of(
                         "key file",
-                        "Keys from a file, each as popular as it is in the file. A run has at most "
+                        "Keys read from a file, with the same popularity as in the file. A run has at most "
                                 + Counted.of(KeySample.MAX_KEYS, "key")
                                 + ". For a larger file it uses the most requested"
                                 + " keys and a sample of the others, with a warning.",

@@ -43,18 +43,19 @@ final class LatencyFileKeys {
 
     private static final Key<Values, LatencyUnit> PING_UNIT = FileForm.key(
                     "unit", UNITS, "The unit of numbers that have no unit in the file.")
-            .defaultDescription("the unit in the header, such as `rtt_us`, or else ms")
+            .defaultDescription("the unit in the header, such as `rtt_us`, otherwise ms")
             .examples("ms", "us")
             .exampleSiblings("file: pings.csv");
 
     private static final Key<Values, String> COLUMN = FileForm.key(
-                    "column", FileForm.STRING, "The column with the times, in a table with one row per pair of zones.")
+                    "column", FileForm.STRING, "The column that contains the times, in a table with one row per pair"
+                            + " of zones.")
             .defaultDescription("the only column with times")
             .examples("avg", "max")
             .exampleSiblings("file: ping-statistics.csv");
 
     private static final Key<Values, Boolean> PING_ROUND_TRIP = roundTrip()
-            .defaultDescription("true, unless the header says `one way`")
+            .defaultDescription("true, unless the header contains `one way`")
             .exampleSiblings("file: pings.csv");
 
     private static final Key<Values, String> HISTOGRAM = FileForm.file(
@@ -64,7 +65,7 @@ final class LatencyFileKeys {
 
     private static final Key<Values, LatencyUnit> HISTOGRAM_UNIT = FileForm.key(
                     "unit", UNITS, "The unit of the recorded values, which HdrHistogram files do not state.")
-            .defaultDescription("ms for wrk2, or else an error that shows the median in each unit")
+            .defaultDescription("ms for wrk2, otherwise an error that shows the median in each unit")
             .examples("us", "ns")
             .exampleSiblings("file: reads.hlog");
 
@@ -83,7 +84,7 @@ final class LatencyFileKeys {
         return FileForm.key(
                         "round-trip",
                         Scalars.FLAG,
-                        "Whether the file has round-trip times, which are halved to get the latency of one message.")
+                        "Whether the file contains round-trip times, which are halved to get the one-way latency.")
                 .examples("true", "false");
     }
 
@@ -110,7 +111,8 @@ final class LatencyFileKeys {
     static Form<Distribution> orHistogram(Form<Distribution> distribution) {
         Shape<Values> reference = Shape.<Values>of(
                         "histogram file",
-                        "A distribution with the percentiles of an HdrHistogram file. All intervals of a log are added up.",
+                        "A distribution with the percentiles of an HdrHistogram file. All intervals of a log are"
+                                + " merged.",
                         "network: {latency: {…}}")
                 .key(HISTOGRAM)
                 .key(HISTOGRAM_UNIT)
@@ -157,8 +159,9 @@ final class LatencyFileKeys {
         if (distances.isEmpty() && scope.errors() == 0) {
             throw new MeasurementException(
                     links.zones().isEmpty()
-                            ? "the servers are in no zones: write, for example, nodes: {count: 3, zones: [a, b, c]} with the zones of the file"
-                            : "it has no time for the zones " + String.join(", ", links.zones()) + "; "
+                            ? "the servers have no zones: write, for example, nodes: {count: 3, zones: [a, b, c]}"
+                                    + " with the zones from the file"
+                            : "it has no ping time for the zones " + String.join(", ", links.zones()) + "; "
                                     + hint(unknown.isEmpty() ? "" : unknown.get(0), matrix));
         }
         for (String zone : unknown) {
@@ -173,7 +176,7 @@ final class LatencyFileKeys {
                         + (matrix.unit().isEmpty() ? "" : " in " + matrix.unit())
                         + (halve ? ", round trips halved" : ", taken as one-way latencies")
                         + (averaged ? ", times for the same pair averaged" : "")
-                        + (links.hasClientZones() ? "" : "; the clients are in no zone, so they use network.latency"));
+                        + (links.hasClientZones() ? "" : "; the clients have no zone, so they use network.latency"));
     }
 
     private static String hint(String zone, PingMatrix matrix) {

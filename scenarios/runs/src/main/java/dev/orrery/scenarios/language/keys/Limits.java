@@ -40,7 +40,7 @@ final class Limits {
             scope.problem(
                     ProblemCode.TOO_LATE,
                     values.at(key),
-                    Durations.format(time) + " is not before the end of the run, which is at " + Durations.format(end));
+                    Durations.format(time) + " is not before the end of the run at " + Durations.format(end));
         }
     }
 }

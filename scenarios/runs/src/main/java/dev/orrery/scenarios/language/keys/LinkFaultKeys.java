@@ -37,7 +37,7 @@ import java.util.function.Function;
 final class LinkFaultKeys {
 
     private static final Choice<Peers> PEERS = new Choice<Peers>("peers")
-            .word("servers", Peers.SERVERS, "Servers only. Clients are not affected, unless the target is one.")
+            .word("servers", Peers.SERVERS, "Servers only. Clients are not affected unless the target is a client.")
             .word("clients", Peers.CLIENTS, "Clients only.")
             .word("all", Peers.ALL, "Servers and clients.");
 
@@ -45,13 +45,14 @@ final class LinkFaultKeys {
     static final List<Key<PlannedFault, Fault>> KINDS = List.of(
             random(
                     "loss",
-                    "Loses messages.",
-                    "The probability that a message is lost. Overlapping losses are independent: two of 50% lose 75%.",
+                    "Drops messages.",
+                    "The probability that a message is lost. Overlapping loss faults are independent, so two faults"
+                            + " of 50% lose 75%.",
                     (values, percent, correlation) -> new Lossy(percent, correlation),
                     List.of()),
             random(
                     "duplicate",
-                    "Delivers messages twice, the second time with a latency of its own.",
+                    "Delivers messages twice. The duplicate has an independent latency.",
                     "The probability that a message is duplicated.",
                     (values, percent, correlation) -> new Doubling(percent, correlation),
                     List.of()),
@@ -65,12 +66,12 @@ final class LinkFaultKeys {
 
     private static Key<PlannedFault, Fault> reorder() {
         Key<Fault, DurationRange> by = condition(
-                        "by", Scalars.RANGE, Reordering::by, "The delay, drawn for each message.")
+                        "by", Scalars.RANGE, Reordering::by, "The delay, chosen at random for each message.")
                 .defaultValue("1ms..50ms")
                 .examples("5ms", "10ms..100ms");
         return random(
                 "reorder",
-                "Reorders messages: delays some of them, so that later ones overtake them.",
+                "Reorders messages by delaying some of them, so that later messages overtake them.",
                 "The probability that a message is delayed.",
                 (values, percent, correlation) -> new Reordering(percent, correlation, values.get(by)),
                 List.of(by));
@@ -82,7 +83,7 @@ final class LinkFaultKeys {
                 .word(
                         "undetected",
                         false,
-                        "Bits of its numbers, texts and bytes are flipped, and the receiver accepts the message.");
+                        "Bits are flipped in the message's numbers, strings and bytes, and the receiver accepts it.");
         Key<Fault, Boolean> detected = condition(
                         "mode", modes, Corrupting::detected, "Whether the receiver detects the corruption.")
                 .defaultValue("detected")
@@ -97,14 +98,15 @@ final class LinkFaultKeys {
 
     private static Key<PlannedFault, Fault> delay() {
         Key<Fault, Distribution> by = condition(
-                        "by", DistributionKeys.FORM, Late::by, "The additional latency, drawn for each message.")
+                        "by", DistributionKeys.FORM, Late::by, "The additional latency, sampled for each message.")
                 .required()
                 .examples("50ms", "1ms..200ms", "{distribution: exponential, mean: 20ms}");
         Key<Fault, Long> jitter = condition(
                         "jitter",
                         Scalars.TIME,
                         Late::jitter,
-                        "The maximum of a further, uniformly distributed delay, by which messages overtake each other.")
+                        "The maximum extra random delay, uniformly distributed. Jitter lets messages overtake each"
+                                + " other.")
                 .defaultValue("0s")
                 .examples("10ms", "80ms");
         return impaired(
@@ -120,7 +122,7 @@ final class LinkFaultKeys {
         Choice<Overflow> overflows = new Choice<Overflow>("overflow")
                 .word("newest", Overflow.NEWEST, "The arriving message (tail drop).")
                 .word("oldest", Overflow.OLDEST, "The message that has waited longest (head drop).")
-                .word("random", Overflow.RANDOM, "A random one, the arriving message included.");
+                .word("random", Overflow.RANDOM, "A random message, which may be the arriving one.");
         Key<Fault, Long> rate = condition("rate", Scalars.BYTES_PER_SECOND, Narrow::rate, "The bandwidth of each link.")
                 .required()
                 .examples("2KiB/s", "64KiB/s");
@@ -137,8 +139,8 @@ final class LinkFaultKeys {
         return impaired(
                 new FaultForm(
                                 "bandwidth",
-                                "Limits the bandwidth of links: messages are sent one after the other, each for as long as its"
-                                        + " size takes, and wait in a queue.")
+                                "Limits the bandwidth of links. Messages are queued and sent one at a time, and each"
+                                        + " takes time in proportion to its size.")
                         .examples("{rate: 2KiB/s}", "{rate: 64KiB/s}")
                         .key(rate)
                         .key(queue)
@@ -154,11 +156,11 @@ final class LinkFaultKeys {
 
     private static Key<PlannedFault, Fault> clog() {
         Choice<Boolean> strategies = new Choice<Boolean>("strategy")
-                .word("at-once", false, "All links at once.")
+                .word("at-once", false, "All links simultaneously.")
                 .word(
                         "swizzle",
                         true,
-                        "The links of one target after the other, released in another order, as in FoundationDB's"
+                        "One target's links at a time, released in a different order, as in FoundationDB's"
                                 + " simulation.");
         Key<Fault, Boolean> swizzle = parameter(
                         "strategy",
@@ -171,13 +173,13 @@ final class LinkFaultKeys {
                         "stagger",
                         Scalars.DURATION,
                         (LinkFault fault) -> fault instanceof Swizzle staggered ? staggered.stagger() : null,
-                        "For the strategy swizzle: the time in which the targets are clogged one after the other, and"
+                        "For the swizzle strategy: the period over which the targets are clogged one by one, and"
                                 + " later released.")
                 .defaultValue("2s")
                 .examples("200ms", "1s")
                 .exampleSiblings("strategy: swizzle");
         FaultForm form = new FaultForm(
-                        "clog", "Clogs links: holds all messages, and delivers them when the fault ends.")
+                        "clog", "Holds all messages on the affected links, and delivers them when the fault ends.")
                 .examples("{}", "{strategy: swizzle}")
                 .key(swizzle)
                 .key(stagger)
@@ -186,7 +188,7 @@ final class LinkFaultKeys {
                         scope.problem(
                                 ProblemCode.NEEDS_ANOTHER_KEY,
                                 values.keyAt(stagger),
-                                "'stagger' has an effect only with the strategy swizzle");
+                                "'stagger' has an effect only with the swizzle strategy");
                     }
                 });
         return ofLinks(
@@ -216,8 +218,8 @@ final class LinkFaultKeys {
                         "correlation",
                         Scalars.PERCENT,
                         Chancy::correlation,
-                        "The probability, at most 99%, that a message shares the fate of the previous one of its kind"
-                                + " on its link, which makes the fault come in bursts.")
+                        "The probability, at most 99%, that a message has the same outcome as the previous message"
+                                + " of its type on its link. Use it to make the fault occur in bursts.")
                 .defaultValue("0%")
                 .examples("25%", "90%")
                 .exampleSiblings("percent: 50%");
@@ -250,7 +252,7 @@ final class LinkFaultKeys {
                         "direction",
                         PartitionKeys.DIRECTIONS,
                         (LinkFault fault) -> fault.links().direction(),
-                        "The direction of the affected messages, seen from the target.")
+                        "The direction of the affected messages, relative to the target.")
                 .defaultValue("both")
                 .examples("to", "from");
         Key<Fault, Peers> peers = parameter(

@@ -31,7 +31,7 @@ final class LoadKeys {
     private static final long WITHOUT_END = Long.MAX_VALUE;
 
     private static final Key<Stage, Rate> STAGE_RATE = Key.<Stage, Rate>of(
-                    "rate", Scalars.RATE, Stage::rate, "The request rate of all clients together.")
+                    "rate", Scalars.RATE, Stage::rate, "The total request rate of all clients.")
             .required()
             .examples("50/s", "300/s")
             .exampleSiblings("for: 1s");
@@ -54,7 +54,7 @@ final class LoadKeys {
 
     private static final Choice<Arrival> ARRIVALS = new Choice<Arrival>("arrival")
             .word("constant", Arrival.CONSTANT, "Evenly.")
-            .word("poisson", Arrival.POISSON, "As a Poisson process: the gaps are exponentially distributed.");
+            .word("poisson", Arrival.POISSON, "As a Poisson process, with exponentially distributed gaps.");
 
     static final Key<WorkloadSpec, Integer> CLIENTS = Key.<WorkloadSpec, Integer>of(
                     "clients",
@@ -72,8 +72,8 @@ final class LoadKeys {
                     workload -> isPlain(workload.load())
                             ? ((Load.Open) workload.load()).stages().get(0).rate()
                             : null,
-                    "An open loop: the request rate of all clients together. If a client is still busy, its next"
-                            + " request is late, and its latency counts from the intended time.")
+                    "The total request rate of all clients, in an open loop. If a client is still busy, its next"
+                            + " request is sent late, and the latency is measured from the intended time.")
             .defaultDescription("100/s, unless `think` or `stages` is given")
             .examples("20/s", "200/s")
             .exampleSiblings("name: register");
@@ -82,8 +82,8 @@ final class LoadKeys {
                     "think",
                     DistributionKeys.FORM,
                     workload -> workload.load() instanceof Load.Closed closed ? closed.think() : null,
-                    "A closed loop: each client waits for the answer to its request, then for this think time, and"
-                            + " sends the next one.")
+                    "The think time in a closed loop. Each client waits for a response, pauses for this time, and"
+                            + " then sends its next request.")
             .defaultDescription("an open loop")
             .examples("10ms", "50ms..100ms", "{distribution: exponential, mean: 20ms}")
             .exampleSiblings("name: register");
@@ -92,8 +92,8 @@ final class LoadKeys {
                     "stages",
                     STAGE_LIST,
                     workload -> workload.load() instanceof Load.Open open && !isPlain(open) ? open.stages() : null,
-                    "An open loop whose rate changes: one stage follows the other, and the last rate holds until the"
-                            + " end.")
+                    "An open loop with a changing rate. The stages run in order, and the last rate applies until the"
+                            + " end of the run.")
             .defaultDescription("a constant rate")
             .examples(
                     "[{rate: 50/s, for: 1s}, {rate: 200/s, for: 1s}]",
@@ -106,13 +106,13 @@ final class LoadKeys {
                     workload -> workload.load() instanceof Load.Open open && open.arrival() != Arrival.CONSTANT
                             ? open.arrival()
                             : null,
-                    "How an open loop spaces its requests.")
+                    "The spacing of requests in an open loop.")
             .defaultDescription("constant")
             .examples("constant", "poisson")
             .exampleSiblings("name: register, rate: 50/s");
 
     private static final Form<OperationId> OPERATION = new TextForm<>(
-            "an operation by its client and number, such as c1/3",
+            "a client and an operation number, such as c1/3",
             ProblemCode.NOT_A_NAME,
             OperationId::parse,
             OperationId::toString,
@@ -122,8 +122,9 @@ final class LoadKeys {
                     "only",
                     new ListForm<>("a list of operations, such as [c1/1, c2/3]", OPERATION, 1, true),
                     workload -> workload.only().isEmpty() ? null : workload.only(),
-                    "The operations to invoke, each by its client and its ordinal there; all others are skipped,"
-                            + " without a change to the rest. `orrery shrink` writes this key.")
+                    "The operations to invoke, each identified by its client and sequence number. All other"
+                            + " operations are skipped, without changing the remaining ones. `orrery shrink` writes"
+                            + " this key.")
             .defaultDescription("all are invoked")
             .examples("[c1/1, c2/1]", "[c1/1, c1/2, c2/4]")
             .exampleSiblings("name: register");
@@ -191,7 +192,7 @@ final class LoadKeys {
                 scope.problem(
                         ProblemCode.NEVER_BEGINS,
                         places.items().get(i),
-                        "the run ends at " + Durations.format(end) + ", before this stage begins");
+                        "the run ends at " + Durations.format(end) + ", before this stage starts");
                 return;
             }
             left -= stages.get(i).length();
@@ -213,7 +214,7 @@ final class LoadKeys {
             scope.problem(
                     ProblemCode.EXCLUDE_EACH_OTHER,
                     values.keyAt(ARRIVAL),
-                    "'arrival' belongs to an open loop, and 'think' makes a closed one");
+                    "'arrival' applies only to an open loop, but 'think' selects a closed loop");
         }
     }
 }

@@ -29,8 +29,8 @@ final class MembershipFaultKeys {
             replace(),
             new FaultForm(
                             "transfer-leadership",
-                            "Asks the system to transfer leadership to another server. If there are several"
-                                    + " targets, the first one is requested.")
+                            "Asks the system to transfer leadership to another server. If there are several targets,"
+                                    + " the first one is chosen.")
                     .atOnce()
                     .ofNodes(values -> new TransferLeadership()));
 
@@ -39,7 +39,7 @@ final class MembershipFaultKeys {
     private static Key<PlannedFault, Fault> add() {
         Key<Fault, String> name = newName(AddNode::name);
         Key<Fault, String> zone = parameter(
-                        "zone", Scalars.NAME, AddNode::zone, "The zone of the new server, which may be a new one.")
+                        "zone", Scalars.NAME, AddNode::zone, "The zone of the new server. It can be a new zone.")
                 .defaultDescription("no zone")
                 .examples("a", "b")
                 .exampleFrame("faults: [{add-node: {…}, at: 1s}, {kill: {target: {zone: b}}, at: 1500ms}]")
@@ -63,14 +63,14 @@ final class MembershipFaultKeys {
                         "leave-after",
                         Scalars.TIME,
                         RemoveNode::leaveAfter,
-                        "The time from the request until the machine is shut down, whether the removal succeeded or"
-                                + " not.")
+                        "The time from the request until the machine is shut down, whether or not the removal"
+                                + " succeeded.")
                 .defaultValue("2s")
                 .examples("100ms", "1s");
         return new FaultForm(
                         "remove-node",
-                        "Asks the system to remove servers from the cluster, and later shuts their machines down for"
-                                + " good.")
+                        "Asks the system to remove servers from the cluster, and later shuts their machines down"
+                                + " permanently.")
                 .atOnce()
                 .key(leave)
                 .ofNodes(values -> new RemoveNode(values.get(leave)));
@@ -80,8 +80,8 @@ final class MembershipFaultKeys {
         Key<Fault, String> name = newName(ReplaceNode::name);
         return new FaultForm(
                         "replace-node",
-                        "Kills a server for good, starts a new one, and asks the system to replace the old one with"
-                                + " it. If there are several targets, only the first one is replaced.")
+                        "Kills a server permanently, starts a new server, and asks the system to replace the old one"
+                                + " with it. If there are several targets, only the first one is replaced.")
                 .atOnce()
                 .key(name)
                 .rule((values, scope) -> checkNewName(values, scope, name))
@@ -90,7 +90,7 @@ final class MembershipFaultKeys {
 
     private static <A extends FaultAction> Key<Fault, String> newName(Key.Getter<A, String> getter) {
         return parameter("name", Scalars.NAME, getter, "The name of the new server.")
-                .defaultDescription("the first unused one of n1, n2 and so on")
+                .defaultDescription("the first unused name among n1, n2 and so on")
                 .examples("n8", "n9");
     }
 

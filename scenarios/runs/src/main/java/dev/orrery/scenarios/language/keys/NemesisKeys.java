@@ -28,11 +28,11 @@ final class NemesisKeys {
     static {
         PROFILES.put(Profile.PARTITIONS, "Partitions of every shape.");
         PROFILES.put(Profile.CRASHES, "Kills, stops, pauses, slow processes and rolling restarts.");
-        PROFILES.put(Profile.DISKS, "Faults of disks.");
-        PROFILES.put(Profile.CLOCKS, "Faults of clocks.");
-        PROFILES.put(Profile.NETWORK, "Faults of the network, including partitions.");
-        PROFILES.put(Profile.MEMBERSHIP, "Servers that join, leave and are replaced, and leadership transfers.");
-        PROFILES.put(Profile.ALL, "All of them except membership.");
+        PROFILES.put(Profile.DISKS, "Disk faults.");
+        PROFILES.put(Profile.CLOCKS, "Clock faults.");
+        PROFILES.put(Profile.NETWORK, "Network faults, including partitions.");
+        PROFILES.put(Profile.MEMBERSHIP, "Adding, removing and replacing servers, and leadership transfers.");
+        PROFILES.put(Profile.ALL, "All fault types except membership.");
     }
 
     private static final Key<Budget, Integer> WIPED = budget(
@@ -42,18 +42,19 @@ final class NemesisKeys {
     private static final Key<Budget, Integer> DAMAGED = budget(
                     "damaged",
                     budget -> budget.damaged() == A_MINORITY ? null : budget.damaged(),
-                    "The maximum number of servers whose durable data is damaged, wiped ones included.")
+                    "The maximum number of servers whose durable data is corrupted, including wiped servers.")
             .defaultDescription("a minority");
 
     private static final Key<Budget, Integer> LOST = budget(
                     "lost",
                     budget -> budget.lost() == A_MINORITY ? null : budget.lost(),
-                    "The maximum number of servers that are down for good, damaged ones included.")
+                    "The maximum number of servers that are permanently down, including corrupted servers.")
             .defaultDescription("a minority");
 
     private static final Shape<Budget> BUDGET = Shape.<Budget>of(
                     "budget",
-                    "The permanent damage that a nemesis may do. Faults beyond it are skipped, and the result says so.",
+                    "Limits on the permanent data loss and server loss that a nemesis may cause. Faults that exceed"
+                            + " the budget are skipped and reported in the result.",
                     "duration: 20s\nnemesis: {profile: disks, swarm: false, intensity: 90%, budget: {…}}")
             .key(WIPED)
             .key(DAMAGED)
@@ -65,7 +66,7 @@ final class NemesisKeys {
                     "profile",
                     Scalars.choice("profile", PROFILES),
                     Nemesis::profile,
-                    "The kinds of faults to choose from.")
+                    "The fault types to choose from.")
             .defaultValue("all")
             .examples("partitions", "crashes");
 
@@ -73,8 +74,9 @@ final class NemesisKeys {
                     "swarm",
                     Scalars.FLAG,
                     Nemesis::swarm,
-                    "Whether the mix itself is drawn for each run (swarm testing): some kinds are off, some are"
-                            + " frequent. Otherwise all kinds of the profile are equally likely.")
+                    "Whether each run uses a random mix of faults (swarm testing), in which some types are disabled"
+                            + " and others are frequent. Otherwise, all fault types in the profile are equally"
+                            + " likely.")
             .defaultValue("true")
             .examples("true", "false");
 
@@ -82,20 +84,20 @@ final class NemesisKeys {
                     "intensity",
                     Scalars.PERCENT,
                     Nemesis::intensity,
-                    "The average share of time in which faults are active; greater than 0%.")
+                    "The average percentage of time during which faults are active. Must be greater than 0%.")
             .defaultValue("30%")
             .examples("20%", "80%");
 
     private static final Key<Nemesis, Budget> SPARED = Key.<Nemesis, Budget>of(
-                    "budget", BUDGET, Nemesis::budget, "The permanent damage that is allowed.")
+                    "budget", BUDGET, Nemesis::budget, "Limits on permanent data loss and server loss.")
             .defaultValue("{}")
-            .defaultDescription("damage and loss of a minority")
+            .defaultDescription("a minority may be corrupted or lost")
             .examples("{wiped: 1}", "{lost: 0}");
 
     private static final Shape<Nemesis> LONG = Shape.<Nemesis>of(
                     "nemesis",
-                    "A generator of random faults. From the run's seed it creates a schedule of faults, with quiet"
-                            + " periods between them.",
+                    "A generator of random faults. It derives a fault schedule from the run's seed, with quiet"
+                            + " periods between the faults.",
                     FRAME)
             .key(PROFILE)
             .key(SWARM)
@@ -107,7 +109,7 @@ final class NemesisKeys {
                     scope.problem(
                             ProblemCode.NOT_A_PERCENTAGE,
                             values.at(INTENSITY),
-                            "'intensity' must be greater than 0%: for no random faults write nemesis: off");
+                            "'intensity' must be greater than 0%: to disable random faults, write nemesis: off");
                 }
             })
             .make(values ->

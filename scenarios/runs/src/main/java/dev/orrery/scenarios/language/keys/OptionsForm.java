@@ -109,7 +109,7 @@ record OptionsForm(String of, Function<Scope, Optional<List<Option<?>>>> known) 
             Map<String, Object> properties = new LinkedHashMap<>();
             for (Option<?> option : table) {
                 Map<String, Object> property = Definitions.object(
-                        "description", option.description() + " If left out: " + option.initial() + ".");
+                        "description", option.description() + " Default: " + option.initial() + ".");
                 property.putAll(schema(option.form()));
                 properties.put(option.name(), property);
             }

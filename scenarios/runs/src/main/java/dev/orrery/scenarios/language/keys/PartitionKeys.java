@@ -22,16 +22,17 @@ import java.util.Set;
 final class PartitionKeys {
 
     private static final Choice<Partition.Shape> SHAPES = new Choice<Partition.Shape>("shape")
-            .word("isolate", Partition.Shape.ISOLATE, "Each target is cut off from all other nodes.")
+            .word("isolate", Partition.Shape.ISOLATE, "Each target is isolated from all other nodes.")
             .word(
                     "halves",
                     Partition.Shape.HALVES,
-                    "The servers are split into two halves; if their number is odd, one half has one more.")
-            .word("majority", Partition.Shape.MAJORITY, "A minority is cut off from a smallest majority.")
+                    "The servers are split into two halves. If their number is odd, one half has an extra server.")
+            .word("majority", Partition.Shape.MAJORITY, "A minority is partitioned from a minimal majority.")
             .word(
                     "minority-third",
                     Partition.Shape.MINORITY_THIRD,
-                    "Fewer than a third are cut off, as many as Byzantine quorums tolerate.")
+                    "Fewer than a third of the servers are partitioned from the rest, as many as a Byzantine quorum"
+                            + " tolerates.")
             .word(
                     "bridge",
                     Partition.Shape.BRIDGE,
@@ -39,13 +40,14 @@ final class PartitionKeys {
             .word(
                     "majorities-ring",
                     Partition.Shape.MAJORITIES_RING,
-                    "Each server can reach a majority, and no two of them the same one.")
-            .word("groups", Partition.Shape.GROUPS, "The groups that 'groups' names.")
+                    "Each server can reach a majority, but no two servers reach the same majority.")
+            .word("groups", Partition.Shape.GROUPS, "The groups listed in 'groups'.")
             .word(
                     "zone",
                     Partition.Shape.ZONE,
-                    "The target's zone is cut off from the others, with its clients: they reach only the servers of the zone, and no"
-                            + " client of another zone does. Clients in no zone reach all servers.");
+                    "The target's zone, including its clients, is partitioned from the other zones. Its clients"
+                            + " reach only its servers, and clients in other zones cannot reach those servers."
+                            + " Clients without a zone reach all servers.");
 
     /** The directions in which a link is affected. */
     static final Choice<Direction> DIRECTIONS = new Choice<Direction>("direction")
@@ -54,17 +56,21 @@ final class PartitionKeys {
             .word("from", Direction.FROM, "Only messages from the target.");
 
     private static final Choice<Block> BLOCKS = new Choice<Block>("block")
-            .word("drop", Block.DROP, "They are lost, and the sender is not notified.")
-            .word("reject", Block.REJECT, "They are lost, and the sender gets an error at once, as from a closed port.")
-            .word("queue", Block.QUEUE, "They are held, and delivered in order when the partition ends.")
+            .word("drop", Block.DROP, "Messages are dropped, and the sender is not notified.")
+            .word("reject", Block.REJECT, "Messages are dropped, and the sender gets an error immediately, as from a"
+                    + " closed port.")
+            .word("queue", Block.QUEUE, "Messages are held, and delivered in order when the partition ends.")
             .word(
                     "deliver-and-time-out",
                     Block.DELIVER_AND_TIME_OUT,
-                    "They are delivered, but the answers are lost, so the sender does not learn that the request took"
-                            + " effect.");
+                    "Requests are delivered, but their responses are dropped, so the sender does not learn that a"
+                            + " request took effect. This applies only to requests sent with Host.request: in dynamo-kv,"
+                            + " ring-fs, redlock and raft-txn with timestamps, and from lock clients to the protected"
+                            + " resource. In other systems, such as raft-kv, it has no effect: use 'direction' instead.");
 
     private static final Key<Fault, Partition.Shape> SHAPE = parameter(
-                    "shape", SHAPES, Partition::shape, "The links to cut.")
+                    "shape", SHAPES, Partition::shape, "The shape of the partition, which determines the links to"
+                            + " block.")
             .defaultValue("isolate")
             .defaultDescription("groups if 'groups' is given, otherwise isolate")
             .examples("halves", "bridge");
@@ -73,24 +79,25 @@ final class PartitionKeys {
                     "target",
                     TargetKeys.SHAPE,
                     (Partition partition) -> ignoresTarget(partition.shape()) ? null : partition.target(),
-                    "The nodes around which the partition is built. isolate: the nodes to cut off. halves, majority"
-                            + " and minority-third: one side, which is otherwise drawn. bridge: the server that can"
-                            + " reach both sides. zone: the zone to cut off, which must be given.")
+                    "The nodes that the partition is built around. For isolate, the nodes to isolate. For halves,"
+                            + " majority and minority-third, one side, which is otherwise chosen at random. For"
+                            + " bridge, the server that can reach both sides. For zone, the zone to isolate"
+                            + " (required).")
             .defaultValue("{}")
-            .defaultDescription("one server, drawn at random")
+            .defaultDescription("one random server")
             .examples("{nodes: [n1]}", "{nodes: [n2]}", "{role: leader}");
 
     private static final Key<Fault, Direction> DIRECTION = parameter(
                     "direction",
                     DIRECTIONS,
                     Partition::direction,
-                    "The direction of the blocked messages, seen from the nodes that are cut off.")
+                    "The direction of the blocked messages, relative to the isolated nodes.")
             .defaultValue("both")
             .examples("to", "from")
             .exampleSiblings("target: {nodes: [n1]}");
 
     private static final Key<Fault, Block> BLOCK = parameter(
-                    "block", BLOCKS, Partition::block, "What happens to blocked messages.")
+                    "block", BLOCKS, Partition::block, "The handling of blocked messages.")
             .defaultValue("drop")
             .examples("reject", "queue")
             .exampleSiblings("target: {nodes: [n1]}");
@@ -99,8 +106,9 @@ final class PartitionKeys {
                     "groups",
                     new ListForm<>("a list of lists of nodes", TargetKeys.NODE_LIST, 1, true),
                     (Partition partition) -> partition.groups().isEmpty() ? null : partition.groups(),
-                    "Sets of nodes that can reach each other; implies the shape groups. A node may be in several groups."
-                            + " Servers in no group form another one; clients in no group can reach all nodes.")
+                    "Sets of nodes that can reach each other. Implies the shape groups. A node can be in several"
+                            + " groups. Servers that are not listed form one more group, and clients that are not"
+                            + " listed can reach all nodes.")
             .defaultDescription("no groups")
             .examples("[[n1, n2]]", "[[n1], [n2, n3]]")
             .exampleSiblings("shape: groups");
@@ -108,9 +116,9 @@ final class PartitionKeys {
     /** The key {@code partition}. */
     static final Key<PlannedFault, Fault> KIND = new FaultForm(
                     "partition",
-                    "Cuts links between nodes. A message in flight is blocked if the link is cut when it arrives."
-                            + " Links of clients are cut only if the fault names the client, or the shape is zone and the client is in a"
-                            + " zone.")
+                    "Partitions the network. A message in flight is blocked if its link is partitioned when it"
+                            + " arrives. A client is affected only if the fault specifies that client, or if the"
+                            + " shape is zone and the client is in a zone.")
             .examples("{target: {nodes: [n1]}}", "{target: {nodes: [n2]}}", "{shape: halves}")
             .key(SHAPE)
             .key(TARGET)
@@ -142,7 +150,8 @@ final class PartitionKeys {
             return;
         }
         if (shape == Partition.Shape.GROUPS && !values.has(GROUPS)) {
-            scope.problem(ProblemCode.MISSING_KEY, values.at(SHAPE), "the key 'groups' is missing: the shape needs it");
+            scope.problem(ProblemCode.MISSING_KEY, values.at(SHAPE), "the key 'groups' is missing: this shape"
+                    + " requires it");
         }
         if (shape != Partition.Shape.GROUPS && values.has(GROUPS)) {
             scope.problem(
@@ -159,7 +168,7 @@ final class PartitionKeys {
             scope.problem(
                     ProblemCode.MISSING_KEY,
                     values.at(TARGET),
-                    "the shape zone needs a target with the zone to cut off");
+                    "the shape zone requires a target that specifies the zone to isolate");
         }
         if (shape == Partition.Shape.ISOLATE
                 && target != null
@@ -168,15 +177,16 @@ final class PartitionKeys {
             scope.problem(
                     ProblemCode.CLIENTS_STAY_CONNECTED,
                     values.mapping(),
-                    "clients still reach the servers of zone '" + target.zone()
-                            + "', which are also cut off from each other: write shape: zone to cut off the zone as a whole");
+                    "clients can still reach the servers in zone '" + target.zone()
+                            + "', which are also partitioned from each other: write shape: zone to isolate the whole"
+                                    + " zone");
         }
         Direction direction = values.find(DIRECTION);
         if (shape == Partition.Shape.MAJORITIES_RING && direction != null && direction != Direction.BOTH) {
             scope.problem(
                     ProblemCode.NEEDS_ANOTHER_KEY,
                     values.at(DIRECTION),
-                    "the shape majorities-ring allows only the direction both");
+                    "the shape majorities-ring supports only direction: both");
         }
     }
 
@@ -192,7 +202,8 @@ final class PartitionKeys {
             groups.get(0).forEach(rest::remove);
             if (known && rest.isEmpty()) {
                 scope.problem(
-                        ProblemCode.CUTS_OFF_NO_NODE, values.at(GROUPS), "one group with all servers cuts no link");
+                        ProblemCode.CUTS_OFF_NO_NODE, values.at(GROUPS), "a single group with all servers does not"
+                                + " partition anything");
             }
         }
     }

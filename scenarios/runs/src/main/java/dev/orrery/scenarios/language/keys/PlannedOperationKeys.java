@@ -53,7 +53,8 @@ public final class PlannedOperationKeys {
                     "f",
                     FUNCTION,
                     operation -> operation.invocation().f(),
-                    "The function, named as in the history. `orrery list workloads` shows an example of each one.")
+                    "The function, as named in the history. `orrery list workloads` shows an example of each"
+                            + " function.")
             .required()
             .examples("read", "delete")
             .exampleSiblings("client: c1, key: 3, at: 1s");
@@ -62,7 +63,7 @@ public final class PlannedOperationKeys {
                     "key",
                     DataForm.ARGUMENT,
                     operation -> operation.invocation().key(),
-                    "The key that it accesses, if the function has one.")
+                    "The key to access, if the function takes one.")
             .defaultDescription("none")
             .examples("3", "4")
             .exampleSiblings("client: c1, f: read, at: 1s");
@@ -71,14 +72,15 @@ public final class PlannedOperationKeys {
                     "value",
                     DataForm.ARGUMENT,
                     operation -> plain(operation.invocation().value()),
-                    "Its argument, if the function has one: a value to write, [from, to] for a compare-and-set, or the"
-                            + " steps of a transaction.")
+                    "The argument, if the function takes one: a value to write, [from, to] for a compare-and-set, or"
+                            + " the steps of a transaction.")
             .defaultDescription("none")
             .examples("7", "8")
             .exampleSiblings("client: c1, f: write, key: 3, at: 1s");
 
     private static final Key<PlannedOperation, Long> AT = Key.<PlannedOperation, Long>of(
-                    "at", Scalars.TIME, PlannedOperation::at, "The time. A busy client completes its operation first.")
+                    "at", Scalars.TIME, PlannedOperation::at, "The time of the invocation. A busy client completes"
+                            + " its current operation first.")
             .required()
             .examples("500ms", "1s")
             .exampleSiblings("client: c1, f: write, key: 3, value: 7");
@@ -88,8 +90,8 @@ public final class PlannedOperationKeys {
                     "operations",
                     new ListForm<>("a list of operations, each with a client and a time", shape(), 1, false),
                     workload -> workload.planned().isEmpty() ? null : workload.planned(),
-                    "Operations that clients invoke at given times, in addition to those of their load.")
-            .defaultDescription("only those of the load")
+                    "Operations that clients invoke at given times, in addition to the generated load.")
+            .defaultDescription("only the generated load")
             .examples(
                     "[{client: c1, f: write, key: 3, value: 7, at: 1s}]",
                     "[{client: c1, f: write, key: 3, value: 7, at: 1s}, {client: c2, f: read, key: 3, at: 1100ms}]")
@@ -140,15 +142,15 @@ public final class PlannedOperationKeys {
             scope.problem(
                     ProblemCode.NOT_SERVED,
                     values.mapping(),
-                    "operations of the workload " + workload.name() + " depend on each other, so none can be added; use"
-                            + " another workload, such as register");
+                    "operations of the workload " + workload.name() + " depend on each other, so you cannot add any:"
+                            + " use another workload, such as register");
             return;
         }
         if (system != null && !system.operations().contains(f)) {
             scope.problem(
                     ProblemCode.NOT_SERVED,
                     values.at(F),
-                    "the system " + system.name() + " does not serve the operation '" + f + "', only "
+                    "the system " + system.name() + " does not support the operation '" + f + "', only "
                             + String.join(", ", system.operations()));
             return;
         }
@@ -170,12 +172,12 @@ public final class PlannedOperationKeys {
                     "'" + f + "' needs '" + key + "', such as " + key + ": " + DataForm.ARGUMENT.write(example));
         } else if (values.has(key) && example == null) {
             scope.problem(
-                    ProblemCode.NEEDS_ANOTHER_KEY, values.keyAt(key), "'" + f + "' has no '" + key + "': leave it out");
+                    ProblemCode.NEEDS_ANOTHER_KEY, values.keyAt(key), "'" + f + "' takes no '" + key + "': remove it");
         } else if (example != null && given != null && !isLike(example, given)) {
             scope.problem(
                     ProblemCode.WRONG_ARGUMENT,
                     values.at(key),
-                    "'" + key + "' of '" + f + "' must be like " + DataForm.ARGUMENT.write(example));
+                    "'" + key + "' of '" + f + "' must have the same form as " + DataForm.ARGUMENT.write(example));
         }
     }
 
@@ -221,7 +223,7 @@ public final class PlannedOperationKeys {
             scope.problem(
                     ProblemCode.TOO_LATE,
                     values.at(AT),
-                    "the run ends at " + Durations.format(end) + ", before this operation begins");
+                    "the run ends at " + Durations.format(end) + ", before this operation starts");
         }
     }
 }

@@ -29,8 +29,8 @@ final class ProcessFaultKeys {
             stop(),
             new FaultForm(
                             "pause",
-                            "Pauses the process, like SIGSTOP or a long garbage collection: no handler runs. Messages,"
-                                    + " timers and disk completions wait, and are handled in order when the fault ends.")
+                            "Pauses the process, like SIGSTOP or a long garbage collection. Messages, timers and"
+                                    + " disk completions are queued, and are handled in order when the fault ends.")
                     .ofNodes(values -> new Pause()),
             slow(),
             timeout(),
@@ -40,23 +40,24 @@ final class ProcessFaultKeys {
 
     private static Key<PlannedFault, Fault> kill() {
         Choice<CrashPolicy> policies = new Choice<CrashPolicy>("disk")
-                .word("keep", CrashPolicy.KEEP, "The process dies, but not the machine: all written data survives.")
+                .word("keep", CrashPolicy.KEEP, "Only the process crashes, not the machine, so all written data"
+                        + " survives.")
                 .word(
                         "lose-unsynced",
                         CrashPolicy.LOSE_UNSYNCED,
-                        "The machine loses power: each unsynced write survives, is lost or is torn, at random.")
+                        "The machine loses power. Each unsynced write randomly survives, is lost or is torn.")
                 .word("wipe", CrashPolicy.WIPE, "The disk is replaced by an empty one.");
         Choice<Kill.Moment> moments = new Choice<Kill.Moment>("moment")
                 .word(
                         "unsynced-write",
                         Kill.Moment.UNSYNCED_WRITE,
-                        "When a write has been issued and is not yet durable.")
+                        "When a write has been issued but is not yet durable.")
                 .word(
                         "mid-broadcast",
                         Kill.Moment.MID_BROADCAST,
-                        "Between two sends of one handler: only some receivers get the message.");
+                        "Between two sends in the same handler, so that only some receivers get the message.");
         Key<Fault, DurationRange> restart = restartAfter();
-        Key<Fault, CrashPolicy> disk = parameter("disk", policies, Kill::disk, "What happens to the disk.")
+        Key<Fault, CrashPolicy> disk = parameter("disk", policies, Kill::disk, "The effect of the crash on the disk.")
                 .defaultValue("lose-unsynced")
                 .examples("lose-unsynced", "wipe")
                 .exampleSiblings("target: {nodes: [n1]}, restart-after: 500ms");
@@ -66,7 +67,7 @@ final class ProcessFaultKeys {
                         Kill::moment,
                         "The crash point to wait for, on each target separately. To kill a node after an event that"
                                 + " it reports, such as a vote, use 'when'.")
-                .defaultDescription("the node is killed at once")
+                .defaultDescription("the node is killed immediately")
                 .examples("unsynced-write", "mid-broadcast")
                 .exampleSiblings("target: {role: leader}");
         return new FaultForm("kill", "Crashes the process. Targets that are already down are skipped.")
@@ -80,26 +81,27 @@ final class ProcessFaultKeys {
 
     private static Key<PlannedFault, Fault> stop() {
         Key<Fault, DurationRange> restart = restartAfter();
-        return new FaultForm("stop", "Stops the process cleanly: it is notified, and all its data is synced.")
+        return new FaultForm("stop", "Stops the process cleanly. The process is notified, and all its data is synced.")
                 .atOnce()
                 .key(restart)
                 .ofNodes(values -> new Stop(values.find(restart)));
     }
 
     private static Key<PlannedFault, Fault> slow() {
-        Key<Fault, Long> factor = factor(Slow::factor, "The factor by which handlers take longer.");
+        Key<Fault, Long> factor = factor(Slow::factor, "The slowdown factor for handlers.");
         Key<Fault, Long> cost = parameter(
                         "cost",
                         Scalars.DURATION,
                         Slow::cost,
-                        "The time that a handler takes at full speed, at most 1s. Not with 'cpu', which says how long"
-                                + " messages take.")
+                        "The time that a handler takes at full speed, at most 1s. Not allowed with 'cpu', which"
+                                + " already sets the processing time.")
                 .defaultValue("100us")
                 .examples("1ms", "5ms");
         return new FaultForm(
                         "slow",
-                        "Slows down the process: each handler takes factor times cost, or with 'cpu' each message"
-                                + " factor times as long. Events that arrive meanwhile are queued.")
+                        "Slows down the process. Each handler takes factor times cost. With 'cpu', the processing"
+                                + " time of each message is multiplied by factor instead. Events that arrive in the"
+                                + " meantime are queued.")
                 .examples("{factor: 10}", "{factor: 100}")
                 .key(factor)
                 .key(cost)
@@ -109,7 +111,7 @@ final class ProcessFaultKeys {
                         scope.problem(
                                 ProblemCode.NEEDS_ANOTHER_KEY,
                                 values.keyAt(cost),
-                                "'cost' has no effect with 'cpu', which says how long messages take: remove it");
+                                "'cost' has no effect with 'cpu', which already sets the processing time: remove it");
                     }
                 })
                 .ofNodes(values -> new Slow(values.get(factor), values.get(cost)));
@@ -120,12 +122,13 @@ final class ProcessFaultKeys {
                         "timer",
                         Scalars.TEXT,
                         Timeout::timer,
-                        "The name of the timer, as traces show it: servers of Raft have the timers election and"
-                                + " heartbeat.")
+                        "The name of the timer, as shown in traces. For example, Raft servers have the timers"
+                                + " election and heartbeat.")
                 .required()
                 .examples("election", "heartbeat")
                 .exampleSiblings("target: {mode: all}");
-        return new FaultForm("timeout", "Lets a timer fire at once. Targets on which it is not set are not affected.")
+        return new FaultForm("timeout", "Fires a timer immediately. Targets on which the timer is not set are not"
+                + " affected.")
                 .atOnce()
                 .examples("{target: {nodes: [n1]}, timer: election}", "{target: {nodes: [n2]}, timer: election}")
                 .key(timer)
@@ -151,10 +154,10 @@ final class ProcessFaultKeys {
                         "clean",
                         Scalars.FLAG,
                         Rolling::clean,
-                        "Whether nodes are stopped cleanly; otherwise they are killed and lose unsynced data.")
+                        "Whether nodes are stopped cleanly. Otherwise, they are killed and lose unsynced data.")
                 .defaultValue("true")
                 .examples("true", "false");
-        return new FaultForm("rolling", "Restarts the targets one after the other (rolling restart).")
+        return new FaultForm("rolling", "Restarts the targets one at a time (rolling restart).")
                 .atOnce()
                 .examples("{}", "{down: 200ms}")
                 .key(target)
@@ -177,7 +180,8 @@ final class ProcessFaultKeys {
     }
 
     private static Key<Fault, DurationRange> restartAfter() {
-        return parameter("restart-after", Scalars.RANGE, Shutdown::restartAfter, "The downtime, drawn for each node.")
+        return parameter("restart-after", Scalars.RANGE, Shutdown::restartAfter, "The downtime, chosen at random for"
+                + " each node.")
                 .defaultDescription("the node stays down until the heal")
                 .examples("500ms", "1s..5s");
     }

@@ -83,7 +83,7 @@ public record ProductConfiguration(List<String> values, List<String> notes) {
             }
         }
         if (known.isEmpty()) {
-            notes.add(name + " has no setting that is simulated; known are files of "
+            notes.add(name + " has no setting that Orrery simulates; configuration files are supported for "
                     + String.join(
                             ", ",
                             products.entries().stream()
@@ -99,7 +99,7 @@ public record ProductConfiguration(List<String> values, List<String> notes) {
                     values.add(path + option.key().text() + "=" + value(option.value(), settings));
                 } catch (IllegalArgumentException wrong) {
                     notes.add(place(name, option.value(), settings) + wrong.getMessage() + ", so "
-                            + option.key().text() + " is that of " + product);
+                            + option.key().text() + " keeps the default of " + product);
                 }
             }
         }
@@ -142,7 +142,7 @@ public record ProductConfiguration(List<String> values, List<String> notes) {
                 if (!hasSigns && words.matches()) {
                     add(settings, words, number);
                 } else {
-                    notes.add(name + ":" + number + ": " + Problem.quoted(line) + " cannot be read");
+                    notes.add(name + ":" + number + ": " + Problem.quoted(line) + " cannot be parsed");
                 }
             }
         }
@@ -214,7 +214,7 @@ public record ProductConfiguration(List<String> values, List<String> notes) {
             YamlNode meant = ((Mapping) key.value()).find(word.toLowerCase(Locale.ROOT));
             YamlNode other = ((Mapping) key.value()).find(OTHERS);
             if (meant == null && other == null) {
-                throw new IllegalArgumentException(Problem.quoted(word) + " is not a value of "
+                throw new IllegalArgumentException(Problem.quoted(word) + " is not a valid value for "
                         + key.key().text().replaceFirst("=.*", ""));
             }
             YamlNode chosen = Objects.requireNonNull(meant == null ? other : meant);
@@ -252,7 +252,7 @@ public record ProductConfiguration(List<String> values, List<String> notes) {
         }
         String value = setting(factor, settings);
         if (!value.matches("[0-9]{1,9}")) {
-            throw new IllegalArgumentException(Problem.quoted(value) + " is not a whole number");
+            throw new IllegalArgumentException(Problem.quoted(value) + " is not an integer");
         }
         return new BigDecimal(value);
     }

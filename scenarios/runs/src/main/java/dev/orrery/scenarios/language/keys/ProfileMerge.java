@@ -79,8 +79,8 @@ final class ProfileMerge {
                 scope.problem(
                         ProblemCode.UNKNOWN_ZONE,
                         named,
-                        "the servers are in " + own.size() + " zones, and this profile has " + places.size()
-                                + ": use fewer zones, or write 'network' yourself");
+                        "the servers are in " + own.size() + " zones, but this profile has " + places.size()
+                                + ": use fewer zones, or configure 'network' yourself");
                 return scenario;
             }
             part = own.isEmpty() ? part : (Mapping) Objects.requireNonNull(renamed(part, places, own));

@@ -125,7 +125,7 @@ final class Scalars {
 
     /** A weight among others, which may be written as a percentage. */
     static final Form<Long> WEIGHT = new TextForm<>(
-            "a whole number from 0 to " + MAX_WEIGHT + ", or a percentage such as 80%",
+            "an integer from 0 to " + MAX_WEIGHT + ", or a percentage such as 80%",
             ProblemCode.NOT_A_NUMBER,
             text -> number(text.replaceFirst("(?<=[0-9])\\s*%$", ""), 0, MAX_WEIGHT),
             String::valueOf,
@@ -154,7 +154,7 @@ final class Scalars {
 
     /** Any text. */
     static final Form<String> TEXT = new TextForm<>(
-            "a text",
+            "a string",
             ProblemCode.WRONG_KIND,
             text -> text,
             text -> text,
@@ -165,7 +165,7 @@ final class Scalars {
     /** Returns the form of a whole number in a range, both ends included. */
     static Form<Integer> count(int least, int most) {
         return new TextForm<>(
-                "a whole number from " + least + " to " + most,
+                "an integer from " + least + " to " + most,
                 ProblemCode.NOT_A_NUMBER,
                 text -> (int) number(text, least, most),
                 String::valueOf,
@@ -175,7 +175,7 @@ final class Scalars {
     /** Returns the form of a whole number in a range, as {@link #count(int, int)}, for large numbers. */
     static Form<Long> number(long least, long most) {
         return new TextForm<>(
-                "a whole number from " + least + " to " + most,
+                "an integer from " + least + " to " + most,
                 ProblemCode.NOT_A_NUMBER,
                 text -> number(text, least, most),
                 String::valueOf,
@@ -218,7 +218,7 @@ final class Scalars {
     static DurationRange positiveRange(String text) {
         DurationRange range = DurationRange.parse(text);
         if (range.min() == 0) {
-            throw new IllegalArgumentException("'" + text + "' must begin with a duration greater than 0");
+            throw new IllegalArgumentException("'" + text + "' must start with a duration greater than 0");
         }
         return range;
     }
@@ -247,7 +247,7 @@ final class Scalars {
 
     static long number(String text, long least, long most) {
         if (!text.matches("-?[0-9]+")) {
-            throw new IllegalArgumentException("'" + text + "' is not a whole number: write digits alone");
+            throw new IllegalArgumentException("'" + text + "' is not an integer: use only digits");
         }
         long number = text.matches(INTEGER) ? Long.parseLong(text) : most + 1;
         if (number < least || number > most) {
@@ -261,7 +261,7 @@ final class Scalars {
         String compact = withoutBlanks(text);
         if (!compact.matches(INTEGER + "ppm")) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is not a drift: write the microseconds gained each second, such as 200ppm");
+                    "'" + text + "' is not a drift: write the microseconds gained per second, such as 200ppm");
         }
         long ppm = number(compact.substring(0, compact.length() - "ppm".length()), least, most);
         if (ppm == 0 && !zero) {
@@ -273,7 +273,7 @@ final class Scalars {
     static String name(String text) {
         if (!text.matches("[a-z][a-z0-9-]*") || text.length() > 64) {
             throw new IllegalArgumentException(
-                    "a name has at most 64 lower-case letters, digits and hyphens, and begins with a letter");
+                    "a name has at most 64 lower-case letters, digits and hyphens, and starts with a letter");
         }
         return text;
     }

@@ -46,7 +46,8 @@ public final class ScenarioKeys {
     private static final String PASS = "pass";
 
     private static final Key<Scenario, String> NAME = Key.<Scenario, String>of(
-                    "name", Scalars.NAME, Scenario::name, "The name of the scenario in results, and of its folder.")
+                    "name", Scalars.NAME, Scenario::name, "The name of the scenario, used in results and for its run"
+                            + " directory.")
             .required()
             .examples("raft-leader-isolated", "my-first-scenario");
 
@@ -69,30 +70,31 @@ public final class ScenarioKeys {
     static final Key<Scenario, String> PROFILE = Key.<Scenario, String>of(
                     "profile",
                     new ByKind<>(
-                            "a profile's name such as aws-three-zones, or a mapping such as {name: lan, disk: hdd}",
+                            "a profile name such as aws-three-zones, or a mapping such as {name: lan, disk: hdd}",
                             Vocabularies.profile("profile", Profile.PLACE),
                             WorldKeys.profile(),
                             name -> Vocabularies.profile("profile", Profile.PLACE)),
                     scenario -> null,
-                    "A place with measured figures for 'network', 'disk' and 'cpu', and with timeouts that fit. What the scenario says itself"
-                            + " remains. Servers and clients without a zone are spread over those of the place. `orrery explain"
-                            + " aws-three-zones` shows the figures with their sources.")
-            .defaultDescription("times are good for comparisons only")
+                    "An environment with measured values for 'network', 'disk' and 'cpu', and matching timeouts."
+                            + " Values that you set in the scenario take precedence. Servers and clients without a"
+                            + " zone are spread over the environment's zones. `orrery explain aws-three-zones` shows"
+                            + " the values and their sources.")
+            .defaultDescription("none: times are useful only for comparisons")
             .examples("lan", "aws-three-zones", "{name: lan, disk: hdd}");
 
     private static final Key<Scenario, Seed> SEED = Key.<Scenario, Seed>of(
                     "seed",
                     Scalars.SEED,
                     scenario -> scenario.seed().orElse(null),
-                    "The seed of a run, unless the command line gives another one.")
-            .defaultDescription("drawn for each run, and printed")
+                    "The seed of the run. A seed on the command line overrides it.")
+            .defaultDescription("chosen at random for each run, and printed")
             .examples("42", "0x2B");
 
     private static final Key<Scenario, Long> DURATION = Key.<Scenario, Long>of(
                     "duration",
                     Scalars.DURATION,
                     Scenario::duration,
-                    "The virtual time that a run lasts, at most 720h.")
+                    "The length of the run in virtual time, at most 720h.")
             .defaultValue("60s")
             .examples("2s", "3s")
             .readFirst()
@@ -102,8 +104,8 @@ public final class ScenarioKeys {
                     "warm-up",
                     Scalars.TIME,
                     Scenario::warmUp,
-                    "The time from which on latencies, outages and thresholds are measured, such as that after the first"
-                            + " election. Checks hold from the beginning.")
+                    "The initial period to exclude from latencies, outages and thresholds, for example to skip the"
+                            + " first election. Checks apply from the start of the run.")
             .defaultValue("0s")
             .examples("100ms", "1s")
             .exampleSiblings("thresholds: {op-latency.max: \"< 9s\"}");
@@ -112,7 +114,8 @@ public final class ScenarioKeys {
                     "scheduler",
                     SchedulerKeys.FORM,
                     Scenario::schedule,
-                    "The order in which events are handled. From the heal on, it is that of virtual time.")
+                    "The order in which events are handled. After the heal, events are always handled in virtual"
+                            + " time order.")
             .defaultValue("time")
             .examples("time", "{name: pct, window: 20ms}", "pct");
 
@@ -128,13 +131,13 @@ public final class ScenarioKeys {
             .readLast();
 
     private static final Key<Scenario, ClockSpec> CLOCK = Key.<Scenario, ClockSpec>of(
-                    "clock", WorldKeys.clock(), Scenario::clock, "The initial errors of clocks.")
+                    "clock", WorldKeys.clock(), Scenario::clock, "The initial clock skew and drift.")
             .defaultValue("{}")
             .allowEmpty()
             .examples("{drift: 200ppm}", "{skew: 20ms, drift: 50000ppm}");
 
     private static final Key<Scenario, DiskConfig> DISK = Key.<Scenario, DiskConfig>of(
-                    "disk", WorldKeys.disk(), Scenario::disk, "The speed and the capacity of all disks.")
+                    "disk", WorldKeys.disk(), Scenario::disk, "The latency and capacity of all disks.")
             .defaultValue("{}")
             .allowEmpty()
             .examples("{sync: 2ms}", "{write: 100us, sync: 5ms}");
@@ -143,8 +146,8 @@ public final class ScenarioKeys {
                     "cpu",
                     CpuKeys.shape(),
                     scenario -> scenario.cpu().orElse(null),
-                    "The capacity of each server. Without this key messages take no time, so load costs nothing: a busy"
-                            + " server is as fast as an idle one.")
+                    "The CPU capacity of each server. Without this key, processing a message takes no time, so a"
+                            + " busy server is as fast as an idle one.")
             .defaultDescription("messages take no time")
             .examples("{service-time: 1ms}", "{cores: 4, service-time: 200us, per-kilobyte: 10us, queue: 1000}")
             .readFirst()
@@ -154,7 +157,7 @@ public final class ScenarioKeys {
                     "workload",
                     WorkloadKeys.shape(),
                     Scenario::workload,
-                    "The operations of the clients, and their rate.")
+                    "The operations that clients send, and their rate.")
             .required()
             .examples("{name: register, clients: 2}", "{name: register, clients: 8, rate: 200/s}")
             .readFirst()
@@ -166,7 +169,7 @@ public final class ScenarioKeys {
                     scenario -> scenario.faults().faults().isEmpty()
                             ? null
                             : scenario.faults().faults(),
-                    "The planned faults. Each has a key that names its kind, and a time.")
+                    "The planned faults. Each entry has a key for the fault type, and a start time.")
             .defaultDescription("no planned faults")
             .allowEmpty()
             .examples(
@@ -177,7 +180,7 @@ public final class ScenarioKeys {
                     "nemesis",
                     NemesisKeys.FORM,
                     scenario -> Optional.ofNullable(scenario.faults().nemesis()),
-                    "A generator of random faults, in addition to the planned ones.")
+                    "A generator of random faults, in addition to the planned faults.")
             .defaultValue("off")
             .examples("partitions", "{profile: crashes, intensity: 60%}");
 
@@ -185,8 +188,9 @@ public final class ScenarioKeys {
                     "heal",
                     HealKeys.SHAPE,
                     scenario -> scenario.faults().heal(),
-                    "The end of the faults: a core of servers is healed and must make progress.")
-            .defaultDescription("the faults last to the end, or as long as the load if clients read once more after it")
+                    "The end of the faults. A core of servers is healed and must make progress.")
+            .defaultDescription("faults last until the end of the run, or until the load ends if clients make final"
+                    + " reads")
             .examples("{at: 1500ms, converge-within: 1s}", "{at: 2s, core: [n1, n2], converge-within: 1s}")
             .exampleSiblings("faults: [{partition: {target: {nodes: [n1]}}, at: 500ms}]")
             .readFirst()
@@ -196,7 +200,7 @@ public final class ScenarioKeys {
                     "checks",
                     new ListForm<>("a list of checks", new CheckForm(), 1, true),
                     ScenarioKeys::chosenChecks,
-                    "The properties to check, by their names in the literature; `orrery list checks` shows them.")
+                    "The properties to check, named as in the literature. `orrery list checks` lists them.")
             .defaultDescription("all checks of the system and the workload")
             .examples("[linearizable]", "[election-safety]");
 
@@ -204,8 +208,8 @@ public final class ScenarioKeys {
                     "goals",
                     new ListForm<>("a list of events", Vocabularies.EVENT, 0, true),
                     scenario -> scenario.goals().isEmpty() ? null : scenario.goals(),
-                    "Events of the system that must occur at least once in all runs of a sweep together, as proof"
-                            + " that the scenario reaches the states it is meant to test.")
+                    "System events that must occur in at least one run of a sweep. Use goals to confirm that the"
+                            + " scenario reaches the states that it is meant to test.")
             .defaultDescription("none")
             .allowEmpty()
             .examples("[leader-elected]", "[leader-elected, election-started]");
@@ -214,9 +218,12 @@ public final class ScenarioKeys {
                     "thresholds",
                     new ThresholdsForm(),
                     scenario -> scenario.thresholds().isEmpty() ? null : scenario.thresholds(),
-                    "Limits that a run must meet besides its checks. The measures are op-latency.p99 and other"
-                            + " percentiles (p999 is 99.9%), max and mean (and the same for one operation, such as read-latency.p99), unavailable"
-                            + " (the longest outage), replica-lag (the longest time for which a running server lacked a committed command), throughput (answers per second), failed and unknown (shares of all operations), and the number of any event of the system, such as leader-changed.")
+                    "Limits on metrics that a run must meet in addition to its checks. The metrics are"
+                            + " op-latency.p99 and other percentiles (p999 is 99.9%), max and mean (also per"
+                            + " operation, such as read-latency.p99), unavailable (the longest outage), replica-lag"
+                            + " (the longest time for which a running server lacked a committed command), throughput"
+                            + " (completed operations per second), failed and unknown (percentages of all"
+                            + " operations), and the count of any system event, such as leader-changed.")
             .defaultDescription("none")
             .allowEmpty()
             .examples("{op-latency.p99: \"< 500ms\"}", "{unavailable: \"< 8s\", throughput: \"> 20/s\"}");
@@ -224,14 +231,14 @@ public final class ScenarioKeys {
     private static final Key<Scenario, String> EXPECT = Key.<Scenario, String>of(
                     "expect",
                     new TextForm<>(
-                            "pass or a check's name",
+                            "pass or a check name",
                             ProblemCode.EXPECT_NO_CHECK,
                             text -> text,
                             text -> text,
                             Definitions.object("type", "string")),
                     scenario -> scenario.expectedFailure().orElse(PASS),
-                    "The expected result: pass, or the name of the check that must fail, for a known bug that is kept"
-                            + " as a regression test.")
+                    "The expected result: pass, or the name of the check that must fail. Specify a check to keep a"
+                            + " known bug as a regression test.")
             .defaultValue("pass")
             .examples("pass", "linearizable");
 
@@ -239,14 +246,16 @@ public final class ScenarioKeys {
                     "hunt",
                     Scalars.FLAG,
                     Scenario::hunt,
-                    "Whether each run draws a variation of the scenario from its seed: other faults, load and network, and other values"
-                            + " of the options that the scenario leaves to their defaults. Thresholds are not checked then.")
+                    "Whether each run derives a random variation of the scenario from its seed. This varies the"
+                            + " faults, the load, the network, and any options that the scenario does not set."
+                            + " Thresholds are not checked in a hunt.")
             .defaultValue("false")
             .examples("true", "false");
 
     /** The form of a scenario: the root of the table of keys. */
     public static final Shape<Scenario> SHAPE = Shape.<Scenario>of(
-                    "scenario", "A scenario: a system, a workload, faults, and the properties that must hold.", "…")
+                    "scenario", "A scenario describes a system, a workload, faults, and the properties that must"
+                            + " hold.", "…")
             .key(NAME)
             .key(DESCRIPTION)
             .key(SYSTEM)
@@ -277,7 +286,7 @@ public final class ScenarioKeys {
                             ProblemCode.TOO_LATE,
                             values.at(WARM_UP),
                             "'warm-up' is " + Durations.format(warmUp)
-                                    + ", and must be shorter than the run, which lasts " + Durations.format(duration));
+                                    + ", but must be shorter than the run, which lasts " + Durations.format(duration));
                 }
             })
             .rule(ScenarioKeys::checkClientZones)
@@ -400,7 +409,7 @@ public final class ScenarioKeys {
             scope.problem(
                     ProblemCode.NEEDS_ANOTHER_KEY,
                     values.at(SYSTEM),
-                    "'cores' of a server has no effect without 'cpu', since messages take no time: add 'cpu: {}'");
+                    "a server's 'cores' has no effect without 'cpu', because messages take no time: add 'cpu: {}'");
         }
     }
 
@@ -409,7 +418,7 @@ public final class ScenarioKeys {
             scope.problem(
                     ProblemCode.CUT_TEXT,
                     text,
-                    "the description ends here, because # begins a comment: put the text in quotes");
+                    "the description ends here, because # starts a comment: put the string in quotes");
         }
     }
 
@@ -451,7 +460,7 @@ public final class ScenarioKeys {
             scope.problem(
                     ProblemCode.NOTHING_CHECKED,
                     values.keyAt(SYSTEM),
-                    "neither the system nor the workload has a check, and the scenario names none");
+                    "neither the system nor the workload has a check, and the scenario lists none");
         }
     }
 
@@ -521,9 +530,9 @@ public final class ScenarioKeys {
             scope.problem(
                     ProblemCode.TOO_LATE,
                     values.at(isHealed ? FAULTS : HEAL),
-                    "clients read for the last time at " + Durations.brief(last.at())
+                    "clients make their final reads at " + Durations.brief(last.at())
                             + ", and all servers must be healthy from " + Durations.brief(last.loadUntil())
-                            + " on: end the faults by then, on all servers");
+                            + " onwards: end the faults on all servers by then");
         }
     }
 
@@ -538,7 +547,7 @@ public final class ScenarioKeys {
                 scope.problem(
                         ProblemCode.LASTS_TO_THE_END,
                         places.items().get(i),
-                        "the fault '" + faults.get(i).fault().kind() + "' has no 'for', and the run does not heal");
+                        "the fault '" + faults.get(i).fault().kind() + "' has no 'for', and the scenario has no heal");
             }
         }
     }

@@ -22,7 +22,7 @@ public final class ScenarioSchema {
     static Map<String, Object> schema() {
         Definitions definitions = new Definitions();
         Map<String, Object> schema = Definitions.object(
-                "$schema", "http://json-schema.org/draft-07/schema#", "title", "A scenario or a study of Orrery");
+                "$schema", "http://json-schema.org/draft-07/schema#", "title", "An Orrery scenario or study");
         schema.put("if", Definitions.object("type", "object", "required", List.of(StudyKeys.STUDY)));
         schema.put("then", StudyKeys.SHAPE.object(definitions));
         schema.put("else", ScenarioKeys.SHAPE.object(definitions));

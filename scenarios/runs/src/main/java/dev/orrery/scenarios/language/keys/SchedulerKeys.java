@@ -13,7 +13,7 @@ final class SchedulerKeys {
     private static final Pct USUAL = Pct.of(Pct.DEPTH, Pct.EVENTS, Pct.WINDOW);
 
     private static final String PCT_DESCRIPTION =
-            "Probabilistic concurrency testing: delays events by up to the window, by random priority.";
+            "Probabilistic concurrency testing. Delays events by up to the window, according to random priorities.";
 
     private static final Key<Schedule, Schedule> NAME = Key.<Schedule, Schedule>of(
                     "name",
@@ -27,8 +27,8 @@ final class SchedulerKeys {
                     "depth",
                     Scalars.count(1, Pct.MAX_DEPTH),
                     schedule -> pct(schedule).depth(),
-                    "The depth of the bugs to find: the number of events that must happen in a certain order."
-                            + " Priorities change one time less.")
+                    "The depth of the bugs to find, which is the number of events that must occur in a specific"
+                            + " order. Priorities change depth - 1 times.")
             .defaultValue("3")
             .examples("1", "50")
             .exampleSiblings("name: pct, events: 500");
@@ -37,8 +37,8 @@ final class SchedulerKeys {
                     "events",
                     Scalars.number(1, Pct.MAX_EVENTS),
                     schedule -> pct(schedule).events(),
-                    "The estimated number of events in a run. The events at which priorities change are drawn from so"
-                            + " many.")
+                    "The estimated number of events in a run. The points at which priorities change are chosen at"
+                            + " random from this many events.")
             .defaultValue("10000")
             .examples("20", "400")
             .exampleSiblings("name: pct, depth: 50");
@@ -51,9 +51,9 @@ final class SchedulerKeys {
 
     private static final Shape<Schedule> LONG = Shape.<Schedule>of(
                     "scheduler",
-                    "Probabilistic concurrency testing: of all events due within the window, that of the chain with"
-                            + " the highest priority is handled first. A chain is a sequence of events that cause one"
-                            + " another; its priority is random.",
+                    "Probabilistic concurrency testing. Among the events due within the window, the event whose"
+                            + " chain has the highest priority is handled first. A chain is a sequence of events"
+                            + " that cause one another, and its priority is random.",
                     "scheduler: {…}")
             .key(NAME)
             .key(DEPTH)
@@ -62,7 +62,7 @@ final class SchedulerKeys {
             .make(values -> Pct.of(values.get(DEPTH), values.get(EVENTS), values.get(WINDOW)));
 
     private static final Form<Schedule> SHORT = new Choice<Schedule>("scheduler")
-            .word(Schedule.TIME.name(), Schedule.TIME, "Events are handled in the order of virtual time.")
+            .word(Schedule.TIME.name(), Schedule.TIME, "Events are handled in virtual time order.")
             .word(USUAL.name(), USUAL, PCT_DESCRIPTION);
 
     /** The form of {@code scheduler}. */

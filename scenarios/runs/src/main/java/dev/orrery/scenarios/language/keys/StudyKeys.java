@@ -24,14 +24,14 @@ final class StudyKeys {
                     STUDY,
                     Vocabularies.STUDY,
                     study -> study.provider().name(),
-                    "The name of the study; `orrery list studies` shows those on the class path.")
+                    "The name of the study. `orrery list studies` lists the available studies.")
             .required()
             .examples("election-time", "election-time")
             .provides((name, scope) ->
                     scope.provide(Facts.STUDY, Catalog.onClassPath().study(name)));
 
     private static final Key<StudySpec, String> NAME = Key.<StudySpec, String>of(
-                    "name", Scalars.NAME, StudySpec::name, "The name in results, and of the folder.")
+                    "name", Scalars.NAME, StudySpec::name, "The name used in results and for the output directory.")
             .required()
             .examples("raft-election-time", "my-first-study");
 
@@ -47,21 +47,21 @@ final class StudyKeys {
                     "seed",
                     Scalars.SEED,
                     study -> study.seed().orElse(null),
-                    "The seed of the study, unless the command line gives another one.")
-            .defaultDescription("drawn for each run, and printed")
+                    "The seed of the study. A seed on the command line overrides it.")
+            .defaultDescription("chosen at random for each run, and printed")
             .examples("42", "0x2B");
 
     private static final Key<StudySpec, Map<String, String>> OPTIONS = Key.<StudySpec, Map<String, String>>of(
                     "options",
                     new OptionsForm(STUDY, scope -> scope.known(Facts.STUDY).map(StudyProvider::options)),
                     study -> SystemKeys.chosen(study.provider().options(), study.options()),
-                    "The options of the study; `orrery list studies` shows them with their defaults.")
+                    "The options of the study. `orrery list studies` shows them with their defaults.")
             .defaultValue("{}")
             .examples("{trials: 100}", "{trials: 200}");
 
     /** The form of the file. */
     static final Shape<StudySpec> SHAPE = Shape.<StudySpec>of(
-                    STUDY, "A study: an experiment, often of very many runs, whose results are tables and charts.", "…")
+                    STUDY, "A study is an experiment, often with many runs, that produces tables and charts.", "…")
             .key(PROVIDER)
             .key(NAME)
             .key(DESCRIPTION)

@@ -38,7 +38,7 @@ final class SystemKeys {
             .examples("a1", "a2");
 
     private static final Key<Node, String> NODE_ZONE = Key.<Node, String>of(
-                    "zone", Scalars.NAME, Node::zone, "The zone of the server. A fault may hit a whole zone.")
+                    "zone", Scalars.NAME, Node::zone, "The zone of the server. A fault can target a whole zone.")
             .defaultDescription("no zone")
             .examples("a", "b")
             .exampleSiblings("name: n1");
@@ -47,8 +47,8 @@ final class SystemKeys {
                     "weight",
                     Scalars.count(1, Node.MAX_WEIGHT),
                     Node::weight,
-                    "The share of the data that the server gets, in stores on a hash ring: with weight 4 it has four"
-                            + " times the points, keys and load of a server with weight 1.")
+                    "The server's relative share of the data, for stores on a hash ring. A server with weight 4 has"
+                            + " four times the vnodes, keys and load of a server with weight 1.")
             .defaultValue("1")
             .examples("1", "4")
             .exampleSiblings("name: n1")
@@ -59,7 +59,7 @@ final class SystemKeys {
                     "cores",
                     Scalars.count(1, CpuConfig.MAX_CORES),
                     node -> node.cores() == 0 ? null : node.cores(),
-                    "The number of the server's cores, if it differs from that of 'cpu'.")
+                    "The number of cores of this server. Overrides the value in 'cpu'.")
             .defaultDescription("`cpu.cores`")
             .examples("1", "4")
             .exampleSiblings("name: n1")
@@ -68,7 +68,7 @@ final class SystemKeys {
 
     private static final Shape<Node> NODE = Shape.<Node>of(
                     "node",
-                    "A server with a zone, or with another capacity than the others.",
+                    "A server with a zone, or with a different capacity from the others.",
                     "system: {name: raft-kv, nodes: [{…}, {name: n2, zone: a}, {name: n3, zone: b}]}\n"
                             + "faults: [{partition: {shape: zone, target: {zone: b}}, at: 1s, for: 1s}]")
             .key(NODE_NAME)
@@ -100,7 +100,7 @@ final class SystemKeys {
             node -> node.equals(new Node(node.name(), null)) ? NAME_ALONE : NODE);
 
     private static final Form<List<Node>> COUNT = new TextForm<>(
-            "a whole number from 1 to " + SystemSpec.MAX_NODES,
+            "an integer from 1 to " + SystemSpec.MAX_NODES,
             ProblemCode.NOT_A_NUMBER,
             text -> numbered((int) Scalars.number(text, 1, SystemSpec.MAX_NODES)),
             nodes -> Integer.toString(nodes.size()),
@@ -124,7 +124,8 @@ final class SystemKeys {
                             .flatMap(node -> Stream.ofNullable(node.zone()))
                             .distinct()
                             .toList(),
-                    "The zones of the servers, which take turns: with zones a and b, n1 and n3 are in a.")
+                    "The zones of the servers, assigned round-robin. For example, with zones a and b, n1 and n3 are"
+                            + " in zone a.")
             .required()
             .examples("[a, b, c]", "[b, a, c]")
             .exampleSiblings("count: 3");
@@ -142,7 +143,7 @@ final class SystemKeys {
                     "name",
                     Vocabularies.SYSTEM,
                     system -> system.provider().name(),
-                    "The name of the system; `orrery list systems` shows those on the class path.")
+                    "The name of the system. `orrery list systems` lists the available systems.")
             .examples("raft-kv", "raft-kv")
             .provides((name, scope) ->
                     scope.provide(Facts.SYSTEM, Catalog.in(scope).system(name)));
@@ -152,23 +153,23 @@ final class SystemKeys {
                     "like",
                     Vocabularies.profile("product", Profile.PRODUCT),
                     system -> null,
-                    "A product, in place of 'name': its system, with the options, the costs of messages and the warm-up that it has by"
-                            + " default. What the scenario says itself remains. `orrery explain etcd-3.5` shows the figures with their"
-                            + " sources.")
+                    "A product profile to use instead of 'name'. It selects a system and applies the product's"
+                            + " default options, message costs and warm-up. Values that you set in the scenario take"
+                            + " precedence. `orrery explain etcd-3.5` shows the values and their sources.")
             .examples("etcd-3.5", "consul-1.20")
             .exampleSiblings("nodes: 3");
 
     private static final Key<SystemSpec, List<Node>> NODES = Key.<SystemSpec, List<Node>>of(
                     "nodes",
                     new ByKind<>(
-                            "a whole number from 1 to " + SystemSpec.MAX_NODES
+                            "an integer from 1 to " + SystemSpec.MAX_NODES
                                     + ", a list of nodes, or a mapping such as {count: 7, zones: [a, b, c]}",
                             COUNT,
                             new ByKind<>(NAMED.expected(), YamlNode.Mapping.class, IN_ZONES, NAMED, nodes -> NAMED),
                             nodes -> nodes.equals(numbered(nodes.size())) ? COUNT : NAMED),
                     SystemSpec::nodes,
-                    "The initial servers: their number, for n1, n2 and so on, also with zones, or a list of names, with"
-                            + " or without zones and weights.")
+                    "The initial servers. Give a count (for n1, n2 and so on), a count with zones, or a list of"
+                            + " names with optional zones and weights.")
             .defaultValue("5")
             .examples(
                     "3",
@@ -182,7 +183,7 @@ final class SystemKeys {
                     "options",
                     new OptionsForm("system", scope -> scope.known(Facts.SYSTEM).map(SystemProvider::options)),
                     system -> chosen(system.provider().options(), system.options()),
-                    "The options of the system; `orrery list systems` shows them with their defaults.")
+                    "The options of the system. `orrery list systems` shows them with their defaults.")
             .allowEmpty()
             .defaultValue("{}")
             .examples("{heartbeat: 20ms}", "{heartbeat: 80ms}")

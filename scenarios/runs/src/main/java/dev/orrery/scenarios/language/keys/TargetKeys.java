@@ -18,12 +18,13 @@ import java.util.List;
 final class TargetKeys {
 
     private static final Choice<Mode> MODES = new Choice<Mode>("mode")
-            .word("one", Mode.ONE, "A random one of them.")
-            .word("all", Mode.ALL, "All of them.")
+            .word("one", Mode.ONE, "One of the selected nodes, chosen at random.")
+            .word("all", Mode.ALL, "All selected nodes.")
             .word("fixed", Mode.FIXED, "The number of nodes given by value, or all if there are fewer.")
-            .word("fixed-percent", Mode.FIXED_PERCENT, "The percentage of them given by value, rounded down.")
-            .word("minority", Mode.MINORITY, "The largest minority of them: 2 of 5, 1 of 4.")
-            .word("majority", Mode.MAJORITY, "The smallest majority of them: 3 of 5, 3 of 4.");
+            .word("fixed-percent", Mode.FIXED_PERCENT, "The percentage of the selected nodes given by value, rounded"
+                    + " down.")
+            .word("minority", Mode.MINORITY, "The largest minority of the selected nodes: 2 of 5, 1 of 4.")
+            .word("majority", Mode.MAJORITY, "The smallest majority of the selected nodes: 3 of 5, 3 of 4.");
 
     /** The form of a list of servers and clients without duplicates. */
     static final Form<List<String>> NODE_LIST = new ListForm<>("a list of nodes", Vocabularies.NODE, 1, true);
@@ -32,7 +33,7 @@ final class TargetKeys {
                     "nodes",
                     NODE_LIST,
                     target -> target.nodes().isEmpty() ? null : target.nodes(),
-                    "Selects these nodes. Clients, such as c1, are hit only if they are named.")
+                    "Selects these nodes. Clients, such as c1, are affected only if you list them.")
             .defaultDescription("all servers")
             .examples("[n1]", "[n2, n3]");
 
@@ -40,7 +41,8 @@ final class TargetKeys {
                     "zone",
                     Vocabularies.ZONE,
                     Target::zone,
-                    "Selects the servers of this zone; for a partition of the shape zone, also its clients.")
+                    "Selects the servers in this zone. A partition with the shape zone also affects the zone's"
+                            + " clients.")
             .defaultDescription("any zone")
             .examples("a", "b");
 
@@ -48,8 +50,8 @@ final class TargetKeys {
                     "role",
                     Vocabularies.ROLE,
                     Target::role,
-                    "Selects the servers that have this role when the fault starts. If no server has it, selects the clients that do, such as"
-                            + " the holder of a lock.")
+                    "Selects the servers that have this role when the fault starts. If no server has it, selects the"
+                            + " clients that do, such as a lock holder.")
             .defaultDescription("any role")
             .examples("leader", "follower");
 
@@ -66,7 +68,7 @@ final class TargetKeys {
                     "mode",
                     MODES,
                     target -> target.mode() == defaultMode(target) ? null : target.mode(),
-                    "The number of selected nodes that are hit.")
+                    "The number of selected nodes that the fault affects.")
             .defaultDescription("all if nodes, a zone or the reporter is selected, otherwise one")
             .examples("all", "minority");
 
@@ -75,16 +77,16 @@ final class TargetKeys {
                     Scalars.count(0, 10_000),
                     target -> target.value() == 0 && target.mode() != Mode.FIXED_PERCENT ? null : target.value(),
                     "The number of nodes for the mode fixed, or the percentage for fixed-percent.")
-            .defaultDescription("none; the modes fixed and fixed-percent require it")
+            .defaultDescription("none (required for the modes fixed and fixed-percent)")
             .examples("1", "2")
             .exampleSiblings("mode: fixed");
 
     /** The form of {@code target}. An empty mapping is one random server. */
     static final Shape<Target> SHAPE = Shape.<Target>of(
                     "target",
-                    "The nodes that a fault hits, chosen when it begins. Without nodes, zone, role and reporter, all"
-                            + " servers are selected; the mode says how many of the selected nodes are hit, drawn at"
-                            + " random.",
+                    "The nodes that a fault affects, chosen when the fault starts. If you omit nodes, zone, role and"
+                            + " reporter, all servers are selected. The mode determines how many of the selected"
+                            + " nodes are chosen at random.",
                     "faults: [{pause: {target: {…}}, at: 1s, for: 1s}]")
             .key(NODES)
             .key(ZONE)
@@ -110,9 +112,9 @@ final class TargetKeys {
 
     /** Returns the key {@code target} of a fault that hits one server by default. */
     static Key<Fault, Target> one() {
-        return Key.<Fault, Target>of("target", SHAPE, Fault::target, "The nodes to hit.")
+        return Key.<Fault, Target>of("target", SHAPE, Fault::target, "The nodes that the fault affects.")
                 .defaultValue("{}")
-                .defaultDescription("one server, drawn at random")
+                .defaultDescription("one random server")
                 .examples("{nodes: [n1]}", "{nodes: [n2]}", "{role: leader}");
     }
 
@@ -158,7 +160,8 @@ final class TargetKeys {
                     "'value' has an effect only with the mode fixed or fixed-percent");
         } else if (counts && !values.has(VALUE)) {
             scope.problem(
-                    ProblemCode.MISSING_KEY, values.at(MODE), "the key 'value' is missing: the mode needs a number");
+                    ProblemCode.MISSING_KEY, values.at(MODE), "the key 'value' is missing: this mode requires a"
+                            + " number");
         } else if (value != null && (mode == Mode.FIXED ? value < 1 : value > 100)) {
             scope.problem(
                     ProblemCode.NOT_A_NUMBER,
@@ -185,7 +188,7 @@ final class TargetKeys {
                         value + " % of " + there + " nodes is less than one node");
             }
         } else if (value > there) {
-            scope.problem(ProblemCode.HITS_NO_NODE, values.at(VALUE), value + " nodes of " + there + " cannot be hit");
+            scope.problem(ProblemCode.HITS_NO_NODE, values.at(VALUE), value + " nodes cannot be chosen from " + there + " candidates");
         }
     }
 }

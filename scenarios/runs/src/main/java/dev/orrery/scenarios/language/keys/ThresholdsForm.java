@@ -53,7 +53,7 @@ final class ThresholdsForm implements Form<List<Threshold>> {
                             text -> text,
                             Definitions.object("type", "string")),
                     Restricted::limit,
-                    "The limit of the measure.")
+                    "The limit for the metric.")
             .required()
             .examples("\"< 500ms\"", "\"< 1us\"");
 
@@ -74,7 +74,7 @@ final class ThresholdsForm implements Form<List<Threshold>> {
                     restricted -> restricted.part().from() < 0
                             ? null
                             : restricted.part().from(),
-                    "The time from which on operations are measured.")
+                    "The time at which the measurement starts.")
             .defaultDescription("the end of the warm-up")
             .examples("500ms", "1s")
             .exampleSiblings("limit: \"< 500ms\"");
@@ -85,14 +85,14 @@ final class ThresholdsForm implements Form<List<Threshold>> {
                     restricted -> restricted.part().until() == Long.MAX_VALUE
                             ? null
                             : restricted.part().until(),
-                    "The time until which operations are measured.")
+                    "The time at which the measurement ends.")
             .defaultDescription("the end of the run")
             .examples("1s", "1500ms")
             .exampleSiblings("limit: \"< 500ms\"");
 
     private static final Shape<Restricted> RESTRICTED = Shape.<Restricted>of(
                     "threshold",
-                    "A limit for some clients, or for a part of the run.",
+                    "A limit that applies only to some clients, or to part of the run.",
                     "workload: {name: register, clients: 2, rate: 20/s, zones: [a, b]}\nthresholds: {op-latency.max: {…}}")
             .key(LIMIT)
             .key(ZONE)
@@ -119,7 +119,7 @@ final class ThresholdsForm implements Form<List<Threshold>> {
 
     @Override
     public String expected() {
-        return "a mapping of measures to limits, such as {op-latency.p99: \"< 500ms\"}";
+        return "a mapping of metrics to limits, such as {op-latency.p99: \"< 500ms\"}";
     }
 
     @Override
@@ -305,7 +305,7 @@ final class ThresholdsForm implements Form<List<Threshold>> {
                         "^[a-z][a-z0-9-]*-latency\\.(p[0-9]{2,9}|max|mean)$",
                         bound(
                                 Unit.NANOSECONDS.pattern(),
-                                "A latency of all operations (op) or of one kind, such as read.",
+                                "The latency of all operations (op) or of one operation type, such as read.",
                                 definitions)));
     }
 

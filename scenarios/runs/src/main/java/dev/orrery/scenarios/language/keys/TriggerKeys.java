@@ -43,11 +43,12 @@ final class TriggerKeys {
                     "state",
                     Scalars.NAME,
                     trigger -> trigger.source() == Source.STATE ? trigger.name() : null,
-                    "Waits until this number of a node changes, such as term or commit.")
+                    "Waits until this numeric state of a node changes, such as term or commit.")
             .examples("term", "commit");
 
     private static final Key<Trigger, DurationRange> AFTER = Key.<Trigger, DurationRange>of(
-                    "after", Scalars.RANGE_FROM_0, Trigger::after, "The delay after the report, drawn each time.")
+                    "after", Scalars.RANGE_FROM_0, Trigger::after, "The delay after the report. For a range, it is"
+                            + " chosen at random each time.")
             .defaultValue("0s")
             .examples("200ms", "500ms..1s")
             .exampleSiblings("event: leader-elected");
@@ -56,7 +57,7 @@ final class TriggerKeys {
                     "times",
                     Scalars.number(1, 1_000_000_000),
                     Trigger::times,
-                    "The maximum number of times that the fault begins.")
+                    "The maximum number of times that the fault starts.")
             .defaultValue("1")
             .examples("1", "3")
             .exampleSiblings("event: leader-elected");
@@ -64,13 +65,13 @@ final class TriggerKeys {
     private static final Key<Trigger, Map<String, String>> CONDITION = Key.<Trigger, Map<String, String>>of(
                     "<number>",
                     new Entries<>(
-                            "a number's name and a comparison",
+                            "a field name and a comparison",
                             new Vocabulary("number", ProblemCode.UNKNOWN_KEY, scope -> Optional.empty()),
                             Scalars.TEXT),
                     TriggerKeys::written,
-                    "A condition on the number in the report. The key is its name, such as term for leader-elected,"
-                            + " or 'value' for a state; the value is a whole number, or in quotes a comparison (== !="
-                            + " < <= > >=) and a whole number.")
+                    "A condition on the number in the report. The key is the field name, such as term for"
+                            + " leader-elected, or 'value' for a state. The value is an integer, or a quoted"
+                            + " comparison (== != < <= > >=) with an integer.")
             .defaultDescription("any number")
             .examples("{term: \">= 2\"}", "{term: \"< 2\"}")
             .exampleSiblings("event: leader-elected");
@@ -78,8 +79,8 @@ final class TriggerKeys {
     /** The form of {@code when}. */
     static final Shape<Trigger> SHAPE = Shape.<Trigger>of(
                     "when",
-                    "A report of the system that triggers a fault. The fault begins at least 1 ns later, after the"
-                            + " handler that made the report has finished.",
+                    "Triggers a fault when the system reports an event, a role or a state. The fault starts at least"
+                            + " 1 ns later, after the handler that made the report has finished.",
                     "faults: [{partition: {target: {reporter: true}}, when: {…}, for: 1s}]")
             .key(EVENT)
             .key(ROLE)

@@ -47,7 +47,7 @@ final class Vocabularies {
 
     /** Zones of the clients. */
     static final Vocabulary CLIENT_ZONE = new Vocabulary(
-            "zone of clients",
+            "client zone",
             ProblemCode.UNKNOWN_ZONE,
             scope -> Optional.of(scope.known(Facts.CLIENT_ZONES).orElse(List.of())));
 

@@ -35,8 +35,8 @@ final class WorkloadKeys {
 
     private static final Choice<Kind> KINDS = new Choice<Kind>("distribution")
             .word("uniform", Kind.UNIFORM, "All keys are equally likely.")
-            .word("zipfian", Kind.ZIPFIAN, "A few keys are very frequent, most are rare.")
-            .word("latest", Kind.LATEST, "Like zipfian, with the most recently added keys the most frequent.")
+            .word("zipfian", Kind.ZIPFIAN, "A few keys are very frequent, and most are rare.")
+            .word("latest", Kind.LATEST, "Like zipfian, but the most recently added keys are the most frequent.")
             .word("hotspot", Kind.HOTSPOT, "A hot set of keys gets most of the operations.");
 
     private static final Key<Keys, Integer> COUNT = Key.<Keys, Integer>of(
@@ -48,7 +48,8 @@ final class WorkloadKeys {
             .examples("1", "100");
 
     private static final Key<Keys, Kind> DISTRIBUTION = Key.<Keys, Kind>of(
-                    "distribution", KINDS, Keys::kind, "How keys are chosen, as named by YCSB.")
+                    "distribution", KINDS, Keys::kind, "The distribution from which keys are chosen. The names"
+                            + " follow YCSB.")
             .defaultValue("uniform")
             .examples("zipfian", "latest");
 
@@ -62,7 +63,8 @@ final class WorkloadKeys {
             .exampleSiblings("distribution: hotspot");
 
     private static final Key<Keys, Probability> HOT_SHARE = Key.<Keys, Probability>of(
-                    "hot-share", Scalars.PERCENT, Keys::hotShare, "For hotspot: the share of operations on hot keys.")
+                    "hot-share", Scalars.PERCENT, Keys::hotShare, "For hotspot: the percentage of operations on hot"
+                            + " keys.")
             .defaultValue("80%")
             .examples("50%", "95%")
             .exampleSiblings("distribution: hotspot");
@@ -71,9 +73,10 @@ final class WorkloadKeys {
                     "names",
                     new ListForm<>("a list of keys", FileForm.STRING, 1, true),
                     keys -> keys.names().isEmpty() ? null : keys.names(),
-                    "The keys themselves, instead of numbers. The workloads register and mv-register send these strings"
-                            + " to the system, so they decide the placement on a ring. A key file is stored in this form.")
-            .defaultDescription("the numbers from 0")
+                    "Explicit key names to use instead of numbers. The register and mv-register workloads send these"
+                            + " strings to the system, so the names determine placement on a hash ring. A key file"
+                            + " is stored in this form.")
+            .defaultDescription("integers starting at 0")
             .examples("[cart, stock]", "[cart, stock, price]");
 
     private static final Key<Keys, List<Long>> REQUESTS = Key.<Keys, List<Long>>of(
@@ -103,7 +106,7 @@ final class WorkloadKeys {
                     "name",
                     Vocabularies.WORKLOAD,
                     workload -> workload.provider().name(),
-                    "The name of the workload; `orrery list workloads` shows those on the class path.")
+                    "The name of the workload. `orrery list workloads` lists the available workloads.")
             .required()
             .examples("register", "register")
             .provides((name, scope) ->
@@ -113,7 +116,7 @@ final class WorkloadKeys {
                     "timeout",
                     Scalars.DURATION,
                     WorkloadSpec::timeout,
-                    "The time after which a client gives up an operation.")
+                    "The time after which a client gives up on an operation.")
             .defaultValue("1s")
             .examples("5ms", "2s")
             .exampleSiblings("name: register");
@@ -130,7 +133,7 @@ final class WorkloadKeys {
                     workload -> workload.mix().equals(workload.provider().mix())
                             ? null
                             : workload.mix().parts(),
-                    "The weight of each operation. Operations that are left out are not invoked.")
+                    "The weight of each operation. Omitted operations are not invoked.")
             .defaultDescription("the workload's own mix")
             .examples("{read: 90, write: 10}", "{read: 60, write: 30, cas: 10}")
             .exampleSiblings("name: register");
@@ -140,7 +143,7 @@ final class WorkloadKeys {
                     new OptionsForm(
                             "workload", scope -> scope.known(Facts.WORKLOAD).map(WorkloadProvider::options)),
                     workload -> SystemKeys.chosen(workload.provider().options(), workload.options()),
-                    "The options of the workload; `orrery list workloads` shows them with their defaults.")
+                    "The options of the workload. `orrery list workloads` shows them with their defaults.")
             .allowEmpty()
             .defaultValue("{}")
             .examples("{linearizable-steps: 1}", "{linearizable-steps: 1000000}")
@@ -151,7 +154,7 @@ final class WorkloadKeys {
     /** Returns the form of {@code workload}. */
     static Shape<WorkloadSpec> shape() {
         Shape<WorkloadSpec> shape = Shape.<WorkloadSpec>of(
-                        "workload", "The operations of the clients, and their rate.", "workload: {…}")
+                        "workload", "The operations that clients send, and their rate.", "workload: {…}")
                 .key(NAME);
         LoadKeys.addTo(shape);
         ClientKeys.addTo(shape);
@@ -220,7 +223,7 @@ final class WorkloadKeys {
                 scope.problem(
                         ProblemCode.NEEDS_ANOTHER_KEY,
                         values.keyAt(key),
-                        "'" + key + "' has an effect only with the distribution hotspot");
+                        "'" + key + "' has an effect only with the hotspot distribution");
             }
         }
         Integer hot = values.find(HOT);
@@ -250,9 +253,10 @@ final class WorkloadKeys {
             scope.problem(
                     ProblemCode.ODD_OPTIONS,
                     values.at(OPTIONS),
-                    "the system " + system.name() + " receives each transaction whole: its steps are not spread over"
-                            + " time, and it is committed even if its client would abort it; to let transactions"
-                            + " overlap, use list-append or rw-register without 'pause', with more clients on fewer keys");
+                    "the system " + system.name() + " receives each transaction as a single request, so its steps"
+                            + " are not spread over time, and it commits even if its client would abort it. To make"
+                            + " transactions overlap, use list-append or rw-register without 'pause', with more"
+                            + " clients and fewer keys");
         }
     }
 
@@ -286,8 +290,8 @@ final class WorkloadKeys {
                 scope.problem(
                         ProblemCode.NOT_SERVED,
                         at,
-                        "the system " + system.name() + " does not serve the operation '" + operation + "', only "
-                                + String.join(", ", system.operations()) + "; it serves the workloads "
+                        "the system " + system.name() + " does not support the operation '" + operation + "', only "
+                                + String.join(", ", system.operations()) + "; it supports the workloads "
                                 + String.join(", ", Catalog.in(scope).workloadsFor(system))
                                 + servedMix(mix, system));
             }

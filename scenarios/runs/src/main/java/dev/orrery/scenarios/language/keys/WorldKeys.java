@@ -36,7 +36,7 @@ final class WorldKeys {
                         "duplicate",
                         Scalars.PERCENT,
                         NetworkConfig::duplicate,
-                        "The probability that a message is duplicated. The duplicate has a latency of its own.")
+                        "The probability that a message is duplicated. The duplicate has an independent latency.")
                 .defaultValue("0%")
                 .examples("0.1%", "5%");
         Key<NetworkConfig, List<Distance>> distances = Key.<NetworkConfig, List<Distance>>of(
@@ -44,7 +44,8 @@ final class WorldKeys {
                         LatencyFileKeys.orPingMatrix(
                                 new ListForm<>("a list of distances between zones", distance(), 1, false)),
                         network -> network.distances().isEmpty() ? null : network.distances(),
-                        "Latencies between zones, which replace latency. The first entry that matches a link applies.")
+                        "Latencies between zones, which override latency. The first entry that matches a link"
+                                + " applies.")
                 .defaultDescription("latency applies to all links")
                 .examples(
                         "[{between: [a, b], latency: 30ms}]",
@@ -54,10 +55,10 @@ final class WorldKeys {
                         "deliveries",
                         new ListForm<>("a list of deliveries", DeliveryKeys.shape(), 1, false),
                         network -> network.deliveries().isEmpty() ? null : network.deliveries(),
-                        "Messages whose latency or loss is fixed instead of drawn, each identified by its link, its"
-                                + " kind, and its ordinal among those. Partitions still block them. `orrery shrink`"
+                        "Messages with a fixed latency or loss instead of a random one. Each is identified by its"
+                                + " link, type and sequence number. Partitions still block them. `orrery shrink`"
                                 + " writes this key.")
-                .defaultDescription("all messages are drawn")
+                .defaultDescription("random for all messages")
                 .examples(
                         "[{from: n2, to: n1, kind: RequestPreVote, number: 1, lost: true}]",
                         "[{from: n2, to: n1, kind: RequestPreVote, number: 1, after: 80ms}]");
@@ -85,8 +86,8 @@ final class WorldKeys {
                         "between",
                         new ListForm<>("a list of two zones", Vocabularies.LINKED_ZONE, 2, false),
                         distance -> List.of(distance.zone(), distance.other()),
-                        "The two zones, in both directions; the same zone twice for the links inside it. Clients are"
-                                + " in no zone unless `workload` gives one.")
+                        "The two zones. The latency applies in both directions. For links within a zone, list that"
+                                + " zone twice. Clients have no zone unless you set one in `workload`.")
                 .required()
                 .examples("[a, b]", "[b, b]")
                 .exampleSiblings("latency: 30ms");
@@ -103,7 +104,7 @@ final class WorldKeys {
                     List<String> zones = values.find(between);
                     if (zones != null && zones.size() > 2) {
                         scope.problem(
-                                ProblemCode.NOT_A_NUMBER, values.at(between), "'between' must name exactly two zones");
+                                ProblemCode.NOT_A_NUMBER, values.at(between), "'between' must list exactly two zones");
                     }
                 })
                 .make(values -> {
@@ -115,18 +116,18 @@ final class WorldKeys {
     /** Returns the form of a place with another disk; its value is the name of the place. */
     static Shape<String> profile() {
         Key<String, String> name = Key.<String, String>of(
-                        "name", Vocabularies.profile("profile", Profile.PLACE), place -> place, "The place.")
+                        "name", Vocabularies.profile("profile", Profile.PLACE), place -> place, "The name of the environment.")
                 .required()
                 .examples("lan", "aws-three-zones");
         Key<String, String> disk = Key.<String, String>of(
                         "disk",
                         Vocabularies.profile("disk", Profile.DISK),
                         place -> null,
-                        "A disk in place of the usual one there.")
-                .defaultDescription("the usual disk of the place")
+                        "A disk profile to use instead of the environment's default disk.")
+                .defaultDescription("the environment's default disk")
                 .examples("hdd", "nvme")
                 .exampleSiblings("name: lan");
-        return Shape.<String>of("profile", "A place with another disk.", "profile: {…}")
+        return Shape.<String>of("profile", "An environment with a different disk.", "profile: {…}")
                 .key(name)
                 .key(disk)
                 .make(values -> values.get(name));
@@ -137,18 +138,17 @@ final class WorldKeys {
                         "skew",
                         Scalars.TIME,
                         ClockSpec::skew,
-                        "The maximum wall-clock offset, ahead or behind; drawn for each node.")
+                        "The maximum wall-clock offset, ahead or behind. Each node gets a random offset.")
                 .defaultValue("0s")
                 .examples("20ms", "5s");
         Key<ClockSpec, Long> drift = Key.<ClockSpec, Long>of(
                         "drift",
                         Scalars.MAX_DRIFT,
                         ClockSpec::driftPpm,
-                        "The maximum drift: the microseconds that a clock gains or loses each second; drawn for each"
-                                + " node.")
+                        "The maximum drift, in microseconds gained or lost per second. Each node gets a random drift.")
                 .defaultValue("0ppm")
                 .examples("200ppm", "50000ppm");
-        return Shape.<ClockSpec>of("clock", "The initial errors of the clocks of servers and clients.", "clock: {…}")
+        return Shape.<ClockSpec>of("clock", "The initial clock skew and drift of servers and clients.", "clock: {…}")
                 .key(skew)
                 .key(drift)
                 .rule((values, scope) -> Limits.atMost(values, scope, skew, ClockFaultKeys.MAX_OFFSET_NANOS))
@@ -179,7 +179,7 @@ final class WorldKeys {
                         "The capacity of each disk.")
                 .defaultDescription("unlimited")
                 .examples("4KiB", "1MiB");
-        return Shape.<DiskConfig>of("disk", "The speed and the capacity of all disks.", "disk: {…}")
+        return Shape.<DiskConfig>of("disk", "The latency and capacity of all disks.", "disk: {…}")
                 .key(read)
                 .key(write)
                 .key(sync)

@@ -91,9 +91,9 @@ record ZoneLinks(Set<String> servers, Collection<String> clients) {
                     ProblemCode.MISSING_DISTANCE,
                     at,
                     "no distance within " + String.join(", ", slowInside)
-                            + ": these messages take network.latency, which is "
+                            + ": these messages use network.latency, which is "
                             + DistributionKeys.FORM.write(network.latency())
-                            + " and slower than the way to another zone");
+                            + " and slower than a link to another zone");
         }
         links.warnAboutMissing(first.keySet(), network, at, scope);
     }
@@ -120,7 +120,7 @@ record ZoneLinks(Set<String> servers, Collection<String> clients) {
                     at,
                     "no distance between " + String.join(", ", missing.subList(0, listed))
                             + (listed < missing.size() ? ", and " + (missing.size() - listed) + " more pairs" : "")
-                            + ": these messages take network.latency, which is "
+                            + ": these messages use network.latency, which is "
                             + DistributionKeys.FORM.write(network.latency()));
         }
     }

@@ -2,36 +2,36 @@
 # the sources.
 
 etcd-3.5:
-  about: "etcd 3.5 as it starts without options. Ask about elections, disks, distances, load and watches; leases and compaction are not simulated."
+  about: "etcd 3.5 with its default settings. Use it to study elections, disks, network latency, load and watches. Leases and compaction are not simulated."
   system:
     name: raft-kv
     options:
       heartbeat: 100ms            # TickMs in server/embed/config.go
-      election-timeout: 1s..2s    # ElectionMs there is 1000, and Raft draws from T to 2T
-      pre-vote: true              # PreVote there
+      election-timeout: 1s..2s    # ElectionMs is 1000, and Raft picks a random timeout from T to 2T
+      pre-vote: true              # PreVote in the same file
       check-quorum: true          # CheckQuorum where the server starts Raft
-      reads: read-index           # ReadOnlySafe, the default of Raft
+      reads: read-index           # ReadOnlySafe, Raft's default
       max-inflight: 512           # maxInflightMsgs in server/etcdserver/raft.go
-      async-storage: false        # the loop there waits until the log is saved
-      group-commit: true          # and saves all entries that came meanwhile at once
+      async-storage: false        # the Raft loop waits until the log is saved
+      group-commit: true          # entries that arrive in the meantime are saved in one batch
       hand-over: stop             # TryTransferLeadershipOnShutdown
       snapshot-after: 100000      # DefaultSnapshotCount
       snapshot-keep: 5000         # DefaultSnapshotCatchUpEntries
-  # Processor time for each request at full load, with values of 1 KB, in etcd-io/dbtester (etcd 3.1 to 3.3, 2017 and 2018). That of messages
+  # CPU time per request at full load, with values of 1 KB, in etcd-io/dbtester (etcd 3.1 to 3.3, 2017 and 2018). The time for messages
   # between servers is assumed.
   cpu: {cores: 8, service-time: 20us, kinds: {write: 115us, read: 55us}}
   warm-up: 4s
 
 consul-1.20:
-  about: "Consul 1.20 servers with raft_multiplier 5, the default. Ask about elections, disks, distances and load of the key-value store; agents, gossip and sessions are not simulated."
+  about: "Consul 1.20 servers with raft_multiplier 5, the default. Use it to study elections, disks, network latency and load in the key-value store. Agents, gossip and sessions are not simulated."
   system:
     name: raft-kv
     options:
-      heartbeat: 500ms            # a tenth of the heartbeat timeout of hashicorp/raft
-      election-timeout: 5s..10s   # 1s times raft_multiplier; a follower draws from T to 2T
+      heartbeat: 500ms            # a tenth of hashicorp/raft's heartbeat timeout
+      election-timeout: 5s..10s   # 1s times raft_multiplier; a follower picks a random timeout from T to 2T
       pre-vote: true              # raft_prevote_disabled is false
       check-quorum: true          # a leader steps down without its lease
-      leader-stickiness: true     # a follower with a leader refuses other candidates
+      leader-stickiness: true     # a follower with a leader rejects other candidates
       reads: lease                # consistency mode "default"
       lease: 2500ms               # LeaderLeaseTimeout, 500ms times raft_multiplier
       max-entries: 64             # MaxAppendEntries
@@ -45,16 +45,16 @@ consul-1.20:
   warm-up: 12s
 
 zookeeper-3.9:
-  about: "ZooKeeper 3.9 with its sample configuration. Ask about stale reads, loss of power, disks, distances and load. Sessions and watches are not simulated."
+  about: "ZooKeeper 3.9 with its sample configuration. Use it to study stale reads, power loss, disks, network latency and load. Sessions and watches are not simulated."
   system:
     name: raft-kv
     options:
       heartbeat: 1s               # half of tickTime, 2 s
-      election-timeout: 10s..11s  # syncLimit, 5 ticks; then the servers elect another leader at once
-      reads: local                # each server answers its clients
-      hand-over: exit             # followers notice that their connection to the leader ends
-      max-inflight: 1000          # proposals wait for no answer
-      async-storage: true         # SyncRequestProcessor is a thread of its own
+      election-timeout: 10s..11s  # syncLimit, 5 ticks; then the servers elect a new leader immediately
+      reads: local                # each server serves its own clients
+      hand-over: exit             # followers detect that the connection to the leader has closed
+      max-inflight: 1000          # proposals do not wait for responses
+      async-storage: true         # SyncRequestProcessor runs in a separate thread
       snapshot-after: 100000      # snapCount
   # As for etcd-3.5, with ZooKeeper 3.4 and 3.5.
   cpu: {cores: 8, service-time: 20us, kinds: {write: 338us, read: 72us}}
@@ -62,52 +62,52 @@ zookeeper-3.9:
   warm-up: 14s
 
 postgres-patroni:
-  about: "PostgreSQL with streaming replication and Patroni, with their defaults. Ask about failovers and lost writes, not about SQL."
+  about: "PostgreSQL with streaming replication and Patroni, with their default settings. Use it to study failovers and lost writes. SQL is not simulated."
   system:
     name: primary-copy
     options:
       confirm: alone              # synchronous_mode is false
       durable: true               # synchronous_commit is on
-      promote: latest             # the copy with the latest position in the log
+      promote: latest             # the replica with the latest position in the log
       fencing: true               # a primary that cannot renew its lock is demoted
       hand-over: stop             # a primary that stops releases its lock
-      failover-after: 20s..30s    # ttl is 30 s; the lock was renewed up to loop_wait, 10 s, before
+      failover-after: 20s..30s    # ttl is 30 s; the lock was last renewed up to loop_wait (10 s) earlier
   warm-up: 15s
 
 redis-sentinel:
-  about: "Redis with copies and Sentinel, as in sentinel.conf. Ask about failovers and lost writes, not about data types or Redis Cluster."
+  about: "Redis with replicas and Sentinel, configured as in sentinel.conf. Use it to study failovers and lost writes. Data types and Redis Cluster are not simulated."
   system:
     name: primary-copy
     options:
       confirm: alone              # without WAIT
       durable: false              # appendonly is no, or synced every second
-      promote: latest             # the copy with the greatest offset
+      promote: latest             # the replica with the highest offset
       fencing: false              # min-replicas-to-write is 0
       failover-after: 30s..31s    # down-after-milliseconds is 30000
   warm-up: 15s
 
 mongodb-7:
-  about: "A replica set of MongoDB 5 to 7 with its defaults. Ask about elections and lost writes, not about queries or shards."
+  about: "A MongoDB 5 to 7 replica set with its default settings. Use it to study elections and lost writes. Queries and shards are not simulated."
   system:
     name: primary-copy
     options:
       confirm: majority           # the default write concern since version 5
       durable: true               # writeConcernMajorityJournalDefault is true
       promote: latest             # an election compares the logs
-      fencing: true               # a primary that hears from no majority steps down
-      hand-over: stop             # and so does one that shuts down
+      fencing: true               # a primary that cannot reach a majority steps down
+      hand-over: stop             # a primary that shuts down steps down first
       heartbeat: 2s               # heartbeatIntervalMillis
       failover-after: 10s..11500ms  # electionTimeoutMillis, and up to 15 % more
   warm-up: 8s
 
 cassandra-4.1:
-  about: "Cassandra 4.1 with three replicas and the consistency level ONE, that of its drivers. Ask about lost and stale writes, clocks and outages; compaction, repairs and lightweight transactions are not simulated."
+  about: "Cassandra 4.1 with three replicas and consistency level ONE, the default of its drivers. Use it to study lost and stale writes, clocks and outages. Compaction, repairs and lightweight transactions are not simulated."
   system:
     name: dynamo-kv
     options:
       read-quorum: 1              # LOCAL_ONE; with QUORUM it is 2
       write-quorum: 1
-      conflicts: client-clock     # drivers send the time of a write since version 3 of their protocol
+      conflicts: client-clock     # drivers send write timestamps since protocol version 3
       read-first: false
       hints: true                 # hinted_handoff_enabled
       handoff-every: 10s          # HintsService
@@ -116,15 +116,15 @@ cassandra-4.1:
       anti-entropy: false         # only nodetool repair compares replicas
       gossip-every: 1s            # intervalInMillis in Gossiper
       replica-timeout: 2s         # write_request_timeout
-      client-retry: 2s            # basic.request.timeout of the driver for Java
+      client-retry: 2s            # basic.request.timeout of the Java driver
       vnodes: 16                  # num_tokens; Cassandra spreads them more evenly
-  # 1.1 million writes a second on 288 machines with 4 cores: Netflix, Benchmarking Cassandra Scalability on AWS, 2011. That is 1 ms for each write, or
+  # 1.1 million writes per second on 288 machines with 4 cores: Netflix, Benchmarking Cassandra Scalability on AWS, 2011. That is 1 ms per write, or
   # for about six messages.
   cpu: {cores: 8, service-time: 170us}
   warm-up: 2s
 
 kafka-3.9:
-  about: "One partition of Kafka 3.9, replicated to all brokers, which are controllers as well (KRaft), with acks=all. Ask about failovers and lost writes. Consumers and transactions are not simulated, nor min.insync.replicas below a majority."
+  about: "One partition of Kafka 3.9, replicated to all brokers, which are also controllers (KRaft), with acks=all. Use it to study failovers and lost writes. Consumers, transactions and min.insync.replicas below a majority are not simulated."
   system:
     name: primary-copy
     options:

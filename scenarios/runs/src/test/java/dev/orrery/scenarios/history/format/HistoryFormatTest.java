@@ -175,7 +175,7 @@ final class HistoryFormatTest {
         assertRefused(
                 HistoryFormat.EVENTS_CSV,
                 "a,b,c\n1,2\n",
-                "line 2, column 1: this line has 2 columns, but the first one names 3");
+                "line 2, column 1: this line has 2 columns, but the header has 3");
     }
 
     @Test
@@ -304,7 +304,7 @@ final class HistoryFormatTest {
 
     @Test
     void errorsInEachFormatAreReportedWithLineAndColumn() {
-        assertRefused(HistoryFormat.ELLE_JSON, "[\n 7]", "line 2, column 2: an object is expected, in braces");
+        assertRefused(HistoryFormat.ELLE_JSON, "[\n 7]", "line 2, column 2: expected an object in braces");
         assertRefused(
                 HistoryFormat.ELLE_JSON,
                 "[{\"type\":\"ok\",\n\"type\":\"ok\"}]",
@@ -356,20 +356,20 @@ final class HistoryFormatTest {
     @Test
     void errorInJsonNamesTheExpectedText() {
         Map<String, String> complaints = new LinkedHashMap<>();
-        complaints.put("[{'a':1,}]", "9: the name of a field is expected, in double quotes");
-        complaints.put("[{a:1}]", "3: the name of a field is expected, in double quotes");
-        complaints.put("[{'a' 1}]", "7: ':' is expected");
-        complaints.put("[{'a':}]", "7: a value is expected");
-        complaints.put("[{'a':nil}]", "7: a value is expected");
-        complaints.put("[{'a':[1, ]}]", "11: a value is expected");
-        complaints.put("[{'a':1 'b':2}]", "9: ',' or '}' is expected");
-        complaints.put("[{'a':[1}]", "9: ',' or ']' is expected");
+        complaints.put("[{'a':1,}]", "9: expected a field name in double quotes");
+        complaints.put("[{a:1}]", "3: expected a field name in double quotes");
+        complaints.put("[{'a' 1}]", "7: expected ':'");
+        complaints.put("[{'a':}]", "7: expected a value");
+        complaints.put("[{'a':nil}]", "7: expected a value");
+        complaints.put("[{'a':[1, ]}]", "11: expected a value");
+        complaints.put("[{'a':1 'b':2}]", "9: expected ',' or '}'");
+        complaints.put("[{'a':[1}]", "9: expected ',' or ']'");
         complaints.put("[{'a':NaN}]", "10: the text before this is not a value");
         complaints.put("[{'a':'\\q'}]", "9: this character is not allowed in a string");
-        complaints.put("[{'a':1", "8: the text ends, but '}' is expected");
-        complaints.put("[{'a':'x", "9: the text ends, but '}' is expected");
-        complaints.put("[{'a':1}", "9: the text ends, but ']' is expected");
-        complaints.put("[{'a':1}] x", "11: an object is expected, in braces");
+        complaints.put("[{'a':1", "8: unexpected end of input: expected '}'");
+        complaints.put("[{'a':'x", "9: unexpected end of input: expected '}'");
+        complaints.put("[{'a':1}", "9: unexpected end of input: expected ']'");
+        complaints.put("[{'a':1}] x", "11: expected an object in braces");
         complaints.forEach((json, complaint) -> {
             String text = json.replace('\'', '"') + "\n";
             UnreadableHistoryException refused =
