@@ -1,18 +1,15 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd"
-         child.project.url.inherit.append.path="false">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>dev.orrery</groupId>
   <artifactId>orrery</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>Orrery</name>
   <description>A deterministic simulator for distributed systems.</description>
-  <!-- The domain of the groupId, which has to be one's own to publish under it. -->
-  <url>https://orrery.dev</url>
   <inceptionYear>2026</inceptionYear>
   <licenses>
     <license>
@@ -20,16 +17,6 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
-  <developers>
-    <developer>
-      <name>The Orrery maintainers</name>
-      <url>https://orrery.dev</url>
-    </developer>
-  </developers>
-  <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
-    <connection>scm:git:https://orrery.dev/orrery.git</connection>
-    <url>https://orrery.dev/orrery</url>
-  </scm>
 
   <!-- Arrows run one way: scenarios -> {algorithms, reports} -> sim-core. -->
   <modules>
