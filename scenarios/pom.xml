@@ -190,13 +190,32 @@
         </executions>
       </plugin>
 
-      <!-- The tests of play and of the release start programs and a browser as these tests do. -->
+      <!-- The tests also run the MicroRaft example. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>${build-helper-plugin.version}</version>
+        <executions>
+          <execution>
+            <id>example</id>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>${root.directory}/examples/microraft/src/main/java</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+
+      <!-- The tests of acceptance, play and release start programs and a browser as these tests do. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
             <id>test-jar</id>
-            <phase>${test-jar.phase}</phase>
             <goals>
               <goal>test-jar</goal>
             </goals>
@@ -220,6 +239,25 @@
   </build>
 
   <profiles>
+    <!-- The tests use the small systems in the test jar of runs. With -Dmaven.test.skip, that jar is not built. -->
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.orrery</groupId>
+          <artifactId>runs</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+
     <!--
       The program with an engine that sweeps as a job of Apache Spark: `mvn -Pspark -pl scenarios -am verify`. Spark comes
       from spark-submit, and is not in the program; here its test runs on a Spark of Maven's.

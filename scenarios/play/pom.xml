@@ -114,11 +114,6 @@
           <forkCount>1</forkCount>
           <!-- All tests of this module, whatever orrery.tests says. -->
           <groups>none()</groups>
-          <systemPropertyVariables>
-            <!-- So that a build inside a test is done by this same Maven, with what it has already fetched. -->
-            <maven.home>${maven.home}</maven.home>
-            <maven.repo.local>${settings.localRepository}</maven.repo.local>
-          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>

@@ -176,9 +176,6 @@
         <configuration>
           <systemPropertyVariables>
             <release.version>${project.version}</release.version>
-            <!-- So that a build inside a test is done by this same Maven, with what it has already fetched. -->
-            <maven.home>${maven.home}</maven.home>
-            <maven.repo.local>${settings.localRepository}</maven.repo.local>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -36,7 +36,7 @@
         <include>scenarios/library/**/*.yaml</include>
         <include>scenarios/play/*.png</include>
         <include>scenarios/release/NOTES.md</include>
-        <include>sim-core/programs/*.png</include>
+        <include>scenarios/programs/*.png</include>
       </includes>
       <outputDirectory>share/doc/orrery</outputDirectory>
       <fileMode>0644</fileMode>

@@ -33,7 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Programs in C, Rust, Go and Python. The sources of the compiled ones lie beside them. */
 final class MaelstromCommandTest {
-    private static final Path NODES = ProjectFiles.root().resolve("sim-core/maelstrom/nodes");
+    private static final Path NODES = ProjectFiles.root().resolve("examples/maelstrom");
 
     @TempDir
     private Path folder = Path.of("");

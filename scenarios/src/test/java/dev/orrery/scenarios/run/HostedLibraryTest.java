@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** MicroRaft, a library that knows nothing of the simulator, runs under it: correctly, and with the two bugs that were found this way. */
 final class HostedLibraryTest {
-    private static final Path CASES = Path.of("src/test/resources/dev/orrery/scenarios/example/microraft");
+    private static final Path CASES = Path.of("../examples/microraft");
 
     private static RunResult run(String text, long seed) {
         Scenario scenario = ScenarioReader.read("microraft", text).scenario();

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class ByteCodeTuningTest {
-    private static final Path PROGRAM = Path.of("nodes/ids.wasm");
+    private static final Path PROGRAM = Path.of("../../examples/maelstrom/ids.wasm");
 
     private static final byte[] INPUT = IntStream.range(0, 40)
             .mapToObj(i -> "{\"src\":\"c" + "1".repeat(i * i)

@@ -43,7 +43,7 @@ final class TourTest {
     @Test
     void thePomOnThePageIsThatOfTheExample() throws IOException {
         assertEquals(
-                Files.readString(Path.of("src/test/example/pom.xml")),
+                Files.readString(Path.of("../../examples/junit-store/pom.xml")),
                 blocks("xml").get(0));
     }
 

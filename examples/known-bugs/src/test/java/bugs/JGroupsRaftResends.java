@@ -1,0 +1,19 @@
+package bugs;
+
+import dev.orrery.junit.SimulationTest;
+import dev.orrery.junit.Trial;
+import dev.orrery.programs.Program;
+import java.time.Duration;
+
+/** jgroups-raft, resends: A server that missed writes never gets them while clients go on writing, so the next death ends all writes. */
+final class JGroupsRaftResends {
+    @SimulationTest(seeds = 1)
+    void followerCatchesUp(Trial trial) {
+        trial.servers(3, Program.server((self, servers) -> JGroupsRaft259.serve(self, servers, 1_000))::create)
+                .clients(3, Program.client(JGroupsRaft259.Client::new)::create)
+                .mix("write", 1)
+                .rate(20)
+                .faults("[{kill: {disk: keep, restart-after: 1s..4s}, every: 2s..6s}]")
+                .run(Duration.ofSeconds(40));
+    }
+}

@@ -1,0 +1,124 @@
+package dev.orrery.acceptance;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaField;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchCondition;
+import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.ConditionEvents;
+import com.tngtech.archunit.lang.SimpleConditionEvent;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/** The rules of the architecture: the direction of dependencies, and the forbidden contents of packages. */
+@AnalyzeClasses(packages = "dev.orrery", importOptions = ImportOption.DoNotIncludeTests.class)
+final class ArchitectureTest {
+
+    @ArchTest
+    static final ArchRule arrowsBetweenModulesRunOneWay = layeredArchitecture()
+            .consideringOnlyDependenciesInAnyPackage("dev.orrery..")
+            .layer("sim-core")
+            .definedBy("dev.orrery.sim..")
+            .layer("algorithms")
+            .definedBy("dev.orrery.algorithms..")
+            .layer("runs")
+            .definedBy(module("runs"))
+            .layer("reports")
+            .definedBy(module("reports"))
+            .layer("bench")
+            .definedBy(module("bench"))
+            .layer("maelstrom")
+            .definedBy("dev.orrery.maelstrom..")
+            .layer("studies")
+            .definedBy(module("studies"))
+            .layer("scenarios")
+            .definedBy(module("scenarios"))
+            .layer("junit")
+            .definedBy("dev.orrery.junit..")
+            .layer("programs")
+            .definedBy("dev.orrery.programs..")
+            .whereLayer("junit")
+            .mayNotBeAccessedByAnyLayer()
+            .whereLayer("programs")
+            .mayNotBeAccessedByAnyLayer()
+            .whereLayer("maelstrom")
+            .mayNotBeAccessedByAnyLayer()
+            .whereLayer("studies")
+            .mayNotBeAccessedByAnyLayer()
+            .whereLayer("scenarios")
+            .mayNotBeAccessedByAnyLayer()
+            .whereLayer("bench")
+            .mayOnlyBeAccessedByLayers("studies", "scenarios")
+            .whereLayer("algorithms")
+            .mayOnlyBeAccessedByLayers("bench", "studies", "scenarios")
+            .whereLayer("runs")
+            .mayOnlyBeAccessedByLayers("reports", "bench", "studies", "scenarios", "junit")
+            .whereLayer("reports")
+            .mayOnlyBeAccessedByLayers("scenarios", "junit")
+            .ensureAllClassesAreContainedInArchitecture();
+
+    @ArchTest
+    static final ArchRule packagesFormNoCycle =
+            slices().matching("dev.orrery.(**)").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule simulationsShareNoMutableStaticState = classes()
+            .that()
+            .resideInAnyPackage("dev.orrery.sim..", "dev.orrery.algorithms..")
+            .should(haveOnlyFinalStaticFields())
+            .because("simulations run side by side and no run may depend on the runs before it");
+
+    @ArchTest
+    static final ArchRule packagesAreNamedForWhatTheyHold = noClasses()
+            .should()
+            .resideInAnyPackage("..util..", "..utils..", "..common..", "..impl..", "..manager..", "..helper..")
+            .because("such a name says nothing about what is inside");
+
+    @ArchTest
+    static final ArchRule everyPackageSaysWhatLivesInIt = classes()
+            .should(resideInAPackageMarkedNullMarked())
+            .because("package-info.java is where a package explains itself");
+
+    /** Returns the classes in the folder of a module. */
+    private static DescribedPredicate<JavaClass> module(String name) {
+        Pattern place = Pattern.compile("/" + name + "(/target/|-[0-9])");
+        return DescribedPredicate.describe(
+                "in the module " + name,
+                type -> type.getSource().stream()
+                        .anyMatch(source ->
+                                place.matcher(source.getUri().toString()).find()));
+    }
+
+    private static ArchCondition<JavaClass> resideInAPackageMarkedNullMarked() {
+        return new ArchCondition<>("reside in a package whose package-info.java is @NullMarked") {
+            @Override
+            public void check(JavaClass type, ConditionEvents events) {
+                boolean marked = type.getPackage().isAnnotatedWith(NullMarked.class);
+                events.add(new SimpleConditionEvent(type, marked, type.getFullName()));
+            }
+        };
+    }
+
+    private static ArchCondition<JavaClass> haveOnlyFinalStaticFields() {
+        return new ArchCondition<>("have only final static fields") {
+            @Override
+            public void check(JavaClass type, ConditionEvents events) {
+                for (JavaField field : type.getFields()) {
+                    if (field.getModifiers().contains(JavaModifier.STATIC)) {
+                        boolean isFinal = field.getModifiers().contains(JavaModifier.FINAL);
+                        events.add(new SimpleConditionEvent(field, isFinal, field.getFullName()));
+                    }
+                }
+            }
+        };
+    }
+}

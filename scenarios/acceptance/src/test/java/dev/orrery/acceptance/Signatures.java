@@ -1,0 +1,103 @@
+package dev.orrery.acceptance;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Lists the parts of a type that its users depend on, one per line: its supertypes, and every member that can be called
+ * or overridden, with generic types. A later version may add lines, except those that begin with {@value
+ * #MUST_IMPLEMENT}.
+ */
+final class Signatures {
+    /** The prefix of methods that each implementing class must have. */
+    static final String MUST_IMPLEMENT = "must implement ";
+
+    private Signatures() {}
+
+    /** Returns the lines of a public type. */
+    static Set<String> of(Class<?> type) {
+        Set<String> lines = new TreeSet<>();
+        lines.add(type.isInterface() ? "interface" : type.isEnum() ? "enum" : type.isRecord() ? "record" : "class");
+        addSupertypes(type, lines);
+        boolean isOpen = isOpen(type);
+        if (isOpen) {
+            lines.add("can be extended");
+        }
+        for (Field field : type.getFields()) {
+            lines.add(isStatic(field.getModifiers()) + field.getGenericType().getTypeName() + " " + field.getName());
+        }
+        for (Constructor<?> constructor : type.getDeclaredConstructors()) {
+            if (isVisible(constructor, isOpen)) {
+                lines.add("new" + signature(constructor));
+            }
+        }
+        Stream.concat(Stream.of(type.getMethods()), Stream.of(type.getDeclaredMethods()))
+                .filter(method -> isVisible(method, isOpen) && !method.isBridge())
+                .filter(method -> method.getDeclaringClass() != Object.class)
+                .forEach(method -> addMethod(method, isOpen, lines));
+        return lines;
+    }
+
+    private static void addMethod(Method method, boolean isOpen, Set<String> lines) {
+        String signature = method.getGenericReturnType().getTypeName() + " " + method.getName() + signature(method);
+        lines.add(isStatic(method.getModifiers()) + signature);
+        if (isOpen && Modifier.isAbstract(method.getModifiers())) {
+            lines.add(MUST_IMPLEMENT + signature);
+        }
+    }
+
+    private static void addSupertypes(Class<?> type, Set<String> lines) {
+        Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+                .forEach(supertype -> {
+                    if (Modifier.isPublic(supertype.getModifiers())) {
+                        lines.add("is a " + supertype.getName());
+                    }
+                    addSupertypes(supertype, lines);
+                });
+    }
+
+    /** Returns whether users can extend or implement the type. */
+    private static boolean isOpen(Class<?> type) {
+        return !Modifier.isFinal(type.getModifiers())
+                && !type.isSealed()
+                && (type.isInterface()
+                        || Stream.of(type.getDeclaredConstructors()).anyMatch(made -> isVisible(made, true)));
+    }
+
+    private static boolean isVisible(Executable member, boolean isOpen) {
+        return !member.isSynthetic()
+                && (Modifier.isPublic(member.getModifiers())
+                        || (isOpen && Modifier.isProtected(member.getModifiers())));
+    }
+
+    private static String isStatic(int modifiers) {
+        return Modifier.isStatic(modifiers) ? "static " : "";
+    }
+
+    private static String signature(Executable member) {
+        String thrown = Stream.of(member.getGenericExceptionTypes())
+                .map(Type::getTypeName)
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return Stream.of(member.getGenericParameterTypes())
+                        .map(Type::getTypeName)
+                        .collect(Collectors.joining(", ", "(", ")"))
+                + (thrown.isEmpty() ? "" : " throws " + thrown);
+    }
+
+    /** Prints the lines for the types named as arguments, in the format of the resources of this package. */
+    public static void main(String[] names) throws ClassNotFoundException {
+        for (String name : names) {
+            System.out.println(name);
+            of(Class.forName(name)).forEach(line -> System.out.println("  " + line));
+        }
+    }
+}

@@ -1,0 +1,35 @@
+package dev.orrery.programs;
+
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Measurements for the page about products. They run only on request, since times depend on the machine. */
+final class ProductTimings {
+    @Test
+    void springBootStarts() throws Exception {
+        print(Product.shopStart(), /* seeds= */ 11);
+    }
+
+    @Test
+    void zooKeeperRuns() throws Exception {
+        Product zooKeeper = Product.all().stream().filter(each -> each.name().equals("products.ZooKeeper")).findFirst().orElseThrow();
+        print(zooKeeper, /* seeds= */ 21);
+    }
+
+    private static void print(Product product, int seeds) throws Exception {
+        LaterJdk jdk = LaterJdk.find();
+        Product.resolve(List.of(product));
+        List<Product.Run> runs = product.run(
+                jdk,
+                product.compile(jdk),
+                Product.fast(),
+                IntStream.range(0, seeds).mapToObj(Integer::toString).toList());
+        LongSummaryStatistics later =
+                runs.stream().skip(1).mapToLong(Product.Run::processorMillis).summaryStatistics();
+        System.out.printf(
+                "%s: %d ms of processor time for the first seed, %.0f ms for each of %d later ones%n",
+                product.name(), runs.get(0).processorMillis(), later.getAverage(), later.getCount());
+    }
+}

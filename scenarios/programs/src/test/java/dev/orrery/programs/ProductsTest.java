@@ -1,0 +1,109 @@
+package dev.orrery.programs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.orrery.programs.Product.Run;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+
+/**
+ * Products from Maven Central run in a simulation as they are, under power cuts, partitions, pauses and kills. Each seed has one digest, whether its run is
+ * the first of a process or a later one, and with any number of processors.
+ */
+@Tag("long")
+final class ProductsTest {
+    private static final Path PAGE = Path.of("../../docs/products.md");
+
+    private static final List<String> SEEDS = List.of("0", "1", "2");
+    private static final String FAILED = "failed: ";
+
+    /** The number of processes that each run all seeds of a product. If it is 1, a second process runs only the second seed. */
+    private static final int REPEATS = Integer.getInteger("orrery.repeats", 1);
+
+    private final ExecutorService processes = Executors.newFixedThreadPool(2);
+    private final Map<Product, Future<String>> paths = new HashMap<>();
+
+    @AfterEach
+    void endThreads() {
+        processes.shutdownNow();
+    }
+
+    /** Queues all runs at once, so that Maven starts only once and both processors have work until the end. */
+    @TestFactory
+    List<DynamicTest> productsRunAsThePagesSay() throws Exception {
+        LaterJdk jdk = LaterJdk.find();
+        List<Product> products = Product.all();
+        Product.resolve(products);
+        products.forEach(each -> paths.put(each, processes.submit(() -> each.compile(jdk))));
+
+        List<DynamicTest> tests = new ArrayList<>();
+        for (Product product : products) {
+            tests.add(repeatsItsRuns(product, jdk));
+        }
+        return tests;
+    }
+
+    /** Returns a test that the seeds of a product pass, and have the same digests in each process. Each process begins with another seed. */
+    private DynamicTest repeatsItsRuns(Product product, LaterJdk jdk) throws IOException {
+        List<Future<List<Run>>> started = new ArrayList<>();
+        for (int i = 0; i < Math.max(2, REPEATS); i++) {
+            List<String> seeds = new ArrayList<>(SEEDS);
+            Collections.rotate(seeds, -i);
+            List<String> options = i % 2 == 0 ? Product.fast() : Product.elsewhere();
+            started.add(start(product, jdk, options, i < REPEATS ? seeds : seeds.subList(0, 1)));
+        }
+        return DynamicTest.dynamicTest(product.name(), () -> {
+            Map<String, String> first = new HashMap<>();
+            for (Future<List<Run>> process : started) {
+                for (Run run : process.get()) {
+                    assertPassed(run);
+                    first.putIfAbsent(run.seed(), run.outcome());
+                    assertEquals(first.get(run.seed()), run.outcome(), product.name() + ", seed " + run.seed());
+                }
+            }
+            requireOn(
+                    PAGE, "| %s | %s | %s |".formatted(product.link("../"), product.version(), product.description()));
+        });
+    }
+
+    private Future<List<Run>> start(Product product, LaterJdk jdk, List<String> options, List<String> seeds) {
+        Future<String> path = Objects.requireNonNull(paths.get(product));
+        return processes.submit(() -> product.run(jdk, path.get(), options, seeds));
+    }
+
+    private static void assertPassed(Run run) {
+        assertEquals(false, run.outcome().startsWith(FAILED), run::toString);
+    }
+
+    @Test
+    void theCodeOnThePageIsCompiled() throws IOException {
+        ProgramsTest.requireCode(
+                Path.of("../../docs/spring-boot.md"),
+                Path.of("../../examples/spring-boot/src/main/java/shop/Shop.java"),
+                Path.of("../../examples/spring-boot/src/test/java/shop/ShopTest.java"),
+                Path.of("../../examples/spring-boot/src/main/java/orders/Orders.java"),
+                Path.of("../../examples/spring-boot/src/test/java/orders/OrdersTest.java"),
+                Path.of("../../examples/spring-boot/src/main/java/outbox/Outbox.java"));
+    }
+
+    private static void requireOn(Path page, String row) throws IOException {
+        assertEquals(true, Files.readString(page).contains(row), row);
+    }
+}

@@ -1,7 +1,0 @@
-package dev.orrery.scenarios.example;
-
-import dev.orrery.sim.node.Message;
-import org.jspecify.annotations.Nullable;
-
-/** The content of a page; null if it is empty. */
-record Answer(@Nullable Long content) implements Message {}
