@@ -25,7 +25,7 @@ public record Scrutiny(boolean keepGoing, int sweepEvery, int traceEvents, boole
     }
 
     /** Returns a copy that continues after a violation. */
-    public Scrutiny goingOn() {
+    public Scrutiny continueAfterViolation() {
         return new Scrutiny(true, sweepEvery, traceEvents, portraits, paranoid);
     }
 
@@ -40,12 +40,27 @@ public record Scrutiny(boolean keepGoing, int sweepEvery, int traceEvents, boole
     }
 
     /** Returns a copy whose trace, if it has one, also records the state that processes show. */
-    public Scrutiny portraying() {
+    public Scrutiny recordState() {
         return new Scrutiny(keepGoing, sweepEvery, traceEvents, true, paranoid);
     }
 
     /** Returns a copy that detects messages changed after they were sent. */
-    public Scrutiny suspecting() {
+    public Scrutiny detectMutation() {
         return new Scrutiny(keepGoing, sweepEvery, traceEvents, portraits, true);
+    }
+
+    /** Calls {@link #continueAfterViolation}, under its former name. */
+    public Scrutiny goingOn() {
+        return continueAfterViolation();
+    }
+
+    /** Calls {@link #recordState}, under its former name. */
+    public Scrutiny portraying() {
+        return recordState();
+    }
+
+    /** Calls {@link #detectMutation}, under its former name. */
+    public Scrutiny suspecting() {
+        return detectMutation();
     }
 }

@@ -406,12 +406,12 @@ public final class Simulation {
 
     /** Reports crash points of a node and its later incarnations to a listener, until {@link #disregard}. */
     public void attend(NodeId id, Moments moments) {
-        node(id).attend(new CrashPoints(moments));
+        node(id).attend(new CrashPointAdapter(moments));
     }
 
     /** Removes a listener added by {@link #attend}. */
     public void disregard(NodeId id, Moments moments) {
-        node(id).disregard(new CrashPoints(moments));
+        node(id).disregard(new CrashPointAdapter(moments));
     }
 
     /** Returns the number of changes on a node's disk that a crash could lose now. */
@@ -688,7 +688,7 @@ public final class Simulation {
     }
 
     /** Reports crash points to a listener of the offered type. Two are equal if their listeners are. */
-    private record CrashPoints(Moments moments) implements CrashPointListener {
+    private record CrashPointAdapter(Moments moments) implements CrashPointListener {
         @Override
         public void sending(NodeId node) {
             moments.sending(node);

@@ -170,7 +170,7 @@ final class ReadmeTourTest {
         }
 
         @Override
-        public @Nullable String touched(NodeId node, Process process) {
+        public @Nullable String afterEvent(NodeId node, Process process) {
             long value = ((Register) process).value;
             Long before = latest.put(node, value);
             return before != null && value < before ? node + " went back from " + before + " to " + value : null;

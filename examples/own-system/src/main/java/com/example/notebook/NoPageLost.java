@@ -15,7 +15,7 @@ final class NoPageLost implements Invariant {
     }
 
     @Override
-    public @Nullable String touched(NodeId node, Process process) {
+    public @Nullable String afterEvent(NodeId node, Process process) {
         if (!(process instanceof Keeper keeper) || !keeper.isOpen()) {
             return null;
         }

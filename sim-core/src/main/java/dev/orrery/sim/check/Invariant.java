@@ -26,7 +26,7 @@ public interface Invariant {
     }
 
     /**
-     * The parts of the state of a {@link TrackedProcess} that the invariant depends on, one bit each. {@link #touched} is not called after
+     * The parts of the state of a {@link TrackedProcess} that the invariant depends on, one bit each. {@link #afterEvent} is not called after
      * an event that changed none of them. By default it is called after each event, whatever has changed.
      */
     default int parts() {
@@ -38,7 +38,7 @@ public interface Invariant {
 
     /**
      * Checks a process for the last time before it crashes. The crash may interrupt a handler: some of its messages have been
-     * sent, {@link #touched} was not called for that event, and other nodes may act on them. Check only the state that the process
+     * sent, {@link #afterEvent} was not called for that event, and other nodes may act on them. Check only the state that the process
      * has announced to other nodes, since the rest may be incomplete. Not called in an exploration, in which crashes come between
      * handlers.
      */
@@ -58,15 +58,26 @@ public interface Invariant {
     default void healed(List<NodeId> nodes, long withinNanos) {}
 
     /** Checks a node after each event that it handled, unless {@link #parts} excludes it. Called very often, so it must be fast. */
-    @Nullable
-    String touched(NodeId node, Process process);
-
-    /** Checks what is too expensive after each event. Called at intervals of many events, and at the end of the run. */
-    default @Nullable String swept() {
+    default @Nullable String afterEvent(NodeId node, Process process) {
         return null;
     }
 
-    /** Checks the end of the run, in place of {@link #swept}. It may include even more expensive checks. */
+    /** Calls {@link #afterEvent}, under its former name. Override either method. To delegate to another invariant, call this one. */
+    default @Nullable String touched(NodeId node, Process process) {
+        return afterEvent(node, process);
+    }
+
+    /** Checks what is too expensive after each event. Called at intervals of many events, and at the end of the run. */
+    default @Nullable String fullCheck() {
+        return null;
+    }
+
+    /** Calls {@link #fullCheck}, under its former name. Override either method. To delegate to another invariant, call this one. */
+    default @Nullable String swept() {
+        return fullCheck();
+    }
+
+    /** Checks the end of the run, in place of {@link #fullCheck}. It may include even more expensive checks. */
     default @Nullable String ended() {
         return swept();
     }

@@ -125,8 +125,13 @@ public interface SystemProvider {
      * @param options values for {@link #options}
      * @return a clause for the scenario's author, or null
      */
-    default @Nullable String objection(int servers, Options options) {
+    default @Nullable String validate(int servers, Options options) {
         return null;
+    }
+
+    /** Calls {@link #validate}, under its former name. Override either method. To delegate to another provider, call this one. */
+    default @Nullable String objection(int servers, Options options) {
+        return validate(servers, options);
     }
 
     /**

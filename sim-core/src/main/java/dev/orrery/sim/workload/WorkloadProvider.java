@@ -78,8 +78,13 @@ public interface WorkloadProvider {
      * @param options values for {@link #options}
      * @return a clause for the scenario's author, or null
      */
-    default @Nullable String objection(int clients, Options options) {
+    default @Nullable String validate(int clients, Options options) {
         return null;
+    }
+
+    /** Calls {@link #validate}, under its former name. Override either method. To delegate to another provider, call this one. */
+    default @Nullable String objection(int clients, Options options) {
+        return validate(clients, options);
     }
 
     /**

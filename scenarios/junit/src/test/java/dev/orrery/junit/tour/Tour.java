@@ -228,7 +228,7 @@ final class Tour {
         }
 
         @Override
-        public @Nullable String touched(NodeId node, Process process) {
+        public @Nullable String afterEvent(NodeId node, Process process) {
             if (!(process instanceof Counter counter)) {
                 return null;
             }

@@ -30,8 +30,13 @@ public interface StudyProvider {
     }
 
     /** Returns the reason why these options are not possible; null if they are. */
-    default @Nullable String objection(Options options) {
+    default @Nullable String validate(Options options) {
         return null;
+    }
+
+    /** Calls {@link #validate}, under its former name. Override either method. To delegate to another provider, call this one. */
+    default @Nullable String objection(Options options) {
+        return validate(options);
     }
 
     /**
