@@ -1,5 +1,7 @@
 package dev.orrery.reports;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.reports.chart.PlotFiles;
 import dev.orrery.reports.figure.Figure;
 import dev.orrery.reports.index.IndexCharts;
@@ -29,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import org.apiguardian.api.API;
 
 /**
  * Writes the report of a finished run from its folder. The same folder always gives the same report.
@@ -39,6 +42,7 @@ import java.util.SortedMap;
  * <p>Files are replaced atomically, so readers never see a part of one. All methods throw a {@link RunFolderException}, and
  * write nothing, if the folder does not hold a readable run; and an {@link IOException} if a file cannot be read or written.
  */
+@API(status = STABLE, since = "0.1.0")
 public final class Report {
     /** The name of a run's page in its folder. */
     public static final String PAGE = "report.html";

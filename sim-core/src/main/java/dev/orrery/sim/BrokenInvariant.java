@@ -1,7 +1,10 @@
 package dev.orrery.sim;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.List;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * An invariant that threw an exception and was not checked again. It counts as a {@link Violation} too, since it read the states of the
@@ -12,6 +15,7 @@ import java.util.stream.Stream;
  * @param at virtual time in nanoseconds
  * @param event ordinal of the event in the run, from 1, as the digest counts them
  */
+@API(status = STABLE, since = "0.1.0")
 public record BrokenInvariant(String invariant, Throwable thrown, long at, long event) {
 
     /** Returns the message of the violation: the exception, its origin, and the possible reasons. */

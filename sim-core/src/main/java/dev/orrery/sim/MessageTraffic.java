@@ -1,5 +1,9 @@
 package dev.orrery.sim;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /**
  * The numbers of messages of one kind. Messages that were neither delivered nor lost are in flight.
  *
@@ -9,4 +13,5 @@ package dev.orrery.sim;
  * @param lost number that were lost, refused or damaged, or whose receiver was down
  * @param duplicated number of copies made by the network
  */
+@API(status = STABLE, since = "0.1.0")
 public record MessageTraffic(String kind, long sent, long delivered, long lost, long duplicated) {}

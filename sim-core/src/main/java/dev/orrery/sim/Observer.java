@@ -1,11 +1,15 @@
 package dev.orrery.sim;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.node.NodeId;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * An observer of the roles, numbers and events that processes report, and of their ends. All times are virtual time in nanoseconds.
  */
+@API(status = STABLE, since = "0.1.0")
 public interface Observer {
     /** Called once, when the observer is added. It may keep the simulation to read more of its state. */
     default void enters(Simulation simulation) {}

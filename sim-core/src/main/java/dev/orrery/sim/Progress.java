@@ -1,6 +1,9 @@
 package dev.orrery.sim;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.function.BooleanSupplier;
+import org.apiguardian.api.API;
 
 /**
  * Receives the progress of a long job, and may cancel the job. Runs, searches, sweeps, campaigns, shrinking and studies all
@@ -11,6 +14,7 @@ import java.util.function.BooleanSupplier;
  * }</pre>
  */
 @FunctionalInterface
+@API(status = STABLE, since = "0.2.0")
 public interface Progress {
     /** Ignores all reports, and never cancels the job. */
     Progress NONE = (done, total) -> {};

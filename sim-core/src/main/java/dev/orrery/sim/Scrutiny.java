@@ -1,5 +1,9 @@
 package dev.orrery.sim;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /**
  * The monitoring of a run. It changes neither the events nor the digest, only whether a run continues after a violation.
  *
@@ -10,6 +14,7 @@ package dev.orrery.sim;
  * @param portraits whether the trace records the state that processes show
  * @param paranoid whether messages are checked for changes after they were sent; a run then takes several times as long
  */
+@API(status = STABLE, since = "0.1.0")
 public record Scrutiny(boolean keepGoing, int sweepEvery, int traceEvents, boolean portraits, boolean paranoid) {
     /** Ends at the first violation, runs expensive checks every 10,000 events, and keeps no trace. */
     public static final Scrutiny DEFAULT = new Scrutiny(false, 10_000, 0, false, false);

@@ -1,5 +1,7 @@
 package dev.orrery.sim;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.check.HistoryWatch;
 import dev.orrery.sim.check.Invariant;
 import dev.orrery.sim.cpu.CpuConfig;
@@ -42,6 +44,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +61,7 @@ import org.jspecify.annotations.Nullable;
  * simulation.runUntil(60_000_000_000L);
  * }</pre>
  */
+@API(status = STABLE, since = "0.1.0")
 public final class Simulation {
     private final World world;
 
@@ -358,8 +362,7 @@ public final class Simulation {
      */
     public void slow(NodeId id, long handlerNanos) {
         if (handlerNanos < 0) {
-            throw new IllegalArgumentException(
-                    "handler duration must not be negative, but is " + handlerNanos + " ns");
+            throw new IllegalArgumentException("handler duration must not be negative, but is " + handlerNanos + " ns");
         }
         world.lifecycle.slow(node(id), handlerNanos);
     }

@@ -1,7 +1,10 @@
 package dev.orrery.sim;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.disk.DiskConfig;
 import dev.orrery.sim.network.NetworkConfig;
+import org.apiguardian.api.API;
 
 /**
  * The configuration of a simulated world.
@@ -11,6 +14,7 @@ import dev.orrery.sim.network.NetworkConfig;
  * @param stepBudget maximum number of events at one instant of virtual time, at least 1. Twice as many may be pending, 50 times as
  *     many may happen in a virtual second, and 10,000 times as many in a run. A run that exceeds a limit ends with an exception
  */
+@API(status = STABLE, since = "0.1.0")
 public record SimulationConfig(NetworkConfig network, DiskConfig disk, int stepBudget) {
     /**
      * A reliable network, an ordinary disk, and a million events an instant. All messages take the same time, so requests that are sent

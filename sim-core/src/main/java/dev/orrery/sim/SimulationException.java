@@ -1,14 +1,18 @@
 package dev.orrery.sim;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.runtime.RunFailure;
 import dev.orrery.sim.time.Durations;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The end of a run that cannot continue: a handler threw an exception, or a limit on events was exceeded. The message names the seed,
  * the time and the node.
  */
+@API(status = STABLE, since = "0.2.0")
 public final class SimulationException extends RunFailure {
     private static final long serialVersionUID = 1;
 

@@ -1,6 +1,9 @@
 package dev.orrery.sim;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.node.NodeId;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,5 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param at virtual time in nanoseconds
  * @param event ordinal of the event in the run, from 1, as the digest counts them
  */
+@API(status = STABLE, since = "0.1.0")
 public record Violation(
         String invariant, String message, @Nullable NodeId node, long at, long event) {}

@@ -146,7 +146,8 @@ final class ParanoiaTest {
             Throwable thrown = onAnotherThread(touches.get(i));
             assertNotNull(thrown, "touch " + i);
             assertTrue(
-                    String.valueOf(thrown.getMessage()).startsWith("thread 'stranger' accessed a simulation that belongs to"),
+                    String.valueOf(thrown.getMessage())
+                            .startsWith("thread 'stranger' accessed a simulation that belongs to"),
                     thrown::toString);
         }
     }

@@ -404,8 +404,9 @@ final class CopyServer implements Process {
         host.note("writes-discarded", "count", removed.size());
         if (!told.isEmpty()) {
             Command first = told.get(0);
-            lost = told.size() + (told.size() == 1 ? " acknowledged write" : " acknowledged writes") + " that " + primary
-                    + " never received, starting with a " + first.f() + " of " + first.value() + " to " + first.key();
+            lost = told.size() + (told.size() == 1 ? " acknowledged write" : " acknowledged writes") + " that "
+                    + primary + " never received, starting with a " + first.f() + " of " + first.value() + " to "
+                    + first.key();
         }
         replay(open);
     }

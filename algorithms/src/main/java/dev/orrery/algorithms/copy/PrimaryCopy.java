@@ -45,9 +45,8 @@ public final class PrimaryCopy implements SystemProvider {
             List.of("primary", "any"),
             "Servers that serve reads: the primary, or any server from its local state, which may be stale. Clients"
                     + " choose a server with driver.load-balancing, such as nearest.");
-    private static final Option<Boolean> DURABLE =
-            Option.flag("durable", true, "Whether a server syncs a write to disk before the write counts as stored"
-                    + " there.");
+    private static final Option<Boolean> DURABLE = Option.flag(
+            "durable", true, "Whether a server syncs a write to disk before the write counts as stored" + " there.");
     private static final Option<DurationRange> FAILOVER_AFTER = Option.range(
             "failover-after",
             "5s..6s",
@@ -55,9 +54,7 @@ public final class PrimaryCopy implements SystemProvider {
     private static final Option<Long> HEARTBEAT =
             Option.duration("heartbeat", "500ms", "Time between the primary's heartbeats.");
     private static final Option<Long> CLIENT_RETRY = Option.duration(
-            "client-retry",
-            "500ms",
-            "Time that a client waits for a response before it retries on another server.");
+            "client-retry", "500ms", "Time that a client waits for a response before it retries on another server.");
 
     @Override
     public String name() {
@@ -97,11 +94,12 @@ public final class PrimaryCopy implements SystemProvider {
         return List.of(
                 new EventType("leader-elected", "term", "A replica is promoted and starts this term."),
                 new EventType("leader-changed", "term", "The promoted replica previously followed another primary."),
-                new EventType("primary-stopped", "term", "A primary stops because it has lost contact with a"
-                        + " majority."),
                 new EventType(
-                        "writes-discarded", "count", "A server discards writes that the current primary never"
-                                + " received."),
+                        "primary-stopped", "term", "A primary stops because it has lost contact with a" + " majority."),
+                new EventType(
+                        "writes-discarded",
+                        "count",
+                        "A server discards writes that the current primary never" + " received."),
                 new EventType("log-damaged", "", "A server halts permanently because synced records are missing."));
     }
 

@@ -35,9 +35,7 @@ public enum Algorithm {
             "AnchorHash: a fixed number of buckets, any of which may be empty (2020).",
             "buckets; default twice the number of nodes"),
     /** {@link DxHash}. */
-    DX(
-            "DxHash: the first non-empty bucket of a random sequence (2021).",
-            "buckets; default twice the number of nodes"),
+    DX("DxHash: the first non-empty bucket of a random sequence (2021).", "buckets; default twice the number of nodes"),
     /** {@link MementoHash}. */
     MEMENTO("MementoHash: jump with a record of removed buckets (2023)."),
     /** {@link ChooseK}. */

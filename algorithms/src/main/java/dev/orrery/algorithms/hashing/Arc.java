@@ -1,6 +1,9 @@
 package dev.orrery.algorithms.hashing;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.Locale;
+import org.apiguardian.api.API;
 
 /**
  * An arc of the circle of all 2<sup>64</sup> hashes, which are unsigned numbers: the hashes after one point, up to and
@@ -9,6 +12,7 @@ import java.util.Locale;
  * @param after the point before its first hash
  * @param to its last hash; equal to {@code after} if the arc is the whole circle
  */
+@API(status = STABLE, since = "0.1.0")
 public record Arc(long after, long to) {
 
     /** Whether it contains a hash. */

@@ -1,5 +1,9 @@
 package dev.orrery.algorithms.hashing;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /**
  * A key that moves in a change of membership.
  *
@@ -7,4 +11,5 @@ package dev.orrery.algorithms.hashing;
  * @param from its previous owner
  * @param to its new owner
  */
+@API(status = STABLE, since = "0.1.0")
 public record KeyMove(int key, Member from, Member to) {}

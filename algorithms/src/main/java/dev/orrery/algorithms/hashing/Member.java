@@ -1,5 +1,9 @@
 package dev.orrery.algorithms.hashing;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /**
  * A member that can own keys.
  *
@@ -7,6 +11,7 @@ package dev.orrery.algorithms.hashing;
  * @param weight its share in proportion to the others, a finite number above 0
  * @param zone its failure domain, such as a rack or a data centre; empty if unknown
  */
+@API(status = STABLE, since = "0.1.0")
 public record Member(String name, double weight, String zone) {
 
     /**

@@ -1,5 +1,7 @@
 package dev.orrery.algorithms.hashing;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -7,12 +9,14 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.TreeSet;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The members of one epoch, in order of their names; at least one. Immutable: each join, leave or change creates the members of
  * the next epoch. They also remember the order in which they were {@link #given()}.
  */
+@API(status = STABLE, since = "0.1.0")
 public final class Members implements Iterable<Member> {
     private static final Comparator<Member> BY_NAME = Comparator.comparing(Member::name);
 

@@ -1,9 +1,12 @@
 package dev.orrery.algorithms.hashing;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import com.dynatrace.hash4j.hashing.Hashing;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * A mapping from keys to members: an immutable snapshot for one epoch.
@@ -11,6 +14,7 @@ import java.util.List;
  * <p>Keys are given as hashes, spread evenly over all values of {@code long}. The same members give the same results in every
  * process and on every machine.
  */
+@API(status = STABLE, since = "0.1.0")
 public interface Placement {
 
     /** The members of this epoch. */

@@ -1,8 +1,12 @@
 package dev.orrery.algorithms.hashing;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.List;
+import org.apiguardian.api.API;
 
 /** A placement that maps each key to several members, its replicas. */
+@API(status = STABLE, since = "0.1.0")
 public interface ReplicatedPlacement extends Placement {
 
     /**

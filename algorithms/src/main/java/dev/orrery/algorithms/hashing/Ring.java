@@ -1,10 +1,13 @@
 package dev.orrery.algorithms.hashing;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import com.dynatrace.hash4j.hashing.Hashing;
 import dev.orrery.sim.random.Mix;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * The hash ring with virtual nodes: each member has several points on the circle of all hashes, and a key is owned by the
@@ -17,6 +20,7 @@ import java.util.List;
  * <p>Sources: Karger et al., <i>Consistent Hashing and Random Trees</i>, STOC 1997; DeCandia et al., <i>Dynamo</i>, SOSP 2007,
  * §4.2 for virtual nodes and §4.3 for the preference list.
  */
+@API(status = STABLE, since = "0.1.0")
 public final class Ring extends CirclePlacement {
     /** The number of changed members above which a ring is built from scratch. */
     private static final int MANY_CHANGES = 8;

@@ -28,7 +28,11 @@ public final class PaxosMutants {
                             "a proposer proposes its own value although a promise reports another one",
                             "Paxos Made Simple P2c",
                             KeepsItsOwnValue::new),
-                    mutant("P11", "two proposers may use the same proposal number", "Paxos Made Simple §2.5", SharesNumbers::new),
+                    mutant(
+                            "P11",
+                            "two proposers may use the same proposal number",
+                            "Paxos Made Simple §2.5",
+                            SharesNumbers::new),
                     mutant(
                             "P14",
                             "a Multi-Paxos replica that lost its disk rejoins and votes",

@@ -258,8 +258,8 @@ final class MembershipChanges {
         Set<NodeId> voters = votersAfter(newcomers, members);
         String why = voters.isEmpty()
                 ? "no server would be left"
-                : "the new voters would be " + voters + " , of which " + server.self() + " can reach " + reachable(voters)
-                        + ", but " + Configuration.majority(voters.size()) + " are needed";
+                : "the new voters would be " + voters + " , of which " + server.self() + " can reach "
+                        + reachable(voters) + ", but " + Configuration.majority(voters.size()) + " are needed";
         for (NodeId node : newcomers) {
             joining.remove(node);
             contacted.remove(node);

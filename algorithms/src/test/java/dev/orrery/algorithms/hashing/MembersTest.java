@@ -36,12 +36,10 @@ final class MembersTest {
         assertRefused("a is already in the placement", () -> members.join(new Member("a", 2)));
         assertRefused("d is not in the placement", () -> members.leave("d"));
         assertRefused("d is not in the placement", () -> members.change(new Member("d")));
-        assertRefused(
-                "cannot remove a, the last node", () -> Members.named("a").leave("a"));
+        assertRefused("cannot remove a, the last node", () -> Members.named("a").leave("a"));
         for (double weight : new double[] {0, -1, Double.NaN, Double.POSITIVE_INFINITY}) {
             assertRefused(
-                    "the weight of a must be greater than 0, not " + weight
-                            + "; omit a node that should own no keys",
+                    "the weight of a must be greater than 0, not " + weight + "; omit a node that should own no keys",
                     () -> new Member("a", weight));
         }
     }

@@ -1,6 +1,11 @@
 package dev.orrery.reports.chart;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
+import org.apiguardian.api.API;
+
 /** The mode of a screen for which a chart is drawn. */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public enum ChartMode {
     /** Dark shapes on a white ground. */
     LIGHT(""),

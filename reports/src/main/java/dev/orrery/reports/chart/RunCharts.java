@@ -1,5 +1,7 @@
 package dev.orrery.reports.chart;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import dev.orrery.reports.figure.Figure;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.run.RunFolderException;
@@ -10,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.NoSuchElementException;
+import org.apiguardian.api.API;
 import org.jfree.chart.JFreeChart;
 
 /**
@@ -19,6 +22,7 @@ import org.jfree.chart.JFreeChart;
  * <p>A line chart has an {@code XYPlot} with one dataset and one renderer for each line, in the order of the legend. Times are
  * in seconds, and latencies in milliseconds. A bar chart has a {@code CategoryPlot} with one row for each legend entry.
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public final class RunCharts {
     private final String titlePrefix;
     private final List<Plot> plots;

@@ -60,7 +60,8 @@ public record TraceReader(Path path, String scenario, String seed, List<String> 
 
     private static void requireVersion(Path path, @Nullable Object version) throws IOException {
         if (!Objects.equals(version, (long) TraceHeader.VERSION)) {
-            throw new IOException(path + " has format version " + version + "; this version of orrery reads version " + TraceHeader.VERSION);
+            throw new IOException(path + " has format version " + version + "; this version of orrery reads version "
+                    + TraceHeader.VERSION);
         }
     }
 

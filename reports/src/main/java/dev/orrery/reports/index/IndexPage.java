@@ -76,10 +76,9 @@ public final class IndexPage {
             page.endRow();
         });
         page.endTable();
-        page.note(
-                "Each mark is a run, in seed order, and links to its report: ✓ passed or expected"
-                        + " failure, ✗ unexpected result, ? inconclusive. Latencies are medians over the runs,"
-                        + " excluding runs that a sweep kept because they failed.");
+        page.note("Each mark is a run, in seed order, and links to its report: ✓ passed or expected"
+                + " failure, ✗ unexpected result, ? inconclusive. Latencies are medians over the runs,"
+                + " excluding runs that a sweep kept because they failed.");
         page.endSection();
     }
 

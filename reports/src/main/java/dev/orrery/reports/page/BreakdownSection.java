@@ -51,8 +51,8 @@ final class BreakdownSection {
     }
 
     private static String note(RunResult result) {
-        StringBuilder note = new StringBuilder(
-                "The breakdown follows each operation's critical path. A percentile averages the"
+        StringBuilder note =
+                new StringBuilder("The breakdown follows each operation's critical path. A percentile averages the"
                         + " operations whose latency is closest to it, and the mean covers all successful"
                         + " operations after the warm-up.");
         for (LatencyBreakdown each : result.breakdown()) {

@@ -127,8 +127,8 @@ final class ChecksSection {
             if (check.operations().size() > MAX_OPERATIONS) {
                 Section.note(
                         page,
-                        "Showing the first " + MAX_OPERATIONS + " of " + Format.count(check.operations().size())
-                                + ". result.json lists all of them.");
+                        "Showing the first " + MAX_OPERATIONS + " of "
+                                + Format.count(check.operations().size()) + ". result.json lists all of them.");
             }
         }
     }

@@ -36,8 +36,8 @@ final class FaultsSection {
             if (result.plan().steps().size() > MAX_ROWS) {
                 Section.note(
                         page,
-                        "Showing the first " + MAX_ROWS + " of " + Format.count(result.plan().steps().size())
-                                + " faults.");
+                        "Showing the first " + MAX_ROWS + " of "
+                                + Format.count(result.plan().steps().size()) + " faults.");
             }
         }
         list(page, "never triggered", result.plan().neverFired());

@@ -42,8 +42,7 @@ final class InsightSection {
             }
             Section.closeTable(page);
             Section.note(
-                    page,
-                    "The smallest scenario that fails in the same way is shrunk.yaml in the run" + " directory.");
+                    page, "The smallest scenario that fails in the same way is shrunk.yaml in the run" + " directory.");
         }
         page.close().line();
     }

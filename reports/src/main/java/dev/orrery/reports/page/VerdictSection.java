@@ -67,7 +67,8 @@ final class VerdictSection {
         if (result.outcome().interrupted()) {
             page.element(
                     "p",
-                    "The run was interrupted after " + Format.duration(result.extent().virtualNanos())
+                    "The run was interrupted after "
+                            + Format.duration(result.extent().virtualNanos())
                             + " of virtual time. This report shows the events up to that point.",
                     "class",
                     "because");

@@ -108,8 +108,7 @@ final class PackedTraceTest {
         lines.append("{\"i\": 1, \"t\": 1, \"n\": \"n1\", \"k\": \"start\"}\n");
 
         assertEquals(
-                List.of("trace.jsonl cannot be read: its first event is not in Orrery's format."),
-                read().notices());
+                List.of("trace.jsonl cannot be read: its first event is not in Orrery's format."), read().notices());
     }
 
     @Test

@@ -53,13 +53,12 @@ final class PassedSeeds {
         notReached.removeAll(reached);
         notReached.forEach(situation -> lines.add("  never reached: " + situation));
         if (faults > 0 && answersBefore.size() > 1 && answersAfter.size() < 2) {
-            lines.add(
-                    "  warning: after the first fault of each run, "
-                            + (answersAfter.isEmpty()
-                                    ? "no operation got a response"
-                                    : "every " + answersAfter.iterator().next())
-                            + ", so the faults could not affect any data: keep writing until the end of the run,"
-                            + " or start the faults earlier");
+            lines.add("  warning: after the first fault of each run, "
+                    + (answersAfter.isEmpty()
+                            ? "no operation got a response"
+                            : "every " + answersAfter.iterator().next())
+                    + ", so the faults could not affect any data: keep writing until the end of the run,"
+                    + " or start the faults earlier");
         }
         return lines;
     }

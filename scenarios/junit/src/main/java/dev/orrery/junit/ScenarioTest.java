@@ -1,10 +1,13 @@
 package dev.orrery.junit;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.apiguardian.api.API;
 import org.junit.jupiter.api.TestTemplate;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -29,6 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @TestTemplate
 @ExtendWith(ScenarioTestExtension.class)
+@API(status = STABLE, since = "0.2.0")
 public @interface ScenarioTest {
     /** Returns the scenario's file, or a folder of them: a resource of the tests, or a path in the module's folder. */
     String value();

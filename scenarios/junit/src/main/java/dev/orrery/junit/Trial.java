@@ -1,5 +1,7 @@
 package dev.orrery.junit;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
@@ -33,6 +35,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,10 +53,12 @@ import org.jspecify.annotations.Nullable;
  * <p>A trial is a scenario. Each of its keys can be {@link #set}, several together as {@link #yaml}, and {@link #toYaml} writes
  * the whole scenario.
  */
+@API(status = STABLE, since = "0.2.0")
 public final class Trial {
 
     /** Creates the process of a server, for each of its boots. */
     @FunctionalInterface
+    @API(status = STABLE, since = "0.2.0")
     public interface ServerFactory {
         /**
          * Creates a process.
@@ -65,6 +70,7 @@ public final class Trial {
 
     /** Creates the client library of a client, for each of its boots. */
     @FunctionalInterface
+    @API(status = STABLE, since = "0.2.0")
     public interface ClientFactory {
         /**
          * Creates a client library.
@@ -224,9 +230,8 @@ public final class Trial {
      */
     public Trial quietAndEqual(String... copies) {
         if (copies.length == 0) {
-            throw new IllegalArgumentException(
-                    "quietAndEqual has no replica to read: specify the replicas, such as"
-                            + " quietAndEqual(\"n1\", \"n2\")");
+            throw new IllegalArgumentException("quietAndEqual has no replica to read: specify the replicas, such as"
+                    + " quietAndEqual(\"n1\", \"n2\")");
         }
         workload(QuietAndEqual.workload(Stream.of(copies).distinct().toList())).edit(QuietAndEqual::healed);
         return scenario.isComplete() ? this : set("duration", "85s");

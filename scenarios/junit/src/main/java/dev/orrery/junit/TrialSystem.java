@@ -95,16 +95,14 @@ record TrialSystem(
         return new Cluster() {
             @Override
             public Process server(Host host) {
-                Process process =
-                        Objects.requireNonNull(servers.create(host, ids), "the server factory returned null");
+                Process process = Objects.requireNonNull(servers.create(host, ids), "the server factory returned null");
                 classes.add(process.getClass());
                 return process;
             }
 
             @Override
             public Client client(Host host) {
-                Client client =
-                        Objects.requireNonNull(clients.create(host, ids), "the client factory returned null");
+                Client client = Objects.requireNonNull(clients.create(host, ids), "the client factory returned null");
                 classes.add(client.getClass());
                 return new GuardedClient(host, client);
             }

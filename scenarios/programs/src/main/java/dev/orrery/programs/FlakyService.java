@@ -1,5 +1,7 @@
 package dev.orrery.programs;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.orrery.sim.runtime.OutsideTheClockwork;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * takes effect and loses its answer with the connection. What it keeps survives power cuts.
  */
 @OutsideTheClockwork("It is a program itself, and in a simulation its random numbers come from the seed.")
+@API(status = STABLE, since = "0.2.0")
 public final class FlakyService {
     private static final Path FOLDER = Path.of("/posted");
     private static final int SLOW_MILLIS = 5_000;

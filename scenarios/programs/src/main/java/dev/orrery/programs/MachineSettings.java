@@ -1,9 +1,12 @@
 package dev.orrery.programs;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.time.ZoneId;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * The machine on which a program runs. It is the same wherever the test runs, unless the test sets something else:
@@ -21,6 +24,7 @@ import java.util.TreeMap;
  * @param environment environment variables in addition to {@code HOME}, {@code HOSTNAME}, {@code LANG}, {@code PATH}, {@code PWD} and {@code USER}
  * @param properties system properties in addition to those of the test's process, which a program cannot change
  */
+@API(status = STABLE, since = "0.2.0")
 public record MachineSettings(
         int processors,
         long memoryBytes,

@@ -1,9 +1,12 @@
 package dev.orrery.programs;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.check.Invariant;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * trial.invariant(() -> new PrintedExceptions("java.net.", "EOFException"))
  * }</pre>
  */
+@API(status = STABLE, since = "0.2.0")
 public final class PrintedExceptions implements Invariant {
     private final List<String> allowed;
     private boolean hasProgram;

@@ -1,5 +1,7 @@
 package dev.orrery.programs;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.programs.rewrite.ProgramAgent;
 import dev.orrery.programs.rewrite.ProgramLoader;
 import dev.orrery.sim.node.Host;
@@ -15,6 +17,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Each boot of a node runs it from its beginning, with static fields of its own. If all of its threads but daemons end, or it calls {@code
  * System.exit}, it is started again after a second.
  */
+@API(status = STABLE, since = "0.2.0")
 public final class Program {
     /** The time after which a supervisor starts a program again that has ended. */
     private static final long RESTART_NANOS = 1_000_000_000;
@@ -56,6 +60,7 @@ public final class Program {
 
     /** The main method of a server. */
     @FunctionalInterface
+    @API(status = STABLE, since = "0.2.0")
     public interface Main extends Serializable {
         /**
          * Runs the server. It may return while other threads go on.

@@ -1,5 +1,7 @@
 package dev.orrery.programs;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.programs.rewrite.ProgramAgent;
 import dev.orrery.programs.rewrite.ProgramLoader;
 import dev.orrery.sim.node.Host;
@@ -12,9 +14,11 @@ import java.io.Serializable;
 import java.lang.invoke.MethodHandle;
 import java.net.ConnectException;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Clients with ordinary, blocking code. Each operation is a call on a thread of its node. */
+@API(status = STABLE, since = "0.2.0")
 public final class ProgramClients {
     private final Factory factory;
     private final MachineSettings settings;
@@ -31,6 +35,7 @@ public final class ProgramClients {
 
     /** Code that executes the operations of a client, one after the other. */
     @FunctionalInterface
+    @API(status = STABLE, since = "0.2.0")
     public interface Calls {
         /**
          * Executes an operation. A {@link ConnectException} says that it certainly had no effect; after any other exception, and after the
@@ -47,6 +52,7 @@ public final class ProgramClients {
 
     /** Creates the code of a client, on one of its threads. */
     @FunctionalInterface
+    @API(status = STABLE, since = "0.2.0")
     public interface Factory extends Serializable {
         /**
          * Creates the code, and may connect to a server.

@@ -6,7 +6,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
@@ -59,7 +58,9 @@ record Product(String name, Path source, List<String> artifacts) {
 
     /** Returns the tests in {@code examples/products}, one for each Maven profile. */
     static List<Product> all() throws IOException {
-        return matches(Files.readString(PRODUCTS.resolve("pom.xml")), "(?s)<test>(.+?)</test>\\s*<product.version>(.+?)<(.+?)</profile>")
+        return matches(
+                        Files.readString(PRODUCTS.resolve("pom.xml")),
+                        "(?s)<test>(.+?)</test>\\s*<product.version>(.+?)<(.+?)</profile>")
                 .map(profile -> of(
                         PRODUCTS,
                         "products." + profile.group(1),

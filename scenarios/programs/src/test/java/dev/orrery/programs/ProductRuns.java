@@ -6,20 +6,16 @@ import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.sim.random.Seed;
 import java.io.File;
 import java.io.PrintStream;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Runs the trial of a {@link Product} with some seeds, and prints a line for each. */
 final class ProductRuns {

@@ -14,7 +14,10 @@ final class ProductTimings {
 
     @Test
     void zooKeeperRuns() throws Exception {
-        Product zooKeeper = Product.all().stream().filter(each -> each.name().equals("products.ZooKeeper")).findFirst().orElseThrow();
+        Product zooKeeper = Product.all().stream()
+                .filter(each -> each.name().equals("products.ZooKeeper"))
+                .findFirst()
+                .orElseThrow();
         print(zooKeeper, /* seeds= */ 21);
     }
 

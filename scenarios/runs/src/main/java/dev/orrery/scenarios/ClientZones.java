@@ -1,11 +1,14 @@
 package dev.orrery.scenarios;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import dev.orrery.sim.fault.PlannedFault;
 import dev.orrery.sim.network.NetworkConfig;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param names the zones; empty if the clients are in none
  * @param counts the number of clients in each of these zones, in the order of the clients; empty if the zones take turns
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record ClientZones(List<String> names, List<Integer> counts) {
     /** Clients in no zone: they have the same latency to all servers, and no fault of a zone concerns them. */
     public static final ClientZones NONE = new ClientZones(List.of(), List.of());

@@ -1,5 +1,9 @@
 package dev.orrery.scenarios;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
+import org.apiguardian.api.API;
+
 /**
  * The errors of the clocks of servers and clients from the beginning. Skew and drift are drawn for each node, uniformly
  * between the bounds.
@@ -7,6 +11,7 @@ package dev.orrery.scenarios;
  * @param skew the maximum offset of the wall clock, ahead or behind, in nanoseconds, at least 0
  * @param driftPpm the maximum drift in parts per million (microseconds per second), from 0 to 500,000
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record ClockSpec(long skew, long driftPpm) {
     /** Clocks without errors. */
     public static final ClockSpec TRUE = new ClockSpec(0, 0);

@@ -1,5 +1,7 @@
 package dev.orrery.scenarios;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import dev.orrery.sim.exhibit.JobRuns;
 import dev.orrery.sim.exhibit.Leadership;
 import dev.orrery.sim.exhibit.LoadBalance;
@@ -12,11 +14,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 
 /**
  * The measures of a run, which thresholds limit and comparisons compare. Latencies are those of answered operations, from the intended
  * time of the request, and the times that others have waited in vain; for a threshold, as soon as they exceed the limit.
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public enum Measure {
     /** Any percentile: p and at least two digits, of which those after the second are decimals. So p999 is 99.9 %. */
     PERCENTILE(
@@ -27,10 +31,16 @@ public enum Measure {
                     + " use any percentile: p999 is 99.9%. For one operation type, start with its name, as in"
                     + " read-latency.p99. For broadcast and g-set, stable-latency.p99 is the time from the"
                     + " acknowledgement of an element to the last read that lacks it."),
-    MAX("max", Unit.NANOSECONDS, -1, "The maximum latency of all operations, or of one operation type, as in"
-            + " read-latency.max."),
-    MEAN("mean", Unit.NANOSECONDS, -1, "The mean latency of all operations, or of one operation type, as in"
-            + " read-latency.mean."),
+    MAX(
+            "max",
+            Unit.NANOSECONDS,
+            -1,
+            "The maximum latency of all operations, or of one operation type, as in" + " read-latency.max."),
+    MEAN(
+            "mean",
+            Unit.NANOSECONDS,
+            -1,
+            "The mean latency of all operations, or of one operation type, as in" + " read-latency.mean."),
     UNAVAILABLE(
             "unavailable",
             Unit.NANOSECONDS,
@@ -112,6 +122,7 @@ public enum Measure {
     FAILED_RUNS("failed runs", Unit.PERCENT, -1, "The percentage of runs that failed a check or missed a threshold.");
 
     /** The units of measures. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public enum Unit {
         /** A duration in nanoseconds. */
         NANOSECONDS("", "< 500ms", "[0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h)"),

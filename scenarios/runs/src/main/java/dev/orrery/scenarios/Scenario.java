@@ -1,5 +1,7 @@
 package dev.orrery.scenarios;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.cpu.CpuConfig;
 import dev.orrery.sim.disk.DiskConfig;
@@ -9,6 +11,7 @@ import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.schedule.Schedule;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * A scenario: all properties of a run except the seed. Scenario, seed and version determine the run.
@@ -32,6 +35,7 @@ import java.util.Optional;
  * @param expectedFailure the check that must fail, for a known bug; empty if all checks must pass
  * @param hunt whether each run draws a variation of this scenario from its seed
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record Scenario(
         String name,
         String description,

@@ -1,5 +1,7 @@
 package dev.orrery.scenarios;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.Options;
@@ -9,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodes the servers at the beginning of a run, from 1 to {@value #MAX_NODES}
  * @param options values for the provider's options
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record SystemSpec(SystemProvider provider, List<Node> nodes, Options options) {
 
     /** The maximum number of servers at the beginning of a run. */
@@ -44,6 +48,7 @@ public record SystemSpec(SystemProvider provider, List<Node> nodes, Options opti
      * @param weight the share of the data that it gets, as a multiple of that of a server with weight 1
      * @param cores the number of its cores; 0 for that of the scenario's {@code cpu}
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Node(String name, @Nullable String zone, int weight, int cores) {
         /** The maximum weight. */
         public static final int MAX_WEIGHT = 100;

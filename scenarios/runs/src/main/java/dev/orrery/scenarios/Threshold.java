@@ -1,8 +1,11 @@
 package dev.orrery.scenarios;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import dev.orrery.sim.fault.Trigger.Comparison;
 import dev.orrery.sim.time.Durations;
 import java.math.BigDecimal;
+import org.apiguardian.api.API;
 
 /**
  * A limit for a measured value of a run, such as {@code op-latency.p99 < 500ms}.
@@ -15,6 +18,7 @@ import java.math.BigDecimal;
  * @param limitText the limit, as in the scenario
  * @param part the operations and the time that are measured
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record Threshold(
         String name, Measure measure, String f, Comparison comparison, BigDecimal limit, String limitText, Part part) {
 
@@ -31,6 +35,7 @@ public record Threshold(
      * @param from the virtual time of its beginning in nanoseconds; negative for the end of the warm-up
      * @param until the virtual time of its end in nanoseconds; {@link Long#MAX_VALUE} for the end of the run
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Part(String zone, long from, long until) {
         /** The whole run after the warm-up. */
         public static final Part WHOLE = new Part("", -1, Long.MAX_VALUE);

@@ -1,5 +1,7 @@
 package dev.orrery.scenarios;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import dev.orrery.sim.driver.DriverConfig;
 import dev.orrery.sim.random.KeyDistribution;
 import dev.orrery.sim.random.Probability;
@@ -12,6 +14,7 @@ import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
 import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * The operations of the clients.
@@ -27,6 +30,7 @@ import java.util.List;
  * @param driver the clients' driver: retries, timeouts and the choice of servers
  * @param planned operations at given times, in addition to those of the load
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record WorkloadSpec(
         WorkloadProvider provider,
         Load load,
@@ -117,6 +121,7 @@ public record WorkloadSpec(
      * @param names the keys themselves, which replace the kind of distribution; empty if the keys are numbers
      * @param requests the relative number of requests for each name
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Keys(int count, Kind kind, int hot, Probability hotShare, List<String> names, List<Long> requests) {
         /** Copies the lists. */
         public Keys {
@@ -142,6 +147,7 @@ public record WorkloadSpec(
         }
 
         /** The kinds of distributions, named as in YCSB. */
+        @API(status = EXPERIMENTAL, since = "0.3.0")
         public enum Kind {
             /** All keys have the same frequency. */
             UNIFORM,

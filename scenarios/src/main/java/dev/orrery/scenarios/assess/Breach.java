@@ -29,8 +29,7 @@ public record Breach(Comparison.Failure failure, List<String> reasons) {
                 .map(check -> check.name() + ": " + check.brief());
         Stream<String> thresholds = result.thresholds().stream()
                 .filter(threshold -> threshold.verdict() == Verdict.FAIL)
-                .map(threshold ->
-                        threshold.name() + ": " + threshold.value() + ", limit " + threshold.limit());
+                .map(threshold -> threshold.name() + ": " + threshold.value() + ", limit " + threshold.limit());
         return new Breach(failure, Stream.concat(checks, thresholds).toList());
     }
 

@@ -99,9 +99,8 @@ final class BalancePage {
 
     private void load() {
         page.section("load", "How balanced is the load?");
-        page.note(
-                "Load is the amount that a node receives, divided by its fair share by weight. At 1.00x, a node has"
-                        + " exactly its fair share. Max/mean is the highest load of any node.");
+        page.note("Load is the amount that a node receives, divided by its fair share by weight. At 1.00x, a node has"
+                + " exactly its fair share. Max/mean is the highest load of any node.");
         chart(plots.load());
         table(tables.nodes(MAX_ROWS), MAX_ROWS);
         table(tables.balance(), MAX_ROWS);
@@ -128,7 +127,9 @@ final class BalancePage {
         }
         analysis.untriedChanges.forEach(reason -> page.note("Not tried: " + reason + "."));
         for (WhatIf change : analysis.changes) {
-            details("Moves between nodes: " + change.name(), BalanceTables.transfers("moves", "change", List.of(change)));
+            details(
+                    "Moves between nodes: " + change.name(),
+                    BalanceTables.transfers("moves", "change", List.of(change)));
         }
         if (analysis.input.then() != null) {
             page.markup().element("h3", "Load after the change");

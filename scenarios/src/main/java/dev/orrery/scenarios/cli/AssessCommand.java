@@ -89,8 +89,8 @@ final class AssessCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "CLUSTER",
-            description = "A scenario with the cluster and its normal load: a file, or the name of a bundled"
-                    + " scenario.")
+            description =
+                    "A scenario with the cluster and its normal load: a file, or the name of a bundled" + " scenario.")
     private String cluster = "";
 
     @Mixin
@@ -141,12 +141,11 @@ final class AssessCommand implements Callable<Integer> {
         }
         String product = Profile.product(file.text(), overrides);
         Variant usual = Situation.usual(argument.subject())
-                .orElseThrow(
-                        () -> new ParameterException(
-                                spec.commandLine(),
-                                "'" + cluster
-                                        + "' has settings that apply after the assessment ends, or that depend on"
-                                        + " its own faults; remove them"));
+                .orElseThrow(() -> new ParameterException(
+                        spec.commandLine(),
+                        "'" + cluster
+                                + "' has settings that apply after the assessment ends, or that depend on"
+                                + " its own faults; remove them"));
         CommandOutput output = outputOptions.of(spec.commandLine(), json);
         Map<Variant, Situation> situations = new LinkedHashMap<>();
         List<Variant> variants = new ArrayList<>(List.of(usual));

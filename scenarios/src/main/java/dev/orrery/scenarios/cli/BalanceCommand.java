@@ -106,8 +106,9 @@ final class BalanceCommand implements Callable<Integer> {
     @Option(names = "--no-ranking", description = "Measure only your algorithm, which is faster.")
     private boolean noRanking;
 
-    @Option(names = "--no-charts", description = "Do not write chart files. The HTML report still contains the"
-            + " charts.")
+    @Option(
+            names = "--no-charts",
+            description = "Do not write chart files. The HTML report still contains the" + " charts.")
     private boolean noCharts;
 
     @Option(

@@ -55,8 +55,9 @@ final class BenchCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print one JSON document: [{name, value, unit, baseline, ratio, goal}].")
     private boolean json;
 
-    @Option(names = "--markdown", description = "Print the results as a Markdown page, with the machine and the"
-            + " versions.")
+    @Option(
+            names = "--markdown",
+            description = "Print the results as a Markdown page, with the machine and the" + " versions.")
     private boolean markdown;
 
     @Override

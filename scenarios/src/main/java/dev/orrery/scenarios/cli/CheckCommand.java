@@ -81,10 +81,9 @@ final class CheckCommand implements Callable<Integer> {
     @Option(
             names = {"-l", "--level"},
             paramLabel = "LEVEL",
-            description =
-                    "The consistency level (see below). Default: the run's level, or else the model's strongest"
-                            + " level. For grow-only sets, drained queues and counters with final reads, the default"
-                            + " is 'eventual'. In a format without timestamps, sessions are always in order.")
+            description = "The consistency level (see below). Default: the run's level, or else the model's strongest"
+                    + " level. For grow-only sets, drained queues and counters with final reads, the default"
+                    + " is 'eventual'. In a format without timestamps, sessions are always in order.")
     private @Nullable String level;
 
     @Option(
@@ -101,15 +100,13 @@ final class CheckCommand implements Callable<Integer> {
             names = "--budget",
             paramLabel = "STEPS",
             defaultValue = "" + DEFAULT_STEPS,
-            description =
-                    "The maximum number of steps in the search for a legal order. Default: ${DEFAULT-VALUE}. The"
-                            + " search also gives up when it would use too much of the JVM heap.")
+            description = "The maximum number of steps in the search for a legal order. Default: ${DEFAULT-VALUE}. The"
+                    + " search also gives up when it would use too much of the JVM heap.")
     private long budget = DEFAULT_STEPS;
 
     @Option(
             names = "--blind",
-            description =
-                    "Use only what clients observed, and ignore the linearization points in a run's history.")
+            description = "Use only what clients observed, and ignore the linearization points in a run's history.")
     private boolean blind;
 
     @Option(
@@ -225,8 +222,8 @@ final class CheckCommand implements Callable<Integer> {
             return checker.beginningWith(value)
                     .orElseThrow(() -> new ParameterException(
                             spec.commandLine(),
-                            "--initial applies only to " + String.join(", ", HistoryChecker.withInitialValues()) + ", not to "
-                                    + checker.model()));
+                            "--initial applies only to " + String.join(", ", HistoryChecker.withInitialValues())
+                                    + ", not to " + checker.model()));
         } catch (IllegalArgumentException impossible) {
             throw new ParameterException(
                     spec.commandLine(),

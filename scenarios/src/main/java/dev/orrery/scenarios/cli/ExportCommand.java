@@ -107,9 +107,8 @@ final class ExportCommand implements Callable<Integer> {
             names = "--around",
             paramLabel = "PLACE",
             converter = Converters.ToPlace.class,
-            description =
-                    "For a format that shows events: the last event to show, such as violation:1 or event:4812."
-                            + " Default: the first violation, or else the end of the run.")
+            description = "For a format that shows events: the last event to show, such as violation:1 or event:4812."
+                    + " Default: the first violation, or else the end of the run.")
     private Window.@Nullable Place around;
 
     /** Writes the complete document. */
@@ -200,9 +199,8 @@ final class ExportCommand implements Callable<Integer> {
         }
         if (format.losesKeys() && !HistoryKeys.of(history).isEmpty()) {
             PrintWriter err = spec.commandLine().getErr();
-            err.println(
-                    "warning: each value includes its key, which Knossos and elle-cli would treat as part of the"
-                            + " value; for these tools, export one key with --key");
+            err.println("warning: each value includes its key, which Knossos and elle-cli would treat as part of the"
+                    + " value; for these tools, export one key with --key");
             err.flush();
         }
         return out -> out.append(text);

@@ -71,13 +71,14 @@ final class ListCommand implements Runnable {
             completionCandidates = Kinds.class,
             paramLabel = "TOPIC|WORD",
             arity = "0..*",
-            description =
-                    "A topic: scenarios, studies, systems, workloads, checks, faults, measures, profiles, models,"
-                            + " formats or algorithms. Any other words are searched for in names and descriptions.")
+            description = "A topic: scenarios, studies, systems, workloads, checks, faults, measures, profiles, models,"
+                    + " formats or algorithms. Any other words are searched for in names and descriptions.")
     private List<String> arguments = List.of();
 
-    @Option(names = "--json", description = "Print all details as JSON instead of text. Without a topic or a word,"
-            + " prints all scenarios.")
+    @Option(
+            names = "--json",
+            description =
+                    "Print all details as JSON instead of text. Without a topic or a word," + " prints all scenarios.")
     private boolean json;
 
     @Override

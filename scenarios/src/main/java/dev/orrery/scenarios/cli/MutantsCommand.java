@@ -119,8 +119,7 @@ final class MutantsCommand implements Callable<Integer> {
             names = "--seeds",
             paramLabel = "N",
             defaultValue = "10000",
-            description =
-                    "The maximum number of runs per bug, across all scenarios. Default: ${DEFAULT-VALUE}.")
+            description = "The maximum number of runs per bug, across all scenarios. Default: ${DEFAULT-VALUE}.")
     private long seeds = 10_000;
 
     @Option(
@@ -135,8 +134,8 @@ final class MutantsCommand implements Callable<Integer> {
 
     @Option(
             names = "--shrink",
-            description = "Shrink each failed run to a minimal case. Without this option, shrinking stops after " + QUICK_MAX_RUNS
-                    + " runs.")
+            description = "Shrink each failed run to a minimal case. Without this option, shrinking stops after "
+                    + QUICK_MAX_RUNS + " runs.")
     private boolean shrink;
 
     @Option(names = "--json", description = "Print the results as JSON instead of text.")
@@ -198,7 +197,8 @@ final class MutantsCommand implements Callable<Integer> {
         if (correct && hunt != null && !hunt.isEmpty()) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--correct does not accept a scenario: `orrery sweep " + hunt + " --hunt` runs the correct algorithm");
+                    "--correct does not accept a scenario: `orrery sweep " + hunt
+                            + " --hunt` runs the correct algorithm");
         }
         if (coverage && !correct) {
             throw new ParameterException(

@@ -101,7 +101,8 @@ final class NewCommand implements Runnable {
         try {
             Files.writeString(file, text, options());
         } catch (FileAlreadyExistsException there) {
-            throw new ParameterException(spec.commandLine(), "'" + file + "' already exists; use -f to overwrite it", there);
+            throw new ParameterException(
+                    spec.commandLine(), "'" + file + "' already exists; use -f to overwrite it", there);
         } catch (IOException broken) {
             throw new ParameterException(
                     spec.commandLine(), "cannot write '" + file + "': " + broken.getMessage(), broken);

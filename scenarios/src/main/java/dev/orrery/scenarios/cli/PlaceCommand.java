@@ -46,7 +46,10 @@ import picocli.CommandLine.Spec;
         versionProvider = VersionProvider.class,
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {" 0:the keys were placed", " 2:the algorithm does not support these nodes, or a file cannot be read"},
+        exitCodeList = {
+            " 0:the keys were placed",
+            " 2:the algorithm does not support these nodes, or a file cannot be read"
+        },
         footer = {
             "%nExamples:%n",
             "  orrery place --nodes a,b,c user:42",
@@ -81,8 +84,10 @@ final class PlaceCommand implements Callable<Integer> {
                     + " are printed only if you specify some.")
     private boolean table;
 
-    @Parameters(paramLabel = "KEY", arity = "0..*", description = "The keys to place. If omitted, keys are read from"
-            + " standard input.")
+    @Parameters(
+            paramLabel = "KEY",
+            arity = "0..*",
+            description = "The keys to place. If omitted, keys are read from" + " standard input.")
     private List<String> keys = new ArrayList<>();
 
     @Override

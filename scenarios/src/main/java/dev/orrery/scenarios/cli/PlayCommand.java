@@ -90,17 +90,15 @@ final class PlayCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description =
-                    "Write DIR/index.html without opening it. Without a scenario, this is the home page of a site"
-                            + " with articles, lessons and a gallery. By default, the page is written to "
-                            + DEFAULT_PAGE + ".")
+            description = "Write DIR/index.html without opening it. Without a scenario, this is the home page of a site"
+                    + " with articles, lessons and a gallery. By default, the page is written to "
+                    + DEFAULT_PAGE + ".")
     private @Nullable Path out;
 
     @Option(
             names = "--url",
             paramLabel = "URL",
-            description =
-                    "The URL at which the site in --out will be published. Link previews require it.")
+            description = "The URL at which the site in --out will be published. Link previews require it.")
     private @Nullable URI url;
 
     @Override

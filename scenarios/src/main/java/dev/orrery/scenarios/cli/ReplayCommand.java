@@ -75,8 +75,9 @@ final class ReplayCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "RUN|CASES", description = "A run directory, a trace, a saved case, or a directory of"
-            + " these.")
+    @Parameters(
+            paramLabel = "RUN|CASES",
+            description = "A run directory, a trace, a saved case, or a directory of" + " these.")
     private Path run = Path.of("");
 
     @Option(

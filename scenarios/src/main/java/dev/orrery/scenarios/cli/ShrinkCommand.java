@@ -87,9 +87,8 @@ final class ShrinkCommand implements Callable<Integer> {
             names = "--budget",
             paramLabel = "RUNS|TIME",
             converter = ShrinkBudget.Converter.class,
-            description =
-                    "The budget: a number of runs, such as 500, or a time, such as 60s. With a time, the result"
-                            + " depends on the machine. Default: 5000 runs. Most failures need a few hundred.")
+            description = "The budget: a number of runs, such as 500, or a time, such as 60s. With a time, the result"
+                    + " depends on the machine. Default: 5000 runs. Most failures need a few hundred.")
     private ShrinkBudget budget = ShrinkBudget.USUAL;
 
     @Option(
@@ -156,9 +155,8 @@ final class ShrinkCommand implements Callable<Integer> {
             output.print(
                     json ? List.of(summary.json()) : summary.lines(argument.seed(), output.symbols(), output.quiet()));
             if (keepsEarlier) {
-                output.report(
-                        "this search stopped early, so " + file + " still contains the smaller case from an earlier"
-                                + " search");
+                output.report("this search stopped early, so " + file
+                        + " still contains the smaller case from an earlier" + " search");
             }
             return ExitCode.of(Verdict.PASS, interruption.isRequested());
         }

@@ -238,8 +238,9 @@ final class SweepCommand implements Callable<Integer> {
         if (kept) {
             output.printPath("summary", folder.summary());
         } else {
-            output.printNote("this sweep ran fewer seeds than an earlier one, so " + folder.summary() + " still covers the first "
-                    + Numbers.count(folder.earlier(), "seed") + "; use --resume to continue from there");
+            output.printNote("this sweep ran fewer seeds than an earlier one, so " + folder.summary()
+                    + " still covers the first " + Numbers.count(folder.earlier(), "seed")
+                    + "; use --resume to continue from there");
         }
         writeJUnit(summary, reproduction, pace);
         if (summary.ending() != Ending.INTERRUPTED) {

@@ -24,8 +24,9 @@ final class UsageErrorHandler implements IParameterExceptionHandler {
 
     /** The answers to Maelstrom's own commands. */
     private static final Map<String, String> MAELSTROM = Map.of(
-            "test", "unknown command 'test'; to run a Maelstrom command line, use 'orrery maelstrom test' with the"
-                    + " same options",
+            "test",
+                    "unknown command 'test'; to run a Maelstrom command line, use 'orrery maelstrom test' with the"
+                            + " same options",
             "serve", SERVE,
             "maelstrom serve", SERVE);
 

@@ -385,9 +385,8 @@ public record Comparison(
             notes.add(fewSeeds());
         }
         if (results().stream().anyMatch(Result::isOneRun)) {
-            notes.add(
-                    "all seeds gave the same run, because nothing in it is random; the difference may be larger or"
-                            + " smaller in other runs");
+            notes.add("all seeds gave the same run, because nothing in it is random; the difference may be larger or"
+                    + " smaller in other runs");
         }
         return notes;
     }

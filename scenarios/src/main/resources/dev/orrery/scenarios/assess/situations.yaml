@@ -6,7 +6,7 @@
   faults: "[{kill: {target: $leader, restart-after: $while}, at: $begin}]"
   helps: ["system.options.election-timeout=500ms..1s", "system.options.failover-after=5s..6s", "system.options.confirm=majority --set system.options.fencing=true", "workload.driver.attempt-timeout=100ms"]
 
-"the leader is partitioned":
+"the leader is cut off":
   faults: "[{partition: {target: $leader}, at: $begin, for: $while}]"
   helps: ["system.options.election-timeout=500ms..1s", "system.options.confirm=majority --set system.options.fencing=true", "workload.driver.attempt-timeout=100ms"]
 
@@ -22,15 +22,15 @@
   faults: "[{disk-full: {target: $leader}, at: $begin, for: $while}]"
   helps: []
 
-"clocks are skewed by up to 10 s":
+"clocks are wrong by up to 10 s":
   faults: "[{clock-skew: {target: {mode: minority}, by: 10s}, at: $begin, for: $while}]"
   helps: ["system.options.conflicts=client-clock"]
 
-"a client's clock is 10 s ahead":
+"the clock of a client is 10 s ahead":
   faults: "[{clock-skew: {target: {nodes: [c1]}, by: 10s}, at: $begin, for: $while}]"
   helps: ["system.options.conflicts=server-clock"]
 
-"a clock runs 10% slow":
+"a clock runs 10 % slow":
   faults: "[{clock-drift: {target: $leader, by: -100000ppm}, at: $begin, for: $while}]"
   helps: ["system.options.reads=read-index"]
 
@@ -38,11 +38,11 @@
   faults: "[{rolling: {down: 2s, pause: 1s}, at: $begin}]"
   helps: ["system.options.election-timeout=500ms..1s", "system.options.hand-over=stop", "workload.driver.attempt-timeout=100ms"]
 
-"the load doubles":
+"twice the load":
   load: 2
   helps: ["workload.driver.retry={budget: 10%}"]
 
-"the load rises fivefold for 5 s":
+"five times the load for 5 s":
   load: 5
   for: 5s
   helps: ["workload.driver.retry={budget: 10%}"]

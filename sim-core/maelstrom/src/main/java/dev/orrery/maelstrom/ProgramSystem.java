@@ -25,9 +25,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** A system whose servers are all the same program, which speaks the protocol. */
 abstract class ProgramSystem implements SystemProvider {
     /** The end of the description of each such system. */
-    static final String PROTOCOL =
-            "They use the Maelstrom protocol: one JSON message per line on stdin and stdout. The"
-                    + " services lin-kv, seq-kv, lww-kv and lin-tso are available.";
+    static final String PROTOCOL = "They use the Maelstrom protocol: one JSON message per line on stdin and stdout. The"
+            + " services lin-kv, seq-kv, lww-kv and lin-tso are available.";
 
     private static final Option<String> PROGRAM = Option.text(
             "program",

@@ -46,8 +46,7 @@ final class Requests {
             case "read" ->
                 body.has("messages") || body.has("value")
                         ? null
-                        : "omitted the result from a response; it needs \"value\", or \"messages\" for"
-                                + " broadcast";
+                        : "omitted the result from a response; it needs \"value\", or \"messages\" for" + " broadcast";
             case "txn" -> lack(body, "txn", JsonNode::isArray, "the list of steps");
             case "send" -> lack(body, "offset", JsonNode::isIntegralNumber, "an integer");
             case "poll" -> lack(body, "msgs", JsonNode::isObject, "an object with a list for each key");

@@ -60,8 +60,8 @@ record WasmProgram(CompiledClasses classes) {
         try {
             classes = new CompiledClasses(bytes);
         } catch (ChicoryException broken) {
-            throw new ProgramException("the program is corrupt, or uses a WebAssembly extension such as SIMD: "
-                    + file + ": " + broken.getMessage() + "; " + BUILD);
+            throw new ProgramException("the program is corrupt, or uses a WebAssembly extension such as SIMD: " + file
+                    + ": " + broken.getMessage() + "; " + BUILD);
         }
         WasmModule module = classes.module();
         module.importSection().stream()

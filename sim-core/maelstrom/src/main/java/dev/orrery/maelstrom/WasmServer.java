@@ -57,9 +57,8 @@ final class WasmServer extends ProgramServer {
         } catch (IndexOutOfBoundsException outside) {
             how = "crashed: out-of-bounds memory access";
         } catch (OutOfMemoryError full) {
-            how =
-                    "needs more memory than the JVM has left; look for data that grows without bound, or"
-                            + " set JAVA_TOOL_OPTIONS=-Xmx8g";
+            how = "needs more memory than the JVM has left; look for data that grows without bound, or"
+                    + " set JAVA_TOOL_OPTIONS=-Xmx8g";
         } catch (RuntimeException | StackOverflowError | LinkageError unexpected) {
             how = "crashed: " + unexpected;
         }

@@ -76,7 +76,8 @@ public final class Availability implements HistoryCheck {
                                         + (first.length() == 0
                                                 ? "immediately"
                                                 : "within " + Durations.brief(first.length()))
-                                : "the first response arrived " + Durations.brief(first.to() - healedAt) + " after " + heal)
+                                : "the first response arrived " + Durations.brief(first.to() - healedAt) + " after "
+                                        + heal)
                         + ", and later responses at most " + Durations.brief(Outages.longest(later)) + " apart; "
                         + allowed());
     }

@@ -1,11 +1,16 @@
 package dev.orrery.sim.check;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.function.Supplier;
+import org.apiguardian.api.API;
 
 /**
  * A named property that a scenario can check. Each run gets a new checker. Two checks are equal if they have the same kind and
  * name.
  */
+@API(status = STABLE, since = "0.1.0")
 public sealed interface Check {
 
     /** The property's name in the literature, in lower case with hyphens. */
@@ -19,6 +24,7 @@ public sealed interface Check {
      *
      * @param make creates the checker of one run
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record OnHistory(String name, String description, Supplier<HistoryCheck> make) implements Check {
         @Override
         public boolean equals(Object other) {
@@ -36,6 +42,7 @@ public sealed interface Check {
      *
      * @param make creates the checker of one run
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record OnNodes(String name, String description, Supplier<Invariant> make) implements Check {
         /** Creates a check with the name of its invariant. */
         public OnNodes(String description, Supplier<Invariant> make) {

@@ -1,11 +1,14 @@
 package dev.orrery.sim.check;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.check.certificate.Certificate;
 import dev.orrery.sim.check.certificate.Explanation;
 import dev.orrery.sim.check.certificate.Linearization;
 import dev.orrery.sim.history.ControlCharacters;
 import java.util.ArrayList;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param certificate the proof that a history is linearizable or not; null for other results
  * @param notExercised why the history has not tested a property that it does not violate; null if it has, and for other outcomes
  */
+@API(status = STABLE, since = "0.1.0")
 public record CheckResult(
         String name,
         Outcome outcome,
@@ -32,6 +36,7 @@ public record CheckResult(
     public static final long NO_EVENT = -1;
 
     /** A verdict. */
+    @API(status = STABLE, since = "0.1.0")
     public enum Outcome {
         /** The property holds in this run. */
         PASS,

@@ -1,9 +1,13 @@
 package dev.orrery.sim.check;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.history.History;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** A check of a history, made when the run is over. */
+@API(status = STABLE, since = "0.1.0")
 public interface HistoryCheck {
 
     /** The name that scenarios and results use, in lower case with hyphens. */

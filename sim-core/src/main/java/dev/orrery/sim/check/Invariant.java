@@ -1,8 +1,11 @@
 package dev.orrery.sim.check;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The checking methods return a violation in plain words, with the nodes and the conflicting values, or null if the property
  * holds.
  */
+@API(status = STABLE, since = "0.1.0")
 public interface Invariant {
 
     /** The value of {@link #parts} for an invariant that is checked after each event. */

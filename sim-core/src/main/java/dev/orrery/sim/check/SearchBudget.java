@@ -1,5 +1,9 @@
 package dev.orrery.sim.check;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
+import org.apiguardian.api.API;
+
 /**
  * The limits of a search, with advice on how to raise them.
  *
@@ -8,6 +12,7 @@ package dev.orrery.sim.check;
  * @param moreSteps the way to allow more steps, such as {@code --budget}; empty if there is none
  * @param moreBytes the way to allow more memory; empty if there is none
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record SearchBudget(long steps, long bytes, String moreSteps, String moreBytes) {
     /** The default limit of memory in bytes. */
     public static final long DEFAULT_BYTES = 256L << 20;

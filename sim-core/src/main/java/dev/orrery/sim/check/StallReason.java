@@ -1,9 +1,13 @@
 package dev.orrery.sim.check;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Explains an outage. Each system supplies its own, since only it knows its possible causes. */
 @FunctionalInterface
+@API(status = STABLE, since = "0.1.0")
 public interface StallReason {
 
     /**

@@ -1,5 +1,9 @@
 package dev.orrery.sim.check;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /**
  * The order in which operations took effect according to the system, such as their indices in a replicated log.
  *
@@ -7,6 +11,7 @@ package dev.orrery.sim.check;
  * whatever its source, and one that does not explain them proves no violation.
  */
 @FunctionalInterface
+@API(status = STABLE, since = "0.1.0")
 public interface Witness {
 
     /** The place of an operation that took no effect, or whose place is unknown. */

@@ -1,10 +1,13 @@
 package dev.orrery.sim.connection;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Timer;
 import java.util.ArrayDeque;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Unacknowledged segments are sent again after 200 ms, and each time after twice as long. After eight times the connection breaks. It also
  * breaks when a segment reaches a later incarnation of the peer. So, as with TCP, the death of a peer is noticed only by sending.
  */
+@API(status = STABLE, since = "0.2.0")
 public final class Connection {
     private static final long RESEND_NANOS = 200_000_000;
     private static final int MAX_RESENDS = 8;
@@ -51,6 +55,7 @@ public final class Connection {
 
     /** The receiver of what arrives on a connection. */
     @FunctionalInterface
+    @API(status = STABLE, since = "0.2.0")
     public interface Listener {
         /** Called for each message of the peer, in order. */
         void received(Message message);

@@ -1,5 +1,7 @@
 package dev.orrery.sim.connection;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.connection.Connection.Listener;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.Message;
@@ -7,6 +9,7 @@ import dev.orrery.sim.node.NodeId;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  */
+@API(status = STABLE, since = "0.2.0")
 public final class Connections {
     final Host host;
     private final Function<Connection, Listener> acceptor;

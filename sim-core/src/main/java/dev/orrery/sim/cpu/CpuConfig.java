@@ -1,9 +1,12 @@
 package dev.orrery.sim.cpu;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import dev.orrery.sim.random.Distribution;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.apiguardian.api.API;
 
 /**
  * The capacity of a server.
@@ -15,6 +18,7 @@ import java.util.Map;
  *     messages, such as {@code AppendEntries}; the operation has precedence
  * @param queue maximum number of messages that wait for a core, at least 1; a message that finds the queue full is lost
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record CpuConfig(
         int cores, Distribution serviceTime, long perKilobyteNanos, Map<String, Distribution> kinds, int queue) {
     /** The maximum number of cores. */

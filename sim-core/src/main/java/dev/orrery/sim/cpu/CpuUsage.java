@@ -1,12 +1,16 @@
 package dev.orrery.sim.cpu;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import java.util.Arrays;
+import org.apiguardian.api.API;
 
 /**
  * The use of a server's CPU over virtual time, for reports.
  *
  * <p>It is recorded in at most {@value #MAX_WINDOWS} windows of equal length. When a run outgrows them, each two become one.
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public final class CpuUsage {
     /** The maximum number of windows. */
     public static final int MAX_WINDOWS = 128;

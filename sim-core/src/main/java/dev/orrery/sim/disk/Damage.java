@@ -1,5 +1,9 @@
 package dev.orrery.sim.disk;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /**
  * Damage of a {@link WriteAheadLog}: records that were durable and cannot be read any more.
  *
@@ -8,6 +12,7 @@ package dev.orrery.sim.disk;
  * @param firstMissing sequence number of the first missing record
  * @param lastSynced highest sequence number that is known to have been durable, at least {@code firstMissing}
  */
+@API(status = STABLE, since = "0.1.0")
 public record Damage(String file, long offset, long firstMissing, long lastSynced) {
     /** Returns a description for people. */
     @Override

@@ -1,6 +1,9 @@
 package dev.orrery.sim.disk;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Operations on one disk take effect in the order in which they were issued: a read sees all earlier writes. A completed write is only in
  * the cache: {@link #sync} makes it durable.
  */
+@API(status = STABLE, since = "0.1.0")
 public interface Disk {
     /**
      * Appends to a file. Creates the file if it does not exist.
@@ -84,6 +88,7 @@ public interface Disk {
 
     /** The callback of an operation without a result. */
     @FunctionalInterface
+    @API(status = STABLE, since = "0.1.0")
     interface Done {
         /**
          * Called when the operation has completed.
@@ -95,6 +100,7 @@ public interface Disk {
 
     /** The callback of a read. */
     @FunctionalInterface
+    @API(status = STABLE, since = "0.1.0")
     interface Read {
         /**
          * Called when the read has completed.

@@ -1,6 +1,11 @@
 package dev.orrery.sim.disk;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /** The errors of disk operations, with the codes of an operating system. */
+@API(status = STABLE, since = "0.1.0")
 public enum DiskError {
     /** No space is left (ENOSPC); nothing was written. */
     FULL,

@@ -1,13 +1,17 @@
 package dev.orrery.sim.disk;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.random.Probability;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The controls for faults of one disk. A condition affects the operations issued while it is on. It affects neither other disks nor the
  * random choices of other operations. Conditions continue after crashes, until {@link #heal}.
  */
+@API(status = STABLE, since = "0.1.0")
 public final class DiskFaults {
     private final SimulatedDisk disk;
     private long percent = 100;
@@ -33,7 +37,8 @@ public final class DiskFaults {
      */
     public void slow(long percent) {
         if (percent < 1) {
-            throw new IllegalArgumentException("latency must be at least 1 percent of the normal latency, not " + percent);
+            throw new IllegalArgumentException(
+                    "latency must be at least 1 percent of the normal latency, not " + percent);
         }
         boolean faster = percent < this.percent;
         this.percent = percent;

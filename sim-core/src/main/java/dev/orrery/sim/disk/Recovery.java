@@ -1,6 +1,9 @@
 package dev.orrery.sim.disk;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,5 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param damage durable records that are missing after those, or null if no synced record is missing. A damaged log accepts no records
  *     until {@link WriteAheadLog#rewrite} has replaced its contents
  */
+@API(status = STABLE, since = "0.1.0")
 public record Recovery(
         WriteAheadLog log, List<byte[]> records, @Nullable Damage damage) {}

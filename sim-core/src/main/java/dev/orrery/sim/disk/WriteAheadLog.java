@@ -1,7 +1,10 @@
 package dev.orrery.sim.disk;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.ArrayDeque;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A failed append or sync loses nothing in memory: all records since the last successful sync are written again before the next one,
  * since a second sync alone would not write them (Rebello et al., ATC 2020).
  */
+@API(status = STABLE, since = "0.1.0")
 public final class WriteAheadLog {
     private static final byte[] NOTHING = {};
 
@@ -65,6 +69,7 @@ public final class WriteAheadLog {
 
     /** The callback for the result of opening a log. */
     @FunctionalInterface
+    @API(status = STABLE, since = "0.1.0")
     public interface Opened {
         /**
          * The log is open, or could not be opened. After an error it can be opened again.

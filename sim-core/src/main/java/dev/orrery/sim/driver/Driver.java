@@ -1,5 +1,7 @@
 package dev.orrery.sim.driver;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import dev.orrery.sim.driver.DriverConfig.CircuitBreaker;
 import dev.orrery.sim.driver.DriverConfig.Hedging;
 import dev.orrery.sim.driver.DriverConfig.LoadBalancing;
@@ -14,12 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The driver of one client: the decisions on servers, retries and delays that do not depend on the system. The client reports what it sends
  * and receives. With {@link DriverConfig#DEFAULT} all decisions are those of the system's own client, and no random numbers are drawn.
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public final class Driver {
     /** The cost of a retry; the budget earns a share of it with each operation. */
     private static final long RETRY_COST = 100_000_000;

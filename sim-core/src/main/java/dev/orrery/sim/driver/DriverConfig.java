@@ -1,6 +1,9 @@
 package dev.orrery.sim.driver;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import dev.orrery.sim.random.Probability;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param cacheNanos time for which a client answers reads from its own memory, in nanoseconds; 0 for never
  * @param keepaliveNanos time for which a client keeps to a silent server, in nanoseconds; 0 for no longer than one request
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record DriverConfig(
         @Nullable LoadBalancing loadBalancing,
         long attemptTimeoutNanos,
@@ -29,6 +33,7 @@ public record DriverConfig(
     public static final DriverConfig DEFAULT = new DriverConfig(null, 0, 0, Retry.UNLIMITED, null, null, 0, 0);
 
     /** The choice of the server that an operation is sent to first. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public enum LoadBalancing {
         /** The server that answered last: the leader, as far as the client knows. */
         LEADER,
@@ -52,6 +57,7 @@ public record DriverConfig(
      * @param jitter random part of each delay
      * @param budget maximum ratio of retries to operations; null for no limit
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Retry(
             int maxAttempts,
             long initialBackoffNanos,
@@ -65,6 +71,7 @@ public record DriverConfig(
     }
 
     /** The random part of a delay. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public enum Jitter {
         /** None: clients that failed together retry together. */
         NONE,
@@ -80,6 +87,7 @@ public record DriverConfig(
      * @param delayNanos time without an answer after which another server gets the request too, in nanoseconds
      * @param maxAttempts maximum number of servers that get it, at least 2
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Hedging(long delayNanos, int maxAttempts) {}
 
     /**
@@ -88,5 +96,6 @@ public record DriverConfig(
      * @param consecutiveFailures number of timeouts in a row that opens the breaker of a server
      * @param openNanos time for which it stays open, in nanoseconds
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record CircuitBreaker(int consecutiveFailures, long openNanos) {}
 }

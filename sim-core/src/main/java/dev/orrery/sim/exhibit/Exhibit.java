@@ -1,9 +1,14 @@
 package dev.orrery.sim.exhibit;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** A chart or table that a system provides for the report of a run. Its numbers are for display only and affect no verdict. */
+@API(status = STABLE, since = "0.1.0")
 public sealed interface Exhibit {
 
     /** Returns the name for files with this exhibit: lower case with hyphens, unique in a run. */
@@ -20,6 +25,7 @@ public sealed interface Exhibit {
      * @param groups the series of bars, each with a number for each item
      * @param expected the theoretical value for the first group; null if there is none
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Bars(
             String name,
             String title,
@@ -45,6 +51,7 @@ public sealed interface Exhibit {
     }
 
     /** A series of bars. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Group(String name, List<Double> values) {
         /** Copies the list. */
         public Group {
@@ -60,6 +67,7 @@ public sealed interface Exhibit {
      * @param low the lower end of the likely range
      * @param high the upper end of the likely range
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Expected(String why, double value, double low, double high) {}
 
     /**
@@ -67,6 +75,7 @@ public sealed interface Exhibit {
      *
      * @param unit the unit of the numbers
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Curves(String name, String title, String unit, List<Curve> curves) implements Exhibit {
         /** Copies the list. */
         public Curves {
@@ -79,6 +88,7 @@ public sealed interface Exhibit {
      *
      * @param points its changes, in order of time
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Curve(String name, List<Point> points) {
         /** Copies the list. */
         public Curve {
@@ -87,6 +97,7 @@ public sealed interface Exhibit {
     }
 
     /** A value that a number has from {@code at} on, in nanoseconds of virtual time. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Point(long at, long value) {}
 
     /**
@@ -95,6 +106,7 @@ public sealed interface Exhibit {
      * @param unit the unit of the numbers
      * @param times the starts of the intervals in nanoseconds, in order; the last interval ends with the run
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record HeatMap(String name, String title, String unit, List<Long> times, List<Row> rows) implements Exhibit {
         /** The value for an interval without data, for example because a node was down. */
         public static final long NOTHING = -1;
@@ -117,6 +129,7 @@ public sealed interface Exhibit {
     }
 
     /** The numbers of an item, one for each interval; {@link HeatMap#NOTHING} where there is none. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Row(String name, List<Long> values) {
         /** Copies the list. */
         public Row {
@@ -129,6 +142,7 @@ public sealed interface Exhibit {
      *
      * @param columns the headings; one that ends with {@code #} is that of numbers
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Table(String name, String title, List<String> columns, List<List<String>> rows) implements Exhibit {
         /**
          * Copies the lists.
@@ -147,6 +161,7 @@ public sealed interface Exhibit {
     }
 
     /** Circles side by side, each divided among owners, such as a hash ring at several times. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Circles(String name, String title, List<Circle> circles) implements Exhibit {
         /** Copies the list. */
         public Circles {
@@ -155,6 +170,7 @@ public sealed interface Exhibit {
     }
 
     /** A circle; its arcs are adjacent, in order, and cover all of it. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Circle(String title, List<Arc> arcs) {
         /** Copies the list. */
         public Circle {
@@ -168,5 +184,6 @@ public sealed interface Exhibit {
      * @param to the end of the arc, as a fraction of the circle from 0 to 1; it begins at the end of the previous one
      * @param changed whether its owner differs between this circle and the next
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Arc(double to, String owner, boolean changed) {}
 }

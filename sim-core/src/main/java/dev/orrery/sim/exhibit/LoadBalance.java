@@ -1,5 +1,7 @@
 package dev.orrery.sim.exhibit;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Comparator;
@@ -8,6 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 
 /**
  * The distribution of a hash ring, of its keys and of the requests over the servers of a run. A server's fair share is proportional to its
@@ -17,6 +20,7 @@ import java.util.stream.IntStream;
  * @param servers the members of the ring at the end of the run, and servers that have left it
  * @param changes the membership changes, in order
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record LoadBalance(String item, List<Server> servers, List<Change> changes) {
     /** The ownership of a server that holds every replica of the whole ring. */
     public static final long WHOLE_RING = 1_000_000_000;
@@ -36,6 +40,7 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
     }
 
     /** A quantity that the servers share. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public enum Load {
         /** The hash space, with all replicas, at the end of the run. */
         OWNERSHIP,
@@ -55,6 +60,7 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
      * @param requests the number of requests that it received
      * @param fairRequests its share by weight of the requests that all servers received while it was running
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Server(
             String name, int weight, boolean member, long ownership, long keys, long requests, long fairRequests) {}
 
@@ -66,9 +72,11 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
      * @param moved the number of these that got a new owner
      * @param minimum the number that a perfectly even placement moves
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Change(String name, long replicas, long moved, long minimum) {}
 
     /** The most loaded server, and its load divided by its fair share. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Peak(String server, BigDecimal ratio) {}
 
     /** Returns the name of a load in summaries and reports. */

@@ -1,9 +1,12 @@
 package dev.orrery.sim.exhibit;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * A hash ring and its versions during a run. Each server reports the number of the version that it uses, so the report can show which
@@ -14,6 +17,7 @@ import java.util.TreeMap;
  * @param versions the versions in order of their numbers, at least one
  * @param keys the positions of the keys
  */
+@API(status = STABLE, since = "0.1.0")
 public record Ring(String state, long size, List<Version> versions, SortedMap<String, Long> keys) {
     /** Copies the collections. */
     public Ring {
@@ -26,6 +30,7 @@ public record Ring(String state, long size, List<Version> versions, SortedMap<St
      *
      * @param parts the parts of the ring; they are adjacent, in order, and cover all of it
      */
+    @API(status = STABLE, since = "0.1.0")
     public record Version(long number, List<Part> parts) {
         /** Copies the list. */
         public Version {
@@ -39,6 +44,7 @@ public record Ring(String state, long size, List<Version> versions, SortedMap<St
      * @param end the end of the range, exclusive; it begins at the end of the previous one
      * @param owners the servers that hold the range, in the order in which they receive requests
      */
+    @API(status = STABLE, since = "0.1.0")
     public record Part(long end, List<String> owners) {
         /** Copies the list. */
         public Part {

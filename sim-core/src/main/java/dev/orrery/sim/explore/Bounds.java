@@ -1,8 +1,11 @@
 package dev.orrery.sim.explore;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.apiguardian.api.API;
 
 /**
  * The bounds of a search. Within them each possible behaviour is covered.
@@ -17,6 +20,7 @@ import java.util.Map;
  *     taken
  * @param maxStates the maximum number of states in memory, at which the search stops
  */
+@API(status = STABLE, since = "0.1.0")
 public record Bounds(
         int depth, int crashes, int drops, int duplicates, int timers, Map<String, Long> states, int maxStates) {
     /** One crash, two timeouts for each node, no lost or duplicate messages, ten million states. */

@@ -1,6 +1,9 @@
 package dev.orrery.sim.explore;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * A path to a violation.
@@ -9,6 +12,7 @@ import java.util.List;
  * @param message the description of the violation
  * @param way the steps after all nodes have booted
  */
+@API(status = STABLE, since = "0.1.0")
 public record Counterexample(String invariant, String message, List<Step> way) {
     /** Copies the list. */
     public Counterexample {

@@ -1,6 +1,9 @@
 package dev.orrery.sim.explore;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param counterexample a path to a violation; null if none was found
  * @param notExercised the invariants that gave a reason with {@link dev.orrery.sim.check.Invariant#notExercised} on every path or in every state
  */
+@API(status = STABLE, since = "0.1.0")
 public record Exploration(
         Ending ending,
         long states,
@@ -72,6 +76,7 @@ public record Exploration(
     }
 
     /** The reasons for the end of a search. */
+    @API(status = STABLE, since = "0.1.0")
     public enum Ending {
         /** All states within the bounds were visited. */
         EXHAUSTED,

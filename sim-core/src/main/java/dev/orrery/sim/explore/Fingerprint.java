@@ -1,5 +1,7 @@
 package dev.orrery.sim.explore;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Mix;
 import dev.orrery.sim.trace.RecordShapes;
@@ -7,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p>For symmetry reduction the hash is also computed with the nodes permuted: each {@link NodeId} then counts as the one in its place.
  * So node ids must be added as ids, not as their indices or names.
  */
+@API(status = STABLE, since = "0.1.0")
 public final class Fingerprint {
     private static final long BEGIN = 0x4F52524552590001L;
     private static final long NOTHING = 0x6E6F6E65;

@@ -1,10 +1,13 @@
 package dev.orrery.sim.explore;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.ProcessFactory;
 import dev.orrery.sim.check.Invariant;
 import dev.orrery.sim.node.NodeId;
 import java.util.List;
 import java.util.function.Supplier;
+import org.apiguardian.api.API;
 
 /**
  * The system that a search explores.
@@ -15,6 +18,7 @@ import java.util.function.Supplier;
  * @param invariants the invariants; a search creates many instances of each
  * @param alike disjoint groups of interchangeable nodes, for symmetry reduction
  */
+@API(status = STABLE, since = "0.1.0")
 public record Model(
         List<NodeId> nodes,
         int servers,
@@ -27,8 +31,8 @@ public record Model(
         invariants = List.copyOf(invariants);
         alike = alike.stream().map(List::copyOf).toList();
         if (nodes.isEmpty() || servers > nodes.size() || nodes.size() > MAX_NODES) {
-            throw new IllegalArgumentException("a model must have 1 to " + MAX_NODES
-                    + " nodes, including at least one server");
+            throw new IllegalArgumentException(
+                    "a model must have 1 to " + MAX_NODES + " nodes, including at least one server");
         }
     }
 

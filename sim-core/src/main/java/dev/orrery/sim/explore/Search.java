@@ -1,11 +1,14 @@
 package dev.orrery.sim.explore;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.explore.Exploration.Ending;
 import dev.orrery.sim.explore.PathReplay.InFlight;
 import dev.orrery.sim.explore.UntimedHost.TimerId;
 import java.util.ArrayList;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Exploration found = new Search(model, Bounds.DEFAULT.crashes(1), Search.Order.BREADTH_FIRST).run(Progress.NONE);
  * }</pre>
  */
+@API(status = STABLE, since = "0.1.0")
 public final class Search {
     /**
      * A watcher that never stops a search.
@@ -44,6 +48,7 @@ public final class Search {
     private @Nullable Finding finding;
 
     /** The order in which states are expanded. */
+    @API(status = STABLE, since = "0.1.0")
     public enum Order {
         /** In the order in which they were found: the first violation has a shortest path. */
         BREADTH_FIRST,
@@ -58,6 +63,7 @@ public final class Search {
      */
     @Deprecated
     @FunctionalInterface
+    @API(status = STABLE, since = "0.1.0")
     public interface Watcher {
         /**
          * Receives the progress every few thousand states.

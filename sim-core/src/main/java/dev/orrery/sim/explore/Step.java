@@ -1,17 +1,26 @@
 package dev.orrery.sim.explore;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /**
  * A step on a path, which can be understood without the search that found it. Messages are numbered from 1 in the order in which they
  * are sent, including those of the boots.
  */
+@API(status = STABLE, since = "0.1.0")
 public sealed interface Step {
     /** A message is delivered. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Deliver(int message) implements Step {}
 
     /** A message is delivered, and remains in flight. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Duplicate(int message) implements Step {}
 
     /** A message is lost. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Drop(int message) implements Step {}
 
     /**
@@ -21,9 +30,11 @@ public sealed interface Step {
      * @param timer the name of the timer
      * @param ordinal its ordinal among the set timers of that name, from 0
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Fire(int node, String timer, int ordinal) implements Step {}
 
     /** A node crashes, loses unsynced data and the messages in flight to it, and boots again. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Crash(int node) implements Step {}
 
     /** Formats the step for {@link #parse}, such as {@code deliver 3} or {@code fire 0 0 election}. */

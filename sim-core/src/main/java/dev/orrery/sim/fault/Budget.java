@@ -1,6 +1,9 @@
 package dev.orrery.sim.fault;
 
 import static dev.orrery.sim.fault.Parameters.require;
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
 
 /**
  * The permanent damage by a nemesis that an algorithm has to survive. A fault that exceeds it is held back and reported.
@@ -11,6 +14,7 @@ import static dev.orrery.sim.fault.Parameters.require;
  *     ones; -1, the default, for a minority
  * @param lost maximum number of servers that are permanently down, including damaged ones; -1, the default, for a minority
  */
+@API(status = STABLE, since = "0.1.0")
 public record Budget(int wiped, int damaged, int lost) {
     /** Allows no wipe, and damage and loss of a minority. */
     public static final Budget MINORITY = new Budget(0, -1, -1);

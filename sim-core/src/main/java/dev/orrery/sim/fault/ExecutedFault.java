@@ -1,7 +1,10 @@
 package dev.orrery.sim.fault;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.node.NodeId;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * A fault that happened in a run.
@@ -15,6 +18,7 @@ import java.util.List;
  * @param nodes nodes that it hit
  * @param what description for people, such as {@code n1 is cut off from n2 and n3}
  */
+@API(status = STABLE, since = "0.1.0")
 public record ExecutedFault(String id, PlannedFault planned, long at, long until, List<NodeId> nodes, String what) {
     /** The end of a fault that did not end. */
     public static final long NEVER = -1;

@@ -1,10 +1,14 @@
 package dev.orrery.sim.fault;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.fault.PermanentDamage.Degree;
+import org.apiguardian.api.API;
 
 /**
  * A fault: a plain record of its kind, its parameters and its target. The {@link PlannedFault} around it has the time and the duration.
  */
+@API(status = STABLE, since = "0.1.0")
 public sealed interface Fault permits AimedFault, NetworkFault {
 
     /** Returns the name of the fault in the scenario language, in lower case with hyphens, such as {@code clock-skew}. */

@@ -1,5 +1,7 @@
 package dev.orrery.sim.fault;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.fault.Draws.Choice;
@@ -12,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import org.apiguardian.api.API;
 
 /**
  * The injector that executes a fault plan on a simulation.
@@ -29,6 +32,7 @@ import java.util.function.Supplier;
  * <p>Faults are actions from outside, so they take no sequence numbers of events. The plan returned by {@link #executedPlan}, run with
  * the same seed, gives the same run.
  */
+@API(status = STABLE, since = "0.1.0")
 public final class FaultInjector {
     /** Delay in nanoseconds from a report to the fault that it triggers: the handler that reported finishes first. */
     private static final long TRIGGER_DELAY = 1;

@@ -1,8 +1,10 @@
 package dev.orrery.sim.fault;
 
 import static dev.orrery.sim.fault.Parameters.require;
+import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param nemesis generator of further, random faults, or null
  * @param heal end of the faults, or null if they continue to the end of the run
  */
+@API(status = STABLE, since = "0.1.0")
 public record FaultPlan(
         List<PlannedFault> faults,
         @Nullable Nemesis nemesis,

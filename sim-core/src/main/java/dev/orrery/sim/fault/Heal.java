@@ -2,8 +2,10 @@ package dev.orrery.sim.fault;
 
 import static dev.orrery.sim.fault.Parameters.notNegative;
 import static dev.orrery.sim.fault.Parameters.someTime;
+import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * The end of the faults: a core of servers is healed, and has to make progress. Faults outside the core stay until the end of the run.
@@ -13,6 +15,7 @@ import java.util.List;
  *     {@link #ALL} for all servers present at that time
  * @param convergeWithin time in which the core has to answer, in nanoseconds, more than 0
  */
+@API(status = STABLE, since = "0.1.0")
 public record Heal(long at, List<String> core, long convergeWithin) {
     /** Stands for all servers that are not removed, including those that joined during the run. No server has this name. */
     public static final List<String> ALL = List.of("*");

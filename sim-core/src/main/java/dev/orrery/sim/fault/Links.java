@@ -1,10 +1,14 @@
 package dev.orrery.sim.fault;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.network.LinkCondition;
 import dev.orrery.sim.node.NodeId;
 import java.util.BitSet;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
+import org.apiguardian.api.API;
 
 /**
  * The links that a fault hits: those between its targets and their peers.
@@ -12,12 +16,14 @@ import java.util.function.UnaryOperator;
  * @param direction direction of the messages, seen from the target
  * @param peers nodes at the other end of the links
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record Links(Direction direction, Peers peers) {
 
     /** The links to and from other servers. The default. */
     public static final Links ALL = new Links(Direction.BOTH, Peers.SERVERS);
 
     /** The direction of messages, seen from a fault's target. */
+    @API(status = STABLE, since = "0.1.0")
     public enum Direction {
         /** Only messages to the target. */
         TO,
@@ -28,6 +34,7 @@ public record Links(Direction direction, Peers peers) {
     }
 
     /** The nodes at the other end of the links. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public enum Peers {
         /** Servers. The default: links to clients are not hit, unless the target is a client. */
         SERVERS,

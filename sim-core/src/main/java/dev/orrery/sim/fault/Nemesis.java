@@ -1,11 +1,13 @@
 package dev.orrery.sim.fault;
 
 import static dev.orrery.sim.fault.Parameters.require;
+import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.orrery.sim.random.Probability;
 import dev.orrery.sim.random.RandomStream;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.apiguardian.api.API;
 
 /**
  * A generator of random faults. From the run's seed it derives a list of timed faults with quiet windows between them.
@@ -16,6 +18,7 @@ import java.util.TreeSet;
  * @param intensity average share of time with active faults; more than 0 percent, by default 30
  * @param budget permanent damage that the system under test has to survive
  */
+@API(status = STABLE, since = "0.1.0")
 public record Nemesis(Profile profile, boolean swarm, Probability intensity, Budget budget) {
     /** The default intensity. */
     public static final Probability INTENSITY = Probability.percent(30);
@@ -37,6 +40,7 @@ public record Nemesis(Profile profile, boolean swarm, Probability intensity, Bud
     }
 
     /** The kinds of faults that a nemesis generates. */
+    @API(status = STABLE, since = "0.1.0")
     public enum Profile {
         /** Partitions of all shapes. */
         PARTITIONS,

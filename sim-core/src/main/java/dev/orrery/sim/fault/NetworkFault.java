@@ -1,6 +1,7 @@
 package dev.orrery.sim.fault;
 
 import static dev.orrery.sim.fault.Parameters.require;
+import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.orrery.sim.fault.Draws.Choice;
 import dev.orrery.sim.fault.Links.Direction;
@@ -15,9 +16,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** A fault that cuts links. Links that still exist have {@link LinkFault}s. */
+@API(status = STABLE, since = "0.1.0")
 public sealed interface NetworkFault extends Fault {
 
     /**
@@ -35,10 +38,12 @@ public sealed interface NetworkFault extends Fault {
      * @param groups for the shape {@code groups} only: nodes that stay connected. A node may be in several groups. Servers in none form
      *     one more, and clients in none keep all their links
      */
+    @API(status = STABLE, since = "0.1.0")
     record Partition(Shape shape, Target target, Direction direction, Block block, List<List<String>> groups)
             implements NetworkFault, FaultAction {
 
         /** The links that a partition cuts. */
+        @API(status = STABLE, since = "0.1.0")
         public enum Shape {
             /** Each target is cut off from all other nodes; by default one server. */
             ISOLATE,
@@ -66,7 +71,9 @@ public sealed interface NetworkFault extends Fault {
                     shape == Shape.GROUPS
                             ? "the shape 'groups' needs at least one group"
                             : "only the shape 'groups' accepts groups");
-            require(groups.stream().noneMatch(List::isEmpty), "each group of a partition must contain at least one node");
+            require(
+                    groups.stream().noneMatch(List::isEmpty),
+                    "each group of a partition must contain at least one node");
             require(
                     shape != Shape.ZONE || target.zone() != null,
                     "the shape 'zone' needs a target that specifies the zone to partition");

@@ -28,7 +28,8 @@ final class PartitionShapes {
             case MINORITY_THIRD -> one(chosen.isEmpty() ? TargetChoice.lowest(servers, (n - 1) / 3, key) : chosen);
             case BRIDGE -> bridge(servers, chosen, key);
             case MAJORITIES_RING -> ring(TargetChoice.shuffled(servers, key));
-            case GROUPS -> throw new IllegalArgumentException("a partition with explicit groups has no shape to compute");
+            case GROUPS ->
+                throw new IllegalArgumentException("a partition with explicit groups has no shape to compute");
         };
     }
 

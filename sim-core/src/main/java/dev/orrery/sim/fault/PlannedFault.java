@@ -1,8 +1,10 @@
 package dev.orrery.sim.fault;
 
 import static dev.orrery.sim.fault.Parameters.require;
+import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.orrery.sim.time.DurationRange;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param length duration ({@code for} in the scenario language), drawn each time; null until the heal or the end of the run. Only a
  *     fault that {@link Fault#lasts} has one
  */
+@API(status = STABLE, since = "0.1.0")
 public record PlannedFault(
         Fault fault, Timing timing, @Nullable DurationRange length) {
     /** Creates a planned fault after checking that its parts are consistent. */

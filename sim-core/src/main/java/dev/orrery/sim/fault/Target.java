@@ -2,9 +2,11 @@ package dev.orrery.sim.fault;
 
 import static dev.orrery.sim.fault.Parameters.between;
 import static dev.orrery.sim.fault.Parameters.require;
+import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.orrery.sim.node.NodeId;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,10 +23,12 @@ import org.jspecify.annotations.Nullable;
  * @param mode number of selected nodes to hit
  * @param value number of nodes for {@code fixed}, or percentage for {@code fixed-percent}; 0 for other modes
  */
+@API(status = STABLE, since = "0.1.0")
 public record Target(
         List<String> nodes, @Nullable String zone, @Nullable String role, boolean reporter, Mode mode, int value) {
 
     /** The number of selected nodes that a fault hits. */
+    @API(status = STABLE, since = "0.1.0")
     public enum Mode {
         /** One of them, drawn at random. The default for a role, or without a selection. */
         ONE,
@@ -46,11 +50,14 @@ public record Target(
         int selectors =
                 (nodes.isEmpty() ? 0 : 1) + (zone == null ? 0 : 1) + (role == null ? 0 : 1) + (reporter ? 1 : 0);
         require(selectors <= 1, "a target must specify only one of nodes, a zone, a role or the reporter");
-        require(nodes.stream().distinct().count() == nodes.size(), "a target must list each node only once, not " + nodes);
+        require(
+                nodes.stream().distinct().count() == nodes.size(),
+                "a target must list each node only once, not " + nodes);
         switch (mode) {
             case FIXED -> require(value >= 1, "the mode 'fixed' needs a value of at least 1, not " + value);
             case FIXED_PERCENT -> between(0, 100, "the value of the mode 'fixed-percent'", value);
-            case ONE, ALL, MINORITY, MAJORITY -> require(value == 0, "only the modes 'fixed' and 'fixed-percent' take a value");
+            case ONE, ALL, MINORITY, MAJORITY ->
+                require(value == 0, "only the modes 'fixed' and 'fixed-percent' take a value");
         }
     }
 

@@ -72,8 +72,8 @@ public final class EdnReader {
             if ((inVector && parser.goPast(']')) || (inList && parser.goPast(')'))) {
                 if (!parser.atEnd()) {
                     throw parser.error(
-                            parser.place(), "unexpected text after the " + (inVector ? "vector" : "list")
-                                    + " of events");
+                            parser.place(),
+                            "unexpected text after the " + (inVector ? "vector" : "list") + " of events");
                 }
                 return events;
             }

@@ -1,5 +1,7 @@
 package dev.orrery.sim.history;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.history.Operation.Outcome;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -13,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * new process number, as in Jepsen, since the old operation may still take effect. {@link ClientRecorder} assigns these numbers. An
  * entry that breaks these rules is rejected with an {@link IllegalArgumentException} and leaves the history unchanged.
  */
+@API(status = STABLE, since = "0.1.0")
 public final class History {
 
     /** The place of an operation that had no effect, or whose place the system did not report. */
@@ -34,6 +38,7 @@ public final class History {
      * @param operation the operation in its latest state: an invocation already shows how the operation completed, if it has
      * @param invocation true for the invocation, false for the completion
      */
+    @API(status = STABLE, since = "0.1.0")
     public record Event(Operation operation, boolean invocation) {}
 
     /**
@@ -44,9 +49,11 @@ public final class History {
      * @param at the virtual time in nanoseconds
      * @param eventsBefore the number of {@link #events} that were appended before it
      */
+    @API(status = STABLE, since = "0.1.0")
     public record Fault(String f, String what, long at, int eventsBefore) {}
 
     /** Receives each event of an operation after it was appended. */
+    @API(status = STABLE, since = "0.1.0")
     public interface Listener {
         /** An operation was invoked. */
         void invoked(Operation operation);

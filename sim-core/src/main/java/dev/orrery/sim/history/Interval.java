@@ -1,8 +1,11 @@
 package dev.orrery.sim.history;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.history.Operation.Outcome;
 import java.util.ArrayList;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * An operation with the interval of real time in which it took effect, if it did.
@@ -15,6 +18,7 @@ import java.util.List;
  * @param returned the place of its completion, more than {@code invoked}; {@link #NEVER} if its outcome is unknown, since it may then
  *     take effect at any later time, or never
  */
+@API(status = STABLE, since = "0.1.0")
 public record Interval(Operation operation, int invoked, int returned) {
 
     /** A place after all events. */

@@ -121,8 +121,8 @@ final class MissingFields {
             if (looksLikeTime && decreased != null) {
                 throw text.error(
                         decreased.placeOf(name),
-                        "these look like merged logs, but their events have no recognized timestamp; if"
-                                + " it is in '" + name + "', rename that field to 'time'");
+                        "these look like merged logs, but their events have no recognized timestamp; if" + " it is in '"
+                                + name + "', rename that field to 'time'");
             }
         }
     }

@@ -1,7 +1,10 @@
 package dev.orrery.sim.history;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.Arrays;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param error the reason for a failure or an unknown outcome; null for other outcomes
  * @param workNanos the time for which the client works between its requests, in nanoseconds; it is not a time of waiting
  */
+@API(status = STABLE, since = "0.1.0")
 public record Operation(
         int index,
         int process,
@@ -40,6 +44,7 @@ public record Operation(
     public static final long NEVER = -1;
 
     /** The outcomes of an operation. */
+    @API(status = STABLE, since = "0.1.0")
     public enum Outcome {
         /** It took effect between its invocation and its completion, and the answer is known. */
         OK,

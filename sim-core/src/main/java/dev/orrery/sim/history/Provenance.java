@@ -1,9 +1,12 @@
 package dev.orrery.sim.history;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param options the workload's options that differ from their defaults, as they are written in a scenario
  * @param checks the names of the checks that the run applied to the history
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record Provenance(String workload, Map<String, String> options, List<String> checks) {
 
     /** Copies the collections. */

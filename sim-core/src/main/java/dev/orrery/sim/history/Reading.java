@@ -1,8 +1,11 @@
 package dev.orrery.sim.history;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /**
  * The fields of a recorded history that were read, so that a misunderstanding becomes visible. A text is empty if no field has that
@@ -16,6 +19,7 @@ import java.util.stream.Collectors;
  * @param answer the field with the answers
  * @param ignored all fields that were not used
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record Reading(
         String order, String time, String unit, String process, String operation, String answer, List<String> ignored) {
     /** The maximum number of ignored fields in the text. */

@@ -1,6 +1,11 @@
 package dev.orrery.sim.metrics;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /** A number that only grows. */
+@API(status = STABLE, since = "0.1.0")
 public final class Counter {
     private long value;
 

@@ -1,6 +1,9 @@
 package dev.orrery.sim.metrics;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.Arrays;
+import org.apiguardian.api.API;
 
 /**
  * A number that changes over virtual time, with its maximum and its mean over time.
@@ -8,6 +11,7 @@ import java.util.Arrays;
  * <p>The series keeps at most {@value #CAPACITY} points: when it is full, every second point is dropped, and then only half as many changes
  * are kept. The maximum and the mean stay exact.
  */
+@API(status = STABLE, since = "0.1.0")
 public final class Gauge {
     /** The maximum number of points in a series. */
     public static final int CAPACITY = 1024;

@@ -1,9 +1,12 @@
 package dev.orrery.sim.metrics;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.PackedHistogram;
+import org.apiguardian.api.API;
 
 /**
  * The metrics of one run.
@@ -11,6 +14,7 @@ import org.HdrHistogram.PackedHistogram;
  * <p>A metric has a name and a label, such as {@code messages} and {@code AppendEntries}. The label is empty for a metric of the whole run.
  * Keep a returned metric: a lookup costs a search, counting does not.
  */
+@API(status = STABLE, since = "0.1.0")
 public final class Metrics {
     /** Latencies from 1 ns to 1 h with three significant digits; longer ones count as an hour. */
     private static final long HIGHEST_NANOS = 3_600_000_000_000L;
@@ -67,6 +71,7 @@ public final class Metrics {
      * @param name name of the quantity
      * @param label the node, kind of message or other subject; empty for the whole run
      */
+    @API(status = STABLE, since = "0.1.0")
     public record Key(String name, String label) implements Comparable<Key> {
         @Override
         public int compareTo(Key other) {

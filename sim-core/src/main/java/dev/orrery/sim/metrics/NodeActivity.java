@@ -1,5 +1,9 @@
 package dev.orrery.sim.metrics;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
+import org.apiguardian.api.API;
+
 /**
  * Counts of what a node has done since it was added, across restarts. They show whether a fault had an effect on the node.
  *
@@ -8,4 +12,5 @@ package dev.orrery.sim.metrics;
  * @param clockUses reads of any clock, and timers that were set or adjusted
  * @param wallClockReads reads of the wall clock
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record NodeActivity(long delayedEvents, long delayedDiskOperations, long clockUses, long wallClockReads) {}

@@ -1,6 +1,11 @@
 package dev.orrery.sim.network;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /** The treatment of messages by a cut link. */
+@API(status = STABLE, since = "0.1.0")
 public enum Block {
     /** Messages are lost without notice to their sender. */
     DROP,

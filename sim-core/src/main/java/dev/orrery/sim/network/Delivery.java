@@ -1,6 +1,9 @@
 package dev.orrery.sim.network;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.time.Durations;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param after nanoseconds after which it arrives; null if it is lost
  * @param again nanoseconds after which it arrives once more; null if it does not
  */
+@API(status = STABLE, since = "0.1.0")
 public record Delivery(
         String from,
         String to,

@@ -1,6 +1,11 @@
 package dev.orrery.sim.network;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /** An active condition: it holds on some links until it is lifted. */
+@API(status = STABLE, since = "0.1.0")
 public final class Imposed {
     final LinkCondition condition;
     final LinkSet links;

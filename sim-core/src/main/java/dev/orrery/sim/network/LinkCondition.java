@@ -1,11 +1,16 @@
 package dev.orrery.sim.network;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.random.Distribution;
 import dev.orrery.sim.random.Probability;
 import dev.orrery.sim.time.DurationRange;
 import dev.orrery.sim.time.Durations;
+import org.apiguardian.api.API;
 
 /** A temporary fault of a link. Conditions of one link combine, and each ends independently of the others. */
+@API(status = STABLE, since = "0.1.0")
 public sealed interface LinkCondition {
 
     /**
@@ -13,9 +18,11 @@ public sealed interface LinkCondition {
      *
      * @param block treatment of the messages
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Cut(Block block) implements LinkCondition {}
 
     /** A condition of a link that still delivers messages. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     sealed interface Impairment extends LinkCondition {
         /** Returns the name of the fault in the scenario language, such as {@code loss}. */
         String kind();
@@ -35,6 +42,7 @@ public sealed interface LinkCondition {
      * @param correlation probability that a message shares the fate of the one before it, of its kind on its link, at most 99 %; losses
      *     then come in bursts
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Lossy(Probability chance, Probability correlation) implements Impairment, Chancy {
         /** Creates a condition after checking the correlation. */
         public Lossy {
@@ -58,6 +66,7 @@ public sealed interface LinkCondition {
      * @param chance probability that a message is duplicated
      * @param correlation as for {@link Lossy}
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Doubling(Probability chance, Probability correlation) implements Impairment, Chancy {
         /** Creates a condition after checking the correlation. */
         public Doubling {
@@ -82,6 +91,7 @@ public sealed interface LinkCondition {
      * @param correlation as for {@link Lossy}
      * @param by delay, uniformly distributed
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Reordering(Probability chance, Probability correlation, DurationRange by) implements Impairment, Chancy {
         /** Creates a condition after checking the correlation. */
         public Reordering {
@@ -110,6 +120,7 @@ public sealed interface LinkCondition {
      * @param correlation as for {@link Lossy}
      * @param detected whether the receiver detects the damage and discards the message; else it gets it with a bit flipped
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Corrupting(Probability chance, Probability correlation, boolean detected) implements Impairment, Chancy {
         /** Creates a condition after checking the correlation. */
         public Corrupting {
@@ -133,6 +144,7 @@ public sealed interface LinkCondition {
      * @param by delay added to each message, in nanoseconds
      * @param jitter upper bound of a further, uniformly distributed delay, in nanoseconds, by which messages overtake each other; at least 0
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Late(Distribution by, long jitter) implements Impairment {
         /** Creates a condition after checking the jitter. */
         public Late {
@@ -159,6 +171,7 @@ public sealed interface LinkCondition {
      * @param queue capacity of the queue in bytes, at least 0; the message being sent does not count
      * @param overflow choice of the message to drop when the queue is full
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Narrow(long rate, long queue, Overflow overflow) implements Impairment {
         private static final long SECOND = 1_000_000_000;
 
@@ -184,6 +197,7 @@ public sealed interface LinkCondition {
     }
 
     /** A condition that affects only some messages, at random. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     sealed interface Chancy permits Lossy, Doubling, Reordering, Corrupting {
         /** Returns the probability that a message is affected. */
         Probability chance();

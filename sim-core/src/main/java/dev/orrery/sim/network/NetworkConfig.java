@@ -1,8 +1,11 @@
 package dev.orrery.sim.network;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.random.Distribution;
 import dev.orrery.sim.random.Probability;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param distances latencies between zones, instead of {@code latency}; the first that matches a link applies
  * @param deliveries fates of single messages, instead of random ones; of two for the same message, the later one applies
  */
+@API(status = STABLE, since = "0.1.0")
 public record NetworkConfig(
         Distribution latency,
         Probability loss,
@@ -31,6 +35,7 @@ public record NetworkConfig(
      * @param other the other one, or the same for links inside a zone
      * @param latency latency of one message, in nanoseconds
      */
+    @API(status = STABLE, since = "0.1.0")
     public record Distance(String zone, String other, Distribution latency) {
         boolean joins(@Nullable String from, @Nullable String to) {
             return (zone.equals(from) && other.equals(to)) || (zone.equals(to) && other.equals(from));

@@ -1,6 +1,11 @@
 package dev.orrery.sim.node;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /** The clocks of a node. They may drift and jump. No process can read true virtual time. */
+@API(status = STABLE, since = "0.1.0")
 public interface Clock {
     /**
      * Returns the monotonic clock: the time since the beginning of the simulation, as measured by this node. It drifts, but never jumps.

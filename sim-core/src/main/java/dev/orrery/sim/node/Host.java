@@ -1,15 +1,19 @@
 package dev.orrery.sim.node;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.disk.Disk;
 import dev.orrery.sim.metrics.Metrics;
 import dev.orrery.sim.random.RandomStream;
 import java.time.Duration;
 import java.util.function.Consumer;
+import org.apiguardian.api.API;
 
 /**
  * The environment of a process: all that it can see and do. A host belongs to one incarnation of one node. After a crash, calls on the
  * old host have no effect.
  */
+@API(status = STABLE, since = "0.1.0")
 public interface Host {
     /** Returns the node on which this process runs. */
     NodeId self();

@@ -1,11 +1,16 @@
 package dev.orrery.sim.node;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /**
  * A message from one process to another.
  *
  * <p>It must be an immutable record of primitives, strings, enums, byte arrays that are never modified, {@link NodeId}s, other such
  * records, and lists of these. So the trace can print it, the network can corrupt it, and a paranoid run can detect later changes.
  */
+@API(status = STABLE, since = "0.1.0")
 public interface Message {
     /**
      * Returns the size in bytes on the wire, for links with limited bandwidth and servers with limited CPUs.

@@ -1,5 +1,9 @@
 package dev.orrery.sim.node;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /**
  * The identity of a node in a simulation, for all its incarnations.
  *
@@ -9,6 +13,7 @@ package dev.orrery.sim.node;
  * @param index index from 0, without gaps, so that it can be used for arrays
  * @param name name in scenarios, traces and reports, such as {@code n1}; unique in its simulation
  */
+@API(status = STABLE, since = "0.1.0")
 public record NodeId(int index, String name) implements Comparable<NodeId> {
     public NodeId {
         if (index < 0) {

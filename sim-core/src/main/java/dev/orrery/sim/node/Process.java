@@ -1,5 +1,8 @@
 package dev.orrery.sim.node;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 // The usual term. Simulated code never uses java.lang.Process, so the two are not confused.
 @SuppressWarnings("JavaLangClash")
+@API(status = STABLE, since = "0.1.0")
 public interface Process {
     /** Called after the node has booted, to recover from disk, set timers and contact peers. */
     void start();

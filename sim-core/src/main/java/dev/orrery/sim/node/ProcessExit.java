@@ -1,9 +1,14 @@
 package dev.orrery.sim.node;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
+import org.apiguardian.api.API;
+
 /**
  * The end of a process by its own wish.
  *
  * @param at virtual time in nanoseconds
  * @param reason the reason that it gave, as a clause such as {@code with status 1}
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record ProcessExit(NodeId node, long at, String reason) {}

@@ -1,6 +1,11 @@
 package dev.orrery.sim.node;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /** The callback for the result of a request. Exactly one of its methods is called, once. */
+@API(status = STABLE, since = "0.1.0")
 public interface Response {
     /** Called when the answer arrives in time. */
     void answered(Message answer);
@@ -13,6 +18,7 @@ public interface Response {
     void failed(Failure failure);
 
     /** The reasons for which a request has no answer. */
+    @API(status = STABLE, since = "0.1.0")
     enum Failure {
         /** No answer arrived before the timeout. The request may still have been handled. */
         TIMED_OUT,

@@ -1,9 +1,14 @@
 package dev.orrery.sim.node;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /**
  * A message that chooses its kind and its contents in traces, such as one that carries an object of a hosted library. Any other message has
  * the name of its class and the values of its components.
  */
+@API(status = STABLE, since = "0.2.0")
 public interface SelfDescribingMessage extends Message {
     /** Returns the kind, such as {@code VoteRequest}, by which faults, traces and reports distinguish messages. It never changes. */
     String kind();

@@ -1,5 +1,9 @@
 package dev.orrery.sim.node;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /**
  * A process that answers requests, and needs nothing else to begin with:
  *
@@ -15,6 +19,7 @@ package dev.orrery.sim.node;
  *
  * <p>Unlike {@link Process}, its name is not that of a class in {@code java.lang}, so importing this whole package is enough.
  */
+@API(status = STABLE, since = "0.2.0")
 public interface Server extends Process {
     /** Called after the node has booted. The default does nothing. */
     @Override

@@ -1,8 +1,12 @@
 package dev.orrery.sim.node;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The panel on which a process shows its state, value by value; see {@link Process#describe}. */
+@API(status = STABLE, since = "0.1.0")
 public interface StatePanel {
     /**
      * Shows a value.

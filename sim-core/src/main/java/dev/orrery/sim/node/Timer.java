@@ -1,10 +1,14 @@
 package dev.orrery.sim.node;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.time.Duration;
+import org.apiguardian.api.API;
 
 /**
  * A named timer of one incarnation. It runs on the node's own clock, so a drifting clock makes it fire late or early. A crash cancels it.
  */
+@API(status = STABLE, since = "0.1.0")
 public interface Timer {
     /**
      * Sets the timer to fire once after a delay by the node's clock. This replaces an earlier setting.

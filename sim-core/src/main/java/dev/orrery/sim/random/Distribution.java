@@ -1,5 +1,9 @@
 package dev.orrery.sim.random;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /**
  * A random distribution of durations: a quantile function of one 64-bit draw.
  *
@@ -10,6 +14,7 @@ package dev.orrery.sim.random;
  * <p>Values are from 0 to 2<sup>63</sup> - 1. Distributions are immutable, and equal if they have the same parameters. The unit is the
  * caller's; {@code toString} assumes nanoseconds.
  */
+@API(status = STABLE, since = "0.1.0")
 public sealed interface Distribution
         permits Distributions.Constant,
                 Distributions.Uniform,

@@ -1,6 +1,9 @@
 package dev.orrery.sim.random;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * The distribution of a workload's operations over its keys: one 64-bit draw gives one of the keys 0 to count - 1.
@@ -8,6 +11,7 @@ import java.util.List;
  * <p>The kinds and the exponent 0.99 are those of YCSB (Cooper et al., <i>Benchmarking Cloud Serving Systems with YCSB</i>, SoCC 2010). As a {@link
  * Distribution}, a key distribution is immutable, gives the same key for the same draw everywhere, and equals any other with the same parameters.
  */
+@API(status = STABLE, since = "0.1.0")
 public sealed interface KeyDistribution
         permits KeyDistributions.Uniform,
                 KeyDistributions.Zipfian,

@@ -1,11 +1,15 @@
 package dev.orrery.sim.random;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** A probability as a whole number of parts in 2<sup>64</sup>, decided without floating point. */
+@API(status = STABLE, since = "0.1.0")
 public final class Probability implements Comparable<Probability> {
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
     private static final BigDecimal ALL_DRAWS = new BigDecimal(BigInteger.ONE.shiftLeft(64));

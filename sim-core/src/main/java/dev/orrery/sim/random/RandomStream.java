@@ -1,8 +1,12 @@
 package dev.orrery.sim.random;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.List;
+import org.apiguardian.api.API;
 
 /** A SplitMix64 random stream that can be set to any key. */
+@API(status = STABLE, since = "0.1.0")
 public final class RandomStream {
     private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
 

@@ -1,12 +1,16 @@
 package dev.orrery.sim.random;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.Locale;
+import org.apiguardian.api.API;
 
 /**
  * The seed of a run, from which all its random choices are derived.
  *
  * @param value all 64 bits, as an unsigned number
  */
+@API(status = STABLE, since = "0.1.0")
 public record Seed(long value) {
     /**
      * Parses a seed: decimal, or hexadecimal with {@code 0x}; underscores between digits are allowed.
@@ -20,9 +24,8 @@ public record Seed(long value) {
             digits = digits.substring(2);
         }
         if (!digits.matches(hex ? "[0-9a-f]+(_+[0-9a-f]+)*" : "[0-9]+(_+[0-9]+)*")) {
-            throw new IllegalArgumentException(
-                    "'" + text + "' is not a seed: use a number from 0 to 18446744073709551615, or 0x and 16 hex"
-                            + " digits");
+            throw new IllegalArgumentException("'" + text
+                    + "' is not a seed: use a number from 0 to 18446744073709551615, or 0x and 16 hex" + " digits");
         }
         try {
             return new Seed(Long.parseUnsignedLong(digits.replace("_", ""), hex ? 16 : 10));

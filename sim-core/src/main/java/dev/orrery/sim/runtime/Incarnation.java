@@ -173,8 +173,7 @@ final class Incarnation implements Host {
     @Override
     public void exit(long restartNanos, String reason) {
         if (restartNanos < 0) {
-            throw new IllegalArgumentException(
-                    "restart delay must not be negative, but is " + restartNanos + " ns");
+            throw new IllegalArgumentException("restart delay must not be negative, but is " + restartNanos + " ns");
         }
         if (isOver()) {
             return;

@@ -1,8 +1,13 @@
 package dev.orrery.sim.schedule;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.time.Durations;
+import org.apiguardian.api.API;
 
 /** The order in which the events of a run happen. It determines the run together with the scenario and the seed. */
+@API(status = STABLE, since = "0.1.0")
 public sealed interface Schedule {
     /** The order of time, which is the default. */
     Schedule TIME = new Time();
@@ -14,6 +19,7 @@ public sealed interface Schedule {
     String name();
 
     /** The order by (time, sequence). */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Time() implements Schedule {
         @Override
         public String name() {
@@ -22,6 +28,7 @@ public sealed interface Schedule {
     }
 
     /** The order of a path found by an exhaustive search. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Exhaustive() implements Schedule {
         @Override
         public String name() {
@@ -43,6 +50,7 @@ public sealed interface Schedule {
      * @param until virtual time in nanoseconds from which events are not delayed any more, for example when faults have ended and the system
      *     must recover
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Pct(int depth, long events, long window, long until) implements Schedule {
         /** The default depth: most known bugs need no more. */
         public static final int DEPTH = 3;

@@ -1,12 +1,16 @@
 package dev.orrery.sim.system;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
+import org.apiguardian.api.API;
 
 /**
  * The client library of a system. It runs inside a client's process, whose workload gives it one operation at a time. It chooses the server,
  * retries, and interprets the answers.
  */
+@API(status = STABLE, since = "0.1.0")
 public interface Client {
 
     /**

@@ -1,5 +1,7 @@
 package dev.orrery.sim.system;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.ProcessFactory;
 import dev.orrery.sim.check.Disagreement;
@@ -17,9 +19,11 @@ import dev.orrery.sim.node.Process;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The instance of a system in one run: creates its processes, and explains the run afterwards. */
+@API(status = STABLE, since = "0.1.0")
 public interface Cluster {
 
     /** Creates the process of a server. Called at each boot, also of servers that join during the run. */

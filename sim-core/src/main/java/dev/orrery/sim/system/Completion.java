@@ -1,11 +1,15 @@
 package dev.orrery.sim.system;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.Response;
 import java.util.function.Function;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The callback for the result of an operation. Exactly one of {@link #ok}, {@link #fail} and {@link #info} is called, once. */
+@API(status = STABLE, since = "0.1.0")
 public interface Completion {
 
     /**

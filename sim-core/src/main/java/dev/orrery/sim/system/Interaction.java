@@ -1,6 +1,9 @@
 package dev.orrery.sim.system;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * The course of an interactive transaction: its client sends one step at a time, and then ends it. All times are in nanoseconds since the
@@ -10,6 +13,7 @@ import java.util.List;
  * @param end the time at which the client ends the transaction; {@link #NEVER} if it does not
  * @param commits whether the client commits; otherwise it aborts
  */
+@API(status = STABLE, since = "0.2.0")
 public record Interaction(List<Long> steps, long end, boolean commits) {
     /** The end of a transaction that its client forgets. */
     public static final long NEVER = Long.MAX_VALUE;

@@ -1,5 +1,8 @@
 package dev.orrery.sim.system;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param value argument: a value to write, a {@link dev.orrery.sim.history.CompareAndSet}, or null
  * @param interaction the times of its steps if it is an interactive transaction, otherwise null
  */
+@API(status = STABLE, since = "0.1.0")
 public record Invocation(
         String f,
         @Nullable Object key,

@@ -1,5 +1,8 @@
 package dev.orrery.sim.system;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.time.DurationRange;
 import dev.orrery.sim.time.Durations;
 import java.util.List;
@@ -7,12 +10,14 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * An option of a system or a workload, with the format of its values. Options are equal if their names are.
  *
  * @param <T> the type of its values
  */
+@API(status = STABLE, since = "0.1.0")
 public final class Option<T> {
     private static final Pattern WHOLE_NUMBER = Pattern.compile("-?[0-9]{1,18}");
 
@@ -25,20 +30,26 @@ public final class Option<T> {
     private final List<String> variations;
 
     /** The format of an option's value, for schemas and reference pages. */
+    @API(status = STABLE, since = "0.1.0")
     public sealed interface Form {
         /** A duration with its unit, such as {@code 50ms}. */
+        @API(status = EXPERIMENTAL, since = "0.3.0")
         record Duration() implements Form {}
 
         /** A duration, or a range such as {@code 150ms..300ms}, which may begin at 0 for some options. */
+        @API(status = EXPERIMENTAL, since = "0.3.0")
         record Range(boolean fromZero) implements Form {}
 
         /** A whole number between two bounds, both inclusive. */
+        @API(status = EXPERIMENTAL, since = "0.3.0")
         record Count(long min, long max) implements Form {}
 
         /** {@code true} or {@code false}. */
+        @API(status = EXPERIMENTAL, since = "0.3.0")
         record Flag() implements Form {}
 
         /** One of several words. */
+        @API(status = EXPERIMENTAL, since = "0.3.0")
         record Choice(List<String> words) implements Form {
             public Choice {
                 words = List.copyOf(words);
@@ -46,9 +57,11 @@ public final class Option<T> {
         }
 
         /** Any text, such as the name of a file. */
+        @API(status = EXPERIMENTAL, since = "0.3.0")
         record Text() implements Form {}
 
         /** At least one value of another form, as a list: {@code [3, 5, 7]}. */
+        @API(status = EXPERIMENTAL, since = "0.3.0")
         record Several(Form of) implements Form {}
     }
 

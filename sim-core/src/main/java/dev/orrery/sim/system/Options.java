@@ -1,12 +1,16 @@
 package dev.orrery.sim.system;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apiguardian.api.API;
 
 /** The values of all options of a system or a workload: the given ones, and defaults for the rest. */
+@API(status = STABLE, since = "0.1.0")
 public final class Options {
     private final Map<Option<?>, Object> values = new LinkedHashMap<>();
     private final Map<String, String> texts = new LinkedHashMap<>();

@@ -1,17 +1,22 @@
 package dev.orrery.sim.system;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.node.NodeId;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The description of a system, and a factory for its clusters. Found by {@link java.util.ServiceLoader}. It must have no state, since several
  * runs may use it in parallel.
  */
+@API(status = STABLE, since = "0.1.0")
 public interface SystemProvider {
 
     /** Returns the name in scenarios, in lower case with hyphens, such as {@code raft-kv}. */
@@ -49,6 +54,7 @@ public interface SystemProvider {
     }
 
     /** Features of drivers that not every system can support. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     enum DriverFeature {
         /** Timeouts, retries, circuit breakers, and the choice of a server. */
         RETRIES,
@@ -199,5 +205,6 @@ public interface SystemProvider {
      * @param field name of its number, such as {@code term}; empty if it has none
      * @param description description of its occasion, in a sentence
      */
+    @API(status = STABLE, since = "0.1.0")
     record EventType(String name, String field, String description) {}
 }

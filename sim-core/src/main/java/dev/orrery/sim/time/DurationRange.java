@@ -1,11 +1,16 @@
 package dev.orrery.sim.time;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /**
  * A range from which a duration is drawn, such as {@code 150ms..300ms}.
  *
  * @param min the shortest duration in nanoseconds, at least 0
  * @param max the longest duration in nanoseconds, at least {@code min}
  */
+@API(status = STABLE, since = "0.1.0")
 public record DurationRange(long min, long max) {
     private static final String DOTS = "..";
 

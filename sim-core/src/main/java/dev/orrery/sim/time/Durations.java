@@ -1,5 +1,7 @@
 package dev.orrery.sim.time;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -7,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 
 /**
  * Parses and formats durations: a number and one of the units {@code ns us ms s m h}, such as {@code 250us}, {@code 1.5s} or
@@ -14,6 +17,7 @@ import java.util.regex.Pattern;
  *
  * <p>{@link #parse} returns the exact number of nanoseconds that was passed to {@link #format}.
  */
+@API(status = STABLE, since = "0.2.0")
 public final class Durations {
     /** White space, including no-break spaces, which Orrery's reports put between a number and its unit. */
     private static final String BLANKS = "[\\s\\p{Z}]*";

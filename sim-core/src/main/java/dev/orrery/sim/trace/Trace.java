@@ -1,5 +1,7 @@
 package dev.orrery.sim.trace;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
@@ -7,9 +9,11 @@ import dev.orrery.sim.node.SelfDescribingMessage;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The trace of a run: its latest events, each of which can be returned as a line of the file or as a description. */
+@API(status = STABLE, since = "0.1.0")
 public final class Trace {
     private final TraceLog log;
     private final TraceLine lines = new TraceLine();

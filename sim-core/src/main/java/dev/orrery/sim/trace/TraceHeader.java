@@ -1,9 +1,12 @@
 package dev.orrery.sim.trace;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.random.Seed;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apiguardian.api.API;
 
 /**
  * The first line of a trace, with all that is needed to repeat the run.
@@ -16,6 +19,7 @@ import java.util.Map;
  * @param settings further settings by name: strings, whole numbers, booleans, and lists of these
  * @param source complete text of the scenario
  */
+@API(status = STABLE, since = "0.1.0")
 public record TraceHeader(
         String orrery,
         String scenario,

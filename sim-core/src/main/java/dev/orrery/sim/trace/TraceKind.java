@@ -1,6 +1,11 @@
 package dev.orrery.sim.trace;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /** The kinds of events in a trace, each with its word in the file. */
+@API(status = STABLE, since = "0.1.0")
 public enum TraceKind {
     /** A message is sent. */
     SEND(0, "send"),

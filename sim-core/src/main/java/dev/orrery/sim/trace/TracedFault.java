@@ -1,7 +1,10 @@
 package dev.orrery.sim.trace;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.node.NodeId;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * A fault in a trace.
@@ -13,6 +16,7 @@ import java.util.List;
  * @param groups groups of a partition; empty for other faults
  * @param until virtual time of its end in nanoseconds: that of its beginning if it is over at once, and {@link #OPEN} if the end is unknown
  */
+@API(status = STABLE, since = "0.1.0")
 public record TracedFault(
         String id, String op, String what, List<NodeId> nodes, List<List<NodeId>> groups, long until) {
     /** The end of a fault whose duration is unknown. */

@@ -1,5 +1,9 @@
 package dev.orrery.sim.workload;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
+import org.apiguardian.api.API;
+
 /**
  * The end of a load whose effects must be seen everywhere in the end: the load stops, and after a quiet time each client reads what there is. The
  * history marks these reads as final.
@@ -7,6 +11,7 @@ package dev.orrery.sim.workload;
  * @param loadUntil the virtual time in nanoseconds from which on the load invokes no operation
  * @param at the virtual time of the reads in nanoseconds
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record FinalReads(long loadUntil, long at) {
     /** The time between a read and the next one, in nanoseconds. */
     static final long PAUSE_NANOS = 100_000_000;

@@ -1,11 +1,15 @@
 package dev.orrery.sim.workload;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import dev.orrery.sim.random.Distribution;
 import dev.orrery.sim.time.Durations;
 import java.math.BigInteger;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /** The number of clients and the times of their operations. Each client has at most one open operation. */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public sealed interface Load {
 
     /** The maximum number of clients. */
@@ -19,6 +23,7 @@ public sealed interface Load {
      *
      * @param think pause between an answer and the next operation, in nanoseconds
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Closed(int clients, Distribution think) implements Load {
         public Closed {
             requireClients(clients);
@@ -32,6 +37,7 @@ public sealed interface Load {
      * @param arrival spacing of the operations
      * @param stages stages in order, at least one; the rate of the last one applies until the end
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Open(int clients, Arrival arrival, List<Stage> stages) implements Load {
         /** The maximum time between two operations, in nanoseconds: more than 100 years. */
         private static final long MAX_GAP = Long.MAX_VALUE / 2;
@@ -96,6 +102,7 @@ public sealed interface Load {
      * @param rate rate of all clients together
      * @param length duration in nanoseconds, more than 0
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Stage(Rate rate, long length) {
         public Stage {
             if (length <= 0) {
@@ -106,6 +113,7 @@ public sealed interface Load {
     }
 
     /** The spacing of operations that arrive at a rate. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     enum Arrival {
         /** Evenly spaced. */
         CONSTANT,

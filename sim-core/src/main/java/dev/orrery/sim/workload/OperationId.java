@@ -1,5 +1,9 @@
 package dev.orrery.sim.workload;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
+import org.apiguardian.api.API;
+
 /**
  * The identity of an operation: its client and its ordinal there. It determines the operation, and in an open loop its time, independently of
  * other clients.
@@ -7,6 +11,7 @@ package dev.orrery.sim.workload;
  * @param client name of the client, such as {@code c1}
  * @param number ordinal among the operations of this client, from 1
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record OperationId(String client, long number) {
 
     /** Creates an identity after checking the number. */

@@ -1,11 +1,15 @@
 package dev.orrery.sim.workload;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.random.RandomStream;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /** The frequency of each operation, as whole parts of their sum, such as {@code read 60, write 30, cas 10}. */
+@API(status = STABLE, since = "0.1.0")
 public final class OperationMix {
     private static final long MAX_PARTS = 1_000_000;
 

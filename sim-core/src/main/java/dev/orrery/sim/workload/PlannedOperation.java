@@ -1,6 +1,9 @@
 package dev.orrery.sim.workload;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import dev.orrery.sim.system.Invocation;
+import org.apiguardian.api.API;
 
 /**
  * An operation that a client invokes at a given time, in addition to those of its load. If the client is busy then, the operation begins as
@@ -10,4 +13,5 @@ import dev.orrery.sim.system.Invocation;
  * @param invocation the operation
  * @param at virtual time in nanoseconds
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record PlannedOperation(String client, Invocation invocation, long at) {}

@@ -1,11 +1,15 @@
 package dev.orrery.sim.workload;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.node.Clock;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.system.Invocation;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The operations that the clients of one run invoke. */
+@API(status = STABLE, since = "0.1.0")
 public interface Workload {
     /** The time of an operation that {@link Load} decides. */
     long BY_LOAD = -1;

@@ -1,5 +1,7 @@
 package dev.orrery.sim.workload;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.exhibit.LockTerm;
 import dev.orrery.sim.exhibit.LockUsage;
@@ -8,12 +10,14 @@ import dev.orrery.sim.system.Invocation;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The description of a workload, and a factory for its instances. Found by {@link java.util.ServiceLoader}. It must have no state, since
  * several runs may use it in parallel.
  */
+@API(status = STABLE, since = "0.1.0")
 public interface WorkloadProvider {
 
     /** Returns the name in scenarios, in lower case with hyphens, such as {@code register}. */

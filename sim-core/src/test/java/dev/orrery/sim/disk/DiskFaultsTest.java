@@ -323,7 +323,8 @@ class DiskFaultsTest {
         assertEquals(160, done.split("bit ", -1).length - 1, "all bits that there are");
         assertArrayEquals(new byte[10], standalone.get("h"));
         assertEquals("no synced bytes to corrupt in h", standalone.faults().bitRot(1, "h"));
-        assertEquals("no synced bytes to corrupt", new StandaloneDisk(1).faults().bitRot(1, null));
+        assertEquals(
+                "no synced bytes to corrupt", new StandaloneDisk(1).faults().bitRot(1, null));
         assertThrows(IllegalArgumentException.class, () -> standalone.faults().bitRot(0, null));
     }
 

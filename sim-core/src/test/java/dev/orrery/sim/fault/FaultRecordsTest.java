@@ -54,7 +54,9 @@ class FaultRecordsTest {
                 "only the shape 'groups' accepts groups",
                 () -> new Partition(
                         Shape.HALVES, Target.one(), Links.Direction.BOTH, Block.DROP, List.of(List.of("n1"))));
-        refused("the shape 'zone' needs a target that specifies the zone to partition", () -> new Partition(Shape.ZONE, Target.one()));
+        refused(
+                "the shape 'zone' needs a target that specifies the zone to partition",
+                () -> new Partition(Shape.ZONE, Target.one()));
         refused(
                 "the direction of a majorities-ring must be 'both', because it has no isolated side",
                 () -> new Partition(Shape.MAJORITIES_RING, Target.all(), Links.Direction.TO, Block.DROP, List.of()));

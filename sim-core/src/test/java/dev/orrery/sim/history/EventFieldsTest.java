@@ -125,7 +125,9 @@ final class EventFieldsTest {
 
     @Test
     void twoNamesOfTheProcessAreRejected() {
-        assertRejected("line 2, column 10: this event has 'thread', but others have 'process'; use the same name in all events", """
+        assertRejected(
+                "line 2, column 10: this event has 'thread', but others have 'process'; use the same name in all events",
+                """
                 {:process 0 :type :invoke :f :read}
                 {:thread 1 :type :invoke :f :read}
                 """);
@@ -133,7 +135,8 @@ final class EventFieldsTest {
 
     @Test
     void answerInAnUnknownFieldIsRejected() {
-        assertRejected("line 2, column 42: no read has a value; if the value is in 'got', rename that field to 'value'", """
+        assertRejected(
+                "line 2, column 42: no read has a value; if the value is in 'got', rename that field to 'value'", """
                 {:process 0 :type :invoke :f :read :n 1}
                 {:process 0 :type :ok :f :read :n 1 :got 1}
                 """);

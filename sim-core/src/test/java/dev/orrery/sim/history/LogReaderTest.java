@@ -17,7 +17,8 @@ final class LogReaderTest {
                 UnreadableHistoryException.class,
                 () -> LogReader.read("INFO  jepsen.util - 3\t:invoke\t:read\tnil\nINFO  jepsen.util - 3\t:o"));
 
-        assertTrue(String.valueOf(refused.getMessage()).startsWith("line 2, column 1: an event must consist of tab-separated fields: process, "));
+        assertTrue(String.valueOf(refused.getMessage())
+                .startsWith("line 2, column 1: an event must consist of tab-separated fields: process, "));
     }
 
     @Test
@@ -93,7 +94,8 @@ final class LogReaderTest {
                     UnreadableHistoryException.class,
                     () -> LogReader.read("0" + separator + ":invoke" + separator + ":write" + values),
                     values);
-            assertEquals("expected one value after :write; put quotes around a string that contains spaces", refused.what());
+            assertEquals(
+                    "expected one value after :write; put quotes around a string that contains spaces", refused.what());
         }
     }
 

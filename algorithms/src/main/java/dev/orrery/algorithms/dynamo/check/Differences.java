@@ -40,7 +40,8 @@ public final class Differences {
         for (Map.Entry<NodeId, DynamoServer> each : servers.entrySet()) {
             PartitionOwnership ownership = ownership(each.getValue());
             if (ownership.epoch() < latest) {
-                add(each.getKey() + " has the view of epoch " + ownership.epoch() + ", but others have epoch " + latest);
+                add(each.getKey() + " has the view of epoch " + ownership.epoch() + ", but others have epoch "
+                        + latest);
             } else if (!ownership.missing().isEmpty()) {
                 add(each.getKey() + " has not yet fetched the keys of "
                         + Counted.of(ownership.missing().size(), "partition"));

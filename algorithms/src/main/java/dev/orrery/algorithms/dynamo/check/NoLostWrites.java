@@ -55,7 +55,8 @@ final class NoLostWrites extends ClientInvariant {
         }
         String kept = values.isEmpty() ? "an older deletion" : values.get(0) + ", an older write";
         return client + " wrote " + write.value() + " to key " + write.key()
-                + ", which was acknowledged, but the servers keep " + kept + " because an incorrect clock gave it a later timestamp";
+                + ", which was acknowledged, but the servers keep " + kept
+                + " because an incorrect clock gave it a later timestamp";
     }
 
     @Override

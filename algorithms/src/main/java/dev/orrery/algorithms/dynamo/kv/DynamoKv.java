@@ -72,14 +72,11 @@ public final class DynamoKv implements SystemProvider {
             "500ms",
             "Interval at which a server compares its Merkle trees with another owner's.");
     private static final Option<Long> GOSSIP_EVERY = Option.duration(
-            "gossip-every",
-            "200ms",
-            "Interval at which a server gossips its view of the ring to a random peer.");
+            "gossip-every", "200ms", "Interval at which a server gossips its view of the ring to a random peer.");
     private static final Option<Long> HANDOFF_EVERY =
             Option.duration("handoff-every", "200ms", "Time between attempts to deliver hinted writes.");
-    private static final Option<Long> REPLICA_TIMEOUT =
-            Option.duration("replica-timeout", "100ms", "Time after which an unresponsive replica is considered"
-                    + " down.");
+    private static final Option<Long> REPLICA_TIMEOUT = Option.duration(
+            "replica-timeout", "100ms", "Time after which an unresponsive replica is considered" + " down.");
     private static final Option<Long> TOMBSTONE_GRACE = Option.duration(
                     "tombstone-grace",
                     "5m",
@@ -114,9 +111,7 @@ public final class DynamoKv implements SystemProvider {
                             + " fourfold.")
             .varied("2000");
     private static final Option<Long> CLIENT_RETRY = Option.duration(
-            "client-retry",
-            "500ms",
-            "Time that a client waits for a response before it retries on another server.");
+            "client-retry", "500ms", "Time that a client waits for a response before it retries on another server.");
     private static final Option<Long> CLIENT_REST = Option.duration(
             "client-rest",
             "2s",
@@ -197,8 +192,9 @@ public final class DynamoKv implements SystemProvider {
                 new EventType("disk-lost", "", "A server has lost its disk, and fetches its keys from others."),
                 new EventType("disk-failed", "", "A read or sync failed; the server retries."),
                 new EventType(
-                        "log-damaged", "record", "A server halts because synced records are missing, starting with"
-                                + " this one."));
+                        "log-damaged",
+                        "record",
+                        "A server halts because synced records are missing, starting with" + " this one."));
     }
 
     @Override
@@ -243,8 +239,7 @@ public final class DynamoKv implements SystemProvider {
             return "read-quorum: " + options.get(READ_QUORUM) + " exceeds the " + replicas + " replicas of a key";
         }
         if (options.get(WRITE_QUORUM) > replicas) {
-            return "write-quorum: " + options.get(WRITE_QUORUM) + " exceeds the " + replicas
-                    + " replicas of a key";
+            return "write-quorum: " + options.get(WRITE_QUORUM) + " exceeds the " + replicas + " replicas of a key";
         }
         return null;
     }

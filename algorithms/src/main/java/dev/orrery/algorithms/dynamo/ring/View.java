@@ -1,7 +1,11 @@
 package dev.orrery.algorithms.dynamo.ring;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.node.NodeId;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * A view of the membership. The administrator changes the membership explicitly, one change at a time (DeCandia et al., §4.8.1), so there is one
@@ -10,6 +14,7 @@ import java.util.List;
  * @param epoch from 1
  * @param members in order of their nodes
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record View(long epoch, List<Member> members) {
     /** Copies the list. */
     public View {
@@ -22,6 +27,7 @@ public record View(long epoch, List<Member> members) {
      * @param node its node
      * @param disk the number of its disk, from 1; increased each time the disk is lost
      */
+    @API(status = STABLE, since = "0.1.0")
     public record Member(NodeId node, int disk) {}
 
     /** Returns the number of a member's disk, or 0 if the node is not a member. */

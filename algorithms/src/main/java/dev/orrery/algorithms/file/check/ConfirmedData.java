@@ -179,8 +179,8 @@ public final class ConfirmedData implements HistoryCheck {
         }
         return CheckResult.pass(
                         name,
-                        Counted.of(confirmations, "acknowledged " + confirmation) + ", " + Counted.of(reads, "later read")
-                                + " of that data")
+                        Counted.of(confirmations, "acknowledged " + confirmation) + ", "
+                                + Counted.of(reads, "later read") + " of that data")
                 .notExercisedIf(confirmations == 0, "no " + confirmation + " was acknowledged")
                 .notExercisedIf(reads == 0, "no file was read after its " + confirmation);
     }

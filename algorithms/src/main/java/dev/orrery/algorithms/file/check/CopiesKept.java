@@ -72,7 +72,8 @@ final class CopiesKept implements Invariant {
                         .limit(server.options().writeQuorum())
                         .count();
                 if (left < server.options().writeQuorum()) {
-                    return node + " freed its replica of a block of " + path(id, names) + " because " + reason + "; " + left
+                    return node + " freed its replica of a block of " + path(id, names) + " because " + reason + "; "
+                            + left
                             + (left == 1 ? " replica is" : " replicas are") + " left instead of at least "
                             + server.options().writeQuorum();
                 }

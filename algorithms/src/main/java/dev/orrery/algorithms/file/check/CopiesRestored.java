@@ -113,6 +113,7 @@ final class CopiesRestored extends FileInvariant {
     private String atEnd() {
         return incomplete.isEmpty()
                 ? "all " + Counted.of(blocks, "block") + " were fully replicated at the end"
-                : Counted.of(incomplete.size(), "block") + " of " + blocks + " lacked a replica at the end, none for long";
+                : Counted.of(incomplete.size(), "block") + " of " + blocks
+                        + " lacked a replica at the end, none for long";
     }
 }

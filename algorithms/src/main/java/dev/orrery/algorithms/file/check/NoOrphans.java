@@ -87,8 +87,8 @@ final class NoOrphans extends FileInvariant {
                 if (!used.contains(id)) {
                     long since = before.getOrDefault(id, server.now());
                     if (server.now() - since > allowed) {
-                        return each.getKey() + " still has block " + id + ", which has belonged to no file for longer than "
-                                + Durations.format(allowed);
+                        return each.getKey() + " still has block " + id
+                                + ", which has belonged to no file for longer than " + Durations.format(allowed);
                     }
                     now.put(id, since);
                 }

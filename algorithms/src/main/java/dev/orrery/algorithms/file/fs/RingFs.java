@@ -77,8 +77,8 @@ public final class RingFs implements SystemProvider {
             .varied("60ms", "200ms");
     private static final Option<DurationRange> ELECTION_TIMEOUT = Option.electionTimeout(
             "150ms..300ms", "Time without a leader after which a metadata server starts an election.");
-    private static final Option<Long> HEARTBEAT = Option.duration(
-            "heartbeat", "50ms", "Time between heartbeats from the metadata leader.");
+    private static final Option<Long> HEARTBEAT =
+            Option.duration("heartbeat", "50ms", "Time between heartbeats from the metadata leader.");
     private static final Option<Long> CLIENT_RETRY = Option.duration(
             "client-retry",
             "500ms",

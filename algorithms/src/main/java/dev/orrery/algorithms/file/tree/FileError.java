@@ -14,9 +14,8 @@ public enum FileError {
     ENOTEMPTY("The directory is not empty."),
     EINVAL("A directory cannot be moved into its own subtree, '.' cannot be removed, and an offset cannot be"
             + " negative."),
-    EBUSY(
-            "Another client has the file open for writing (a killed client keeps it until its lease expires). Or the"
-                    + " name is the root, '.' or '..', which cannot be moved or replaced."),
+    EBUSY("Another client has the file open for writing (a killed client keeps it until its lease expires). Or the"
+            + " name is the root, '.' or '..', which cannot be moved or replaced."),
     ENAMETOOLONG("A name has more than 255 bytes, or a path more than 4,095."),
     EBADF("The descriptor is not open."),
     ESTALE("The file was removed, or its writer was unresponsive for longer than its lease and has lost the file.");

@@ -48,7 +48,8 @@ final class FencingMonotonic implements Invariant {
         }
         seen++;
         if (fence <= highest) {
-            return node + " acquired the lock with fencing token " + fence + " after " + owner + " acquired it with " + highest;
+            return node + " acquired the lock with fencing token " + fence + " after " + owner + " acquired it with "
+                    + highest;
         }
         highest = fence;
         owner = node;

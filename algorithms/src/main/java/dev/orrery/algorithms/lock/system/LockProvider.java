@@ -1,5 +1,7 @@
 package dev.orrery.algorithms.lock.system;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.algorithms.lock.LockMutants;
 import dev.orrery.algorithms.lock.LockRules;
 import dev.orrery.algorithms.lock.check.LockChecks;
@@ -15,11 +17,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A system that is a lock. The last of its nodes is the protected resource, the others run the algorithm, so it needs at least two nodes.
  */
+@API(status = STABLE, since = "0.1.0")
 public abstract class LockProvider implements SystemProvider {
     private static final Option<Boolean> FENCING = Option.flag(
             "fencing",
@@ -45,8 +49,9 @@ public abstract class LockProvider implements SystemProvider {
     /** The events of all locks. */
     private static final List<EventType> COMMON = List.of(
             new EventType(
-                    "lock-acquired", "fence", "A client has acquired the lock with this fencing token (0 if there is"
-                            + " none)."),
+                    "lock-acquired",
+                    "fence",
+                    "A client has acquired the lock with this fencing token (0 if there is" + " none)."),
             new EventType("lock-released", "fence", "A client releases the lock."),
             new EventType("lock-lost", "fence", "A client's lease expired before it released the lock."),
             new EventType("write-refused", "fence", "The resource rejects a late write."),

@@ -1,5 +1,7 @@
 package dev.orrery.algorithms.paxos.check;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.algorithms.paxos.PaxosState;
 import dev.orrery.algorithms.paxos.Proposal;
 import dev.orrery.sim.check.Counted;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * value is chosen once a majority of acceptors has accepted the same proposal, even if at different times and even if some have
  * accepted another one since.
  */
+@API(status = STABLE, since = "0.1.0")
 public final class Agreement extends PaxosInvariant {
     private final List<Votes> proposals = new ArrayList<>();
     private @Nullable Proposal chosen;

@@ -26,8 +26,7 @@ public final class MultiPaxosKv implements SystemProvider {
     private static final int MAX_NODES = 100_000;
 
     private static final Option<DurationRange> ELECTION_TIMEOUT = Option.electionTimeout(
-            "150ms..300ms",
-            "Time without a leader after which a server starts phase 1, chosen at random each time.");
+            "150ms..300ms", "Time without a leader after which a server starts phase 1, chosen at random each time.");
     private static final Option<Long> HEARTBEAT = Option.duration(
             "heartbeat",
             "50ms",
@@ -94,9 +93,7 @@ public final class MultiPaxosKv implements SystemProvider {
             1 << 30,
             "Maximum size of a snapshot in bytes. Larger ones are neither taken nor received.");
     private static final Option<Long> CLIENT_RETRY = Option.duration(
-            "client-retry",
-            "500ms",
-            "Time that a client waits for a response before it retries on another server.");
+            "client-retry", "500ms", "Time that a client waits for a response before it retries on another server.");
     private static final Option<String> MUTANT = PaxosMutants.ALL.option();
 
     @Override
@@ -190,15 +187,15 @@ public final class MultiPaxosKv implements SystemProvider {
                         "snapshot-installed",
                         "index",
                         "A server has installed another server's snapshot instead of fetching the missing instances."),
-                new EventType(
-                        "chunk-refused", "offset", "A snapshot chunk arrived corrupted and is requested again."),
+                new EventType("chunk-refused", "offset", "A snapshot chunk arrived corrupted and is requested again."),
                 new EventType("snapshot-too-large", "bytes", "A snapshot exceeds the size limit and is not stored."),
                 new EventType("snapshot-damaged", "", "A server halts because its snapshot is corrupt."),
                 new EventType("disk-lost", "", "A server has lost its disk and is no longer an acceptor."),
                 new EventType("disk-failed", "", "A read, write or sync failed; the server retries."),
                 new EventType(
-                        "log-damaged", "record", "A server halts because synced records are missing, starting with"
-                                + " this one."));
+                        "log-damaged",
+                        "record",
+                        "A server halts because synced records are missing, starting with" + " this one."));
     }
 
     @Override

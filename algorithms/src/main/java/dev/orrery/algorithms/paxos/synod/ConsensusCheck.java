@@ -40,8 +40,8 @@ final class ConsensusCheck implements HistoryCheck {
         }
         if (!areAnswersKnown && answers > 1) {
             return CheckResult.inconclusive(
-                    NAME, "each response echoes the proposed value, so the history may not show which value was"
-                            + " chosen");
+                    NAME,
+                    "each response echoes the proposed value, so the history may not show which value was" + " chosen");
         }
         Operation other = other(history, first);
         if (other != null) {

@@ -24,9 +24,7 @@ public final class PaxosSynod implements SystemProvider {
             "100ms..300ms",
             "Time after which a proposer retries with a higher number, chosen at random each time.");
     private static final Option<Long> CLIENT_RETRY = Option.duration(
-            "client-retry",
-            "500ms",
-            "Time that a client waits for a response before it retries on another proposer.");
+            "client-retry", "500ms", "Time that a client waits for a response before it retries on another proposer.");
     private static final Option<String> MUTANT = PaxosMutants.ALL.option();
 
     @Override
@@ -63,8 +61,9 @@ public final class PaxosSynod implements SystemProvider {
                 new EventType("value-chosen", "round", "A learner knows that a value was chosen."),
                 new EventType("disk-failed", "", "A read or sync failed; the server retries."),
                 new EventType(
-                        "log-damaged", "record", "A server halts because synced records are missing, starting with"
-                                + " this one."));
+                        "log-damaged",
+                        "record",
+                        "A server halts because synced records are missing, starting with" + " this one."));
     }
 
     @Override

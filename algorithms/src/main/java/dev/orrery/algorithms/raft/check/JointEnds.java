@@ -33,8 +33,9 @@ final class JointEnds extends RaftInvariant<JointEnds.Memory> {
             return null;
         }
         if (server.configuration().equals(committed)) {
-            return node + " is the leader of term " + server.currentTerm() + " and has committed the joint configuration of "
-                    + committed.outgoing() + " and " + committed.voters() + ", but does not complete the change";
+            return node + " is the leader of term " + server.currentTerm()
+                    + " and has committed the joint configuration of " + committed.outgoing() + " and "
+                    + committed.voters() + ", but does not complete the change";
         }
         ended += memory.left < committed.version() ? 1 : 0;
         memory.left = Math.max(memory.left, committed.version());

@@ -35,8 +35,9 @@ final class LeaderAppendOnly extends RaftInvariant<LeaderAppendOnly.Memory> {
             memory.ledTerm = server.currentTerm();
             memory.truncations = log.truncations();
         } else if (memory.truncations != log.truncations()) {
-            return node + " is the leader of term " + memory.ledTerm + " and deleted entries of its own log after index "
-                    + log.truncatedTo() + "; it had " + memory.lastIndex;
+            return node + " is the leader of term " + memory.ledTerm
+                    + " and deleted entries of its own log after index " + log.truncatedTo() + "; it had "
+                    + memory.lastIndex;
         } else {
             appended += log.lastIndex() - memory.lastIndex;
         }

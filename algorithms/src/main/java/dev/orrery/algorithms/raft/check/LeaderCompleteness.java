@@ -137,7 +137,8 @@ final class LeaderCompleteness extends RaftInvariant<LeaderCompleteness.Memory> 
         if (server.log().matches(committed.index, committed.entryTerm)) {
             return null;
         }
-        return node + " is the leader of term " + server.currentTerm() + " but lacks the entry of term " + committed.entryTerm
+        return node + " is the leader of term " + server.currentTerm() + " but lacks the entry of term "
+                + committed.entryTerm
                 + " at index " + committed.index + ", which " + committed.leader + " committed in term "
                 + committed.term + "; "
                 + (committed.index > server.log().lastIndex()

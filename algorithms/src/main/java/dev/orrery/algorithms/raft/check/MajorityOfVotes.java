@@ -81,7 +81,8 @@ final class MajorityOfVotes extends RaftInvariant<MajorityOfVotes.Memory> {
                 .toList();
         return configuration.isQuorum(voters)
                 ? null
-                : node + " is the leader of term " + term + " without a majority: only " + voters + " could have voted for it";
+                : node + " is the leader of term " + term + " without a majority: only " + voters
+                        + " could have voted for it";
     }
 
     /** Whether a vote is known or cannot be ruled out, because the server has moved on to a later term. */

@@ -44,7 +44,8 @@ final class TermMonotonic extends RaftInvariant<TermMonotonic.Memory> {
             memory.recovered = true;
             restarts += memory.announcedTerm > 0 ? 1 : 0;
             if (term < memory.announcedTerm) {
-                return node + " restarted in term " + term + ", although it had sent messages in term " + memory.announcedTerm;
+                return node + " restarted in term " + term + ", although it had sent messages in term "
+                        + memory.announcedTerm;
             }
         }
         if (term < memory.currentTerm) {

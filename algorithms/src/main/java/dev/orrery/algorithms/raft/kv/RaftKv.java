@@ -147,8 +147,10 @@ public final class RaftKv implements SystemProvider {
                         "change-refused",
                         "node",
                         "A leader rejects a membership change because it could not reach a majority afterwards."),
-                new EventType("catch-up-aborted", "node", "A learner cannot keep up with the log and is not promoted"
-                        + " to voter."),
+                new EventType(
+                        "catch-up-aborted",
+                        "node",
+                        "A learner cannot keep up with the log and is not promoted" + " to voter."),
                 new EventType("snapshot-taken", "index", "A server has written a snapshot and compacts its log."),
                 new EventType(
                         "snapshot-installed",
@@ -163,8 +165,9 @@ public final class RaftKv implements SystemProvider {
                 new EventType("snapshot-damaged", "", "A server halts because its snapshot is corrupt."),
                 new EventType("disk-failed", "", "A read, write or sync failed; the server retries."),
                 new EventType(
-                        "log-damaged", "record", "A server halts because synced records are missing, starting with"
-                                + " this one."));
+                        "log-damaged",
+                        "record",
+                        "A server halts because synced records are missing, starting with" + " this one."));
     }
 
     @Override

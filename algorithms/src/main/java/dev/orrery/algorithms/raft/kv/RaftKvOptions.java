@@ -149,9 +149,7 @@ final class RaftKvOptions {
                             + " Entries committed in the meantime form the next batch (dissertation §10.1.1).")
             .varied("1ms..20ms");
     static final Option<Long> CLIENT_RETRY = Option.duration(
-            "client-retry",
-            "500ms",
-            "Time that a client waits for a response before it retries on another server.");
+            "client-retry", "500ms", "Time that a client waits for a response before it retries on another server.");
     static final Option<String> MUTANT = RaftMutants.ALL.option();
 
     static final List<Option<?>> ALL = List.of(

@@ -18,8 +18,9 @@ final class ReplicasCatchUp extends HealedReplicas {
     private long leadsSince;
 
     ReplicasCatchUp() {
-        super("replicas-catch-up", "nothing was committed before the heal, or no healed server was the leader for"
-                + " long enough");
+        super(
+                "replicas-catch-up",
+                "nothing was committed before the heal, or no healed server was the leader for" + " long enough");
     }
 
     @Override

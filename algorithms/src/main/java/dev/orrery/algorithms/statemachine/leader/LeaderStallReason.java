@@ -94,8 +94,9 @@ public final class LeaderStallReason implements StallReason {
                     + stopped.substring(period.leader.name().length()) + halted(to);
         }
         boolean isCutOff = leadership.conditions().isCutOff(period.leader, voters, quorum, from, to);
-        String cause =
-                noQuorum != null ? ", because " + noQuorum : isCutOff ? ", because it was partitioned from the majority" : "";
+        String cause = noQuorum != null
+                ? ", because " + noQuorum
+                : isCutOff ? ", because it was partitioned from the majority" : "";
         return leader + " but committed nothing" + cause + log(period, from, to)
                 + (noQuorum == null && isCutOff ? checkQuorum(period.leader, from, to) : "") + halted(to);
     }
@@ -185,8 +186,7 @@ public final class LeaderStallReason implements StallReason {
         return log.busyNanos() == Long.MAX_VALUE
                 ? pending + ", and its disk hung"
                 : log.busyNanos() > (to - from) / 2
-                        ? pending + ", and its disk took " + Durations.brief(log.busyNanos())
-                                + " to save the next ones"
+                        ? pending + ", and its disk took " + Durations.brief(log.busyNanos()) + " to save the next ones"
                         : pending;
     }
 }

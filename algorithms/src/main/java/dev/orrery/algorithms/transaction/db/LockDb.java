@@ -118,16 +118,16 @@ public final class LockDb implements SystemProvider {
     public List<EventType> events() {
         return List.of(
                 new EventType("recovered", "entries", "A server has read its log."),
-                new EventType(
-                        "transaction-aborted", "", "A coordinator has aborted a transaction, and may retry it."),
+                new EventType("transaction-aborted", "", "A coordinator has aborted a transaction, and may retry it."),
                 new EventType("deadlock", "", "Transactions waited for each other on several servers."),
                 new EventType("log-compacted", "entries", "A server has compacted its log."),
                 new EventType("leader-elected", "term", "A majority of a group has voted for this server."),
                 new EventType("election-started", "term", "A server has started a term and requests votes."),
                 new EventType("disk-failed", "", "A read or sync failed; the server retries."),
                 new EventType(
-                        "log-damaged", "record", "A server halts because synced records are missing, starting with"
-                                + " this one."));
+                        "log-damaged",
+                        "record",
+                        "A server halts because synced records are missing, starting with" + " this one."));
     }
 
     @Override

@@ -46,11 +46,10 @@ public final class RaftTxn implements SystemProvider {
             "Number of Raft groups if groups share servers, as in a cluster with many key ranges. With 0, groups do"
                     + " not share servers. Sharing requires a time option other than locks.");
 
-    private static final Option<DurationRange> ELECTION_TIMEOUT = Option.electionTimeout(
-            "150ms..300ms", "Time without a leader after which a server starts an election.");
+    private static final Option<DurationRange> ELECTION_TIMEOUT =
+            Option.electionTimeout("150ms..300ms", "Time without a leader after which a server starts an election.");
 
-    private static final Option<Long> HEARTBEAT =
-            Option.duration("heartbeat", "50ms", "Interval between heartbeats.");
+    private static final Option<Long> HEARTBEAT = Option.duration("heartbeat", "50ms", "Interval between heartbeats.");
 
     private static final String LOCKS = "locks";
     private static final String ORACLE = "oracle";

@@ -497,8 +497,7 @@ final class RaftChecksTest {
         assertNull(invariant.swept());
         assertEquals("states were compared once", invariant.evidence());
         n2.applies(4);
-        assertEquals(
-                "n2 and n1 have applied everything up to index 4, but their states differ", invariant.swept());
+        assertEquals("n2 and n1 have applied everything up to index 4, but their states differ", invariant.swept());
     }
 
     @Test

@@ -80,8 +80,7 @@ final class RaftStallReasonTest {
         slow.simulation.runUntil(10 * SECOND);
         String reason = slow.cluster.stallReason().between(SECOND, 10 * SECOND);
         assertNotNull(reason);
-        assertTrue(
-                reason.matches(".*; the disk took .*ms to save a vote, but candidates gave up after .*ms"), reason);
+        assertTrue(reason.matches(".*; the disk took .*ms to save a vote, but candidates gave up after .*ms"), reason);
     }
 
     @Test
@@ -128,9 +127,9 @@ final class RaftStallReasonTest {
         run.simulation.runUntil(3 * SECOND);
         String reason = reason(1_100 * MS, 3 * SECOND);
         assertTrue(
-                reason.matches(
-                        leader + " was the leader of term 1 but committed nothing, because only 1 of 3 servers was running: n\\d and"
-                                + " n\\d were down from 1s on; \\d+ of its \\d+ entries (?:was|were) pending"),
+                reason.matches(leader
+                        + " was the leader of term 1 but committed nothing, because only 1 of 3 servers was running: n\\d and"
+                        + " n\\d were down from 1s on; \\d+ of its \\d+ entries (?:was|were) pending"),
                 reason);
     }
 

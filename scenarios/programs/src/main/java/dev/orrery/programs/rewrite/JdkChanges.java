@@ -79,12 +79,8 @@ final class JdkChanges {
             Map.entry(
                     "java/nio/channels/spi/AsynchronousChannelProvider.provider",
                     "asynchronous channels are not simulated; use a SocketChannel or a Socket"),
-            Map.entry(
-                    "java/util/prefs/Preferences.userRoot",
-                    "preferences are not simulated; use a properties file"),
-            Map.entry(
-                    "java/util/prefs/Preferences.systemRoot",
-                    "preferences are not simulated; use a properties file"),
+            Map.entry("java/util/prefs/Preferences.userRoot", "preferences are not simulated; use a properties file"),
+            Map.entry("java/util/prefs/Preferences.systemRoot", "preferences are not simulated; use a properties file"),
             Map.entry("java/rmi/registry/LocateRegistry.createRegistry", REMOTE_CALLS),
             Map.entry("java/rmi/registry/LocateRegistry.getRegistry", REMOTE_CALLS),
             Map.entry("sun/rmi/server/UnicastServerRef.exportObject", REMOTE_CALLS),

@@ -1,8 +1,12 @@
 package dev.orrery.reports.plot;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import java.util.List;
+import org.apiguardian.api.API;
 
 /** A named colour. The style sheet of the charts defines its value for light and dark mode under the same name. */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public enum Hue {
     BLUE,
     ORANGE,

@@ -1,6 +1,9 @@
 package dev.orrery.reports.plot;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * A table of numbers.
@@ -10,6 +13,7 @@ import java.util.List;
  * @param columns distinct headings; the first column has the names of the rows, the others have numbers with units
  * @param rows each with a cell for every column
  */
+@API(status = STABLE, since = "0.1.0")
 public record Table(String name, String title, List<String> columns, List<List<String>> rows) {
     /**
      * Keeps copies.

@@ -1,5 +1,7 @@
 package dev.orrery.scenarios.document;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.orrery.sim.random.Seed;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -12,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
@@ -20,6 +23,7 @@ import tools.jackson.core.JsonGenerator;
  *
  * @param <V> the type of the values
  */
+@API(status = INTERNAL)
 public final class Codec<V> {
     /** A text. */
     public static final Codec<String> TEXT = new Codec<>(

@@ -165,8 +165,8 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
                 }
             }
             return sent.stream()
-                    .map(event ->
-                            new Request(trace.time(event), trace.peer(event), results.getOrDefault(event, "no response")))
+                    .map(event -> new Request(
+                            trace.time(event), trace.peer(event), results.getOrDefault(event, "no response")))
                     .toList();
         }
 

@@ -107,7 +107,8 @@ final class PathResult {
                 List.of(),
                 null,
                 Versions.current(version),
-                List.of("an exhaustive search found this path: each step takes one millisecond, and nothing is random"));
+                List.of(
+                        "an exhaustive search found this path: each step takes one millisecond, and nothing is random"));
     }
 
     private void add(long id) {

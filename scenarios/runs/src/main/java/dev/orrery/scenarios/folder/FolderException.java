@@ -1,5 +1,7 @@
 package dev.orrery.scenarios.folder;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -7,8 +9,10 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import org.apiguardian.api.API;
 
 /** An error while writing or reading a run folder. The message names the file and the reason. */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public final class FolderException extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.folder;
 
 import static dev.orrery.scenarios.document.Codec.NUMBER;
+import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.document.Codec;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
@@ -22,6 +24,7 @@ import tools.jackson.core.JacksonException;
  * @param shrunk the sizes of the run before and after shrinking; null if it was not shrunk
  * @param likelihood the probability of the failure over time; null if the run was not explained
  */
+@API(status = INTERNAL)
 public record Insight(@Nullable Shrunk shrunk, @Nullable FailureProbability likelihood) {
 
     /** Labels of the measures of a run's size, by their names in the file. */

@@ -1,5 +1,7 @@
 package dev.orrery.scenarios.folder;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.sim.random.Seed;
 import java.io.BufferedWriter;
@@ -20,6 +22,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.apiguardian.api.API;
 import tools.jackson.core.JacksonException;
 
 /**
@@ -36,6 +39,7 @@ import tools.jackson.core.JacksonException;
  * }
  * }</pre>
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public final class RunFolder implements AutoCloseable {
     /** The verdict and the figures; written last of all files from which the page is generated. */
     public static final String RESULT = "result.json";
@@ -101,6 +105,7 @@ public final class RunFolder implements AutoCloseable {
 
     /** The content of a text file, in UTF-8. */
     @FunctionalInterface
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public interface Text {
         /** Writes the whole content; the caller closes the writer. */
         void writeTo(Writer out) throws IOException;
@@ -108,6 +113,7 @@ public final class RunFolder implements AutoCloseable {
 
     /** The content of a binary file. */
     @FunctionalInterface
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public interface Bytes {
         /** Writes the whole content; the caller closes the stream. */
         void writeTo(OutputStream out) throws IOException;
@@ -159,7 +165,8 @@ public final class RunFolder implements AutoCloseable {
             }
             name = aside(number);
             replaced.addAll(List.of(SHRUNK, SHRINKING));
-            notices.add("the shrunk case of a different scenario with the same name was renamed to " + path.resolve(name));
+            notices.add(
+                    "the shrunk case of a different scenario with the same name was renamed to " + path.resolve(name));
         } else if (Files.exists(earlier.resolve(SHRINKING))) {
             Files.copy(earlier.resolve(SHRINKING), file(SHRINKING));
         }
@@ -334,6 +341,7 @@ public final class RunFolder implements AutoCloseable {
     }
 
     /** A file that gets its name only when it is complete. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public static final class NewFile implements AutoCloseable {
         private final OutputStream out;
         private final Path part;

@@ -1,5 +1,7 @@
 package dev.orrery.scenarios.folder;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.document.InvalidDocumentException;
@@ -19,6 +21,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * The contents of a run's folder, except its trace.
@@ -30,6 +33,7 @@ import java.util.List;
  * @param insight the results of analyses of the failure
  * @param notices files missing from the folder, and the notices of the result
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record SavedRun(
         RunResult result, String reproduce, History history, String scenario, Insight insight, List<String> notices) {
     /** Copies the list. */

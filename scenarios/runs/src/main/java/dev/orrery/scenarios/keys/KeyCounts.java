@@ -83,7 +83,7 @@ public final class KeyCounts {
                             batch.get(i).line(),
                             "the file has more than " + Format.count(maxKeys)
                                     + " distinct keys, which is the limit; use only part of it, such as the lines"
-                                            + " before this one");
+                                    + " before this one");
                 }
                 counts.add(numbers[i], batch.get(i));
             }

@@ -17,7 +17,8 @@ record PlainList(boolean keepsEmptyLines) implements KeyFormat {
         } else if (line.isEmpty()) {
             anomalies.add("read the empty key from %s with no text", rest.number());
         } else if (line.indexOf('\r') >= 0) {
-            anomalies.add("kept a carriage return as part of the key in %s, because line endings are mixed", rest.number());
+            anomalies.add(
+                    "kept a carriage return as part of the key in %s, because line endings are mixed", rest.number());
         } else if (isSpace(line.charAt(0)) || isSpace(line.charAt(line.length() - 1))) {
             anomalies.add("kept leading or trailing whitespace as part of the key in %s", rest.number());
         } else if (line.startsWith("# ")) {

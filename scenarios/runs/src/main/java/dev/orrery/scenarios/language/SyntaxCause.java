@@ -58,7 +58,8 @@ record SyntaxCause(int line, int column, String message) {
             return new SyntaxCause(line, column, "a Markdown code fence is not YAML: remove the lines with " + FENCE);
         }
         int start = source.line(line).codePointAt(source.line(line).offsetByCodePoints(0, column - 1));
-        return new SyntaxCause(line, column, "a string that starts with " + Character.toString(start) + " needs quotes");
+        return new SyntaxCause(
+                line, column, "a string that starts with " + Character.toString(start) + " needs quotes");
     }
 
     /** Describes a line that should be a key and its value, but has no colon followed by a space. */
@@ -79,7 +80,10 @@ record SyntaxCause(int line, int column, String message) {
                 ? new SyntaxCause(
                         line,
                         column,
-                        String.format(Locale.ROOT, "this is a no-break space (U+%04X): replace it with a normal space", after))
+                        String.format(
+                                Locale.ROOT,
+                                "this is a no-break space (U+%04X): replace it with a normal space",
+                                after))
                 : new SyntaxCause(line, column, "a space is missing after '" + key.group(2) + ":'");
     }
 

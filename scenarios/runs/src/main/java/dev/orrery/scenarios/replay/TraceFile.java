@@ -86,7 +86,8 @@ public record TraceFile(
                     end(path));
         } catch (JacksonException | IllegalArgumentException incomplete) {
             throw new UnreadableRunException(
-                    path, "is not a complete trace: its first line does not contain everything needed to replay the"
+                    path,
+                    "is not a complete trace: its first line does not contain everything needed to replay the"
                             + " run");
         }
     }

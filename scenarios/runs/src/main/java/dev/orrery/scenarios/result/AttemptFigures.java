@@ -1,11 +1,14 @@
 package dev.orrery.scenarios.result;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.workload.RetryLog;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * The attempts of the clients over time: the first one of each operation, and retries.
@@ -17,6 +20,7 @@ import java.util.List;
  * @param first the number of first attempts in each window
  * @param retried the number of retries in each window
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record AttemptFigures(
         long operations, long retries, long most, long windowNanos, List<Long> first, List<Long> retried) {
     private static final int WINDOWS = 60;

@@ -1,6 +1,9 @@
 package dev.orrery.scenarios.result;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * The load of a run's servers.
@@ -10,6 +13,7 @@ import java.util.List;
  * @param servers the servers with a CPU, the busiest first; none if messages took no time
  * @param hotKeys the keys that got far more operations than others, the hottest first
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record CapacityFigures(
         String remark, List<String> latencyRemarks, List<ServerLoad> servers, List<HotKey> hotKeys) {
 
@@ -32,8 +36,10 @@ public record CapacityFigures(
      * @param handled the number of messages that it handled
      * @param lost the number of messages that found its queue full
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record ServerLoad(String node, int cores, int busyPercent, int longestQueue, long handled, long lost) {}
 
     /** A key, and its share of all operations, from 0 to 100. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record HotKey(String key, int percent) {}
 }

@@ -1,10 +1,14 @@
 package dev.orrery.scenarios.result;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.check.certificate.Certificate;
 import dev.orrery.sim.check.certificate.Explanation;
 import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.sim.time.Durations;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param certificate the proof that the history is linearizable, or that it is not; null for all other checks
  * @param notExercised why the run has not tested a property that it does not violate; null if it has, and for other verdicts
  */
+@API(status = STABLE, since = "0.3.0")
 public record CheckVerdict(
         String name,
         Verdict verdict,
@@ -30,6 +35,7 @@ public record CheckVerdict(
         @Nullable String notExercised) {
 
     /** Copies the list, and escapes control characters in the message, which may come from a user's system. */
+    @API(status = INTERNAL)
     public CheckVerdict {
         message = ControlCharacters.escapeInLines(message);
         operations = List.copyOf(operations);
@@ -58,6 +64,7 @@ public record CheckVerdict(
     }
 
     /** Creates the verdict of a check that was exercised. */
+    @API(status = INTERNAL)
     public CheckVerdict(
             String name,
             Verdict verdict,
@@ -70,6 +77,7 @@ public record CheckVerdict(
     }
 
     /** Creates a verdict without a certificate. */
+    @API(status = INTERNAL)
     public CheckVerdict(
             String name,
             Verdict verdict,

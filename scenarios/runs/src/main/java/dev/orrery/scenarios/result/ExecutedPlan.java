@@ -1,6 +1,9 @@
 package dev.orrery.scenarios.result;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param heldBack descriptions of faults that were due but skipped, with the reasons
  * @param warnings the faults of the scenario that never fired or had no effect
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record ExecutedPlan(
         List<Step> steps, String yaml, List<String> neverFired, List<String> heldBack, List<FaultWarning> warnings) {
 
@@ -56,6 +60,7 @@ public record ExecutedPlan(
      * @param direction {@code to} or {@code from} if it is a partition that cuts the links of these nodes in one direction only; else null
      * @param what a description of its effect
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Step(
             String id,
             long at,

@@ -1,5 +1,9 @@
 package dev.orrery.scenarios.result;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
+import org.apiguardian.api.API;
+
 /**
  * A warning about a fault of the scenario that never fired or had no effect, so that the run did not test it.
  *
@@ -8,6 +12,7 @@ package dev.orrery.scenarios.result;
  * @param fired whether the fault fired at least once
  * @param reason the cause, as a clause
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record FaultWarning(String key, String fault, boolean fired, String reason) {
 
     /** Returns the warning in one line, without a full stop. */

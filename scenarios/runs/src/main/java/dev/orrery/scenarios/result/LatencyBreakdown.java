@@ -1,10 +1,13 @@
 package dev.orrery.scenarios.result;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import dev.orrery.sim.latency.LatencyPart;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param queuedBehind if the client queue is the largest part, what kept the clients busy: the label of a part of their earlier requests,
  *     or {@value #FAILURES}; otherwise, or if that is unknown, null
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record LatencyBreakdown(
         String statistic,
         int operations,

@@ -1,5 +1,7 @@
 package dev.orrery.scenarios.result;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import java.util.ArrayList;
@@ -7,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * The latencies of completed operations in nanoseconds, measured from the intended start. The figures are exact: a
@@ -16,6 +19,7 @@ import java.util.TreeMap;
  * @param count the number of completed operations, at least 1
  * @param mean the mean, rounded down
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record LatencyFigures(String f, long count, long p50, long p90, long p99, long p999, long max, long mean) {
 
     /** The name for all operations together. */

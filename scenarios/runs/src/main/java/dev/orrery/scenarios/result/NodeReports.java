@@ -1,6 +1,9 @@
 package dev.orrery.scenarios.result;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * The roles and states that nodes reported, in the order of time.
@@ -8,6 +11,7 @@ import java.util.List;
  * @param roles the changes of roles
  * @param states the changes of reported numbers
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record NodeReports(List<RoleChange> roles, List<StateChange> states) {
 
     /** No reports, also for runs that do not record them. */
@@ -20,8 +24,10 @@ public record NodeReports(List<RoleChange> roles, List<StateChange> states) {
     }
 
     /** A new role of a node, and the virtual time in nanoseconds from which it holds. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record RoleChange(long at, String node, String role) {}
 
     /** A new value of a reported number, and the virtual time in nanoseconds from which it holds. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record StateChange(long at, String node, String name, long value) {}
 }

@@ -1,8 +1,12 @@
 package dev.orrery.scenarios.result;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.scenarios.result.RunResult.Threshold;
 import java.util.ArrayList;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * The outcome of a run: the verdict of all checks, compared with the expectation.
@@ -13,7 +17,11 @@ import java.util.List;
  * @param reason the reason why the run did not end as expected; empty if it did
  * @param interrupted whether the run was interrupted
  */
+@API(status = STABLE, since = "0.3.0")
 public record RunOutcome(Verdict verdict, String expect, boolean expected, String reason, boolean interrupted) {
+    /** Creates a result. Later versions may add components. */
+    @API(status = INTERNAL)
+    public RunOutcome {}
 
     /** The expectation of scenarios without a known bug. */
     public static final String PASS = "pass";

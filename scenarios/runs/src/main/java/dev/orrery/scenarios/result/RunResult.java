@@ -1,5 +1,9 @@
 package dev.orrery.scenarios.result;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.exhibit.LoadBalance;
 import dev.orrery.sim.exhibit.LockUsage;
@@ -9,6 +13,7 @@ import dev.orrery.sim.schedule.Schedule;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * @param breakdown the parts of the median, the 99th percentile and the mean latency; empty if they were not recorded
  * @param lock the leaders of a leader election or the runs of a scheduled job; null for other workloads
  */
+@API(status = STABLE, since = "0.2.0")
 public record RunResult(
         Source source,
         Scheduler scheduler,
@@ -72,6 +78,7 @@ public record RunResult(
     public static final String AT_ONCE = " called themselves ";
 
     /** Copies the lists. */
+    @API(status = INTERNAL)
     public RunResult {
         checks = List.copyOf(checks);
         latency = List.copyOf(latency);
@@ -87,6 +94,7 @@ public record RunResult(
     }
 
     /** Creates a result without a load balance and without a latency breakdown. */
+    @API(status = INTERNAL)
     public RunResult(
             Source source,
             Scheduler scheduler,
@@ -156,6 +164,7 @@ public record RunResult(
      * @param seed the seed
      * @param keepGoing whether the run continued after violations
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Source(
             String version,
             String scenario,
@@ -180,6 +189,7 @@ public record RunResult(
      *
      * @param chains the number of chains of events that cause one another, if the schedule counts them; otherwise 0
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Scheduler(Schedule schedule, long chains) {}
 
     /**
@@ -190,7 +200,12 @@ public record RunResult(
      * @param virtualNanos the virtual time that passed, in nanoseconds
      * @param wallNanos the time that the run took on this machine, in nanoseconds
      */
-    public record Extent(long digest, long events, long virtualNanos, long wallNanos) {}
+    @API(status = STABLE, since = "0.3.0")
+    public record Extent(long digest, long events, long virtualNanos, long wallNanos) {
+        /** Creates a result. Later versions may add components. */
+        @API(status = INTERNAL)
+        public Extent {}
+    }
 
     /**
      * The system under test.
@@ -200,6 +215,7 @@ public record RunResult(
      * @param clients the names of the clients
      * @param options the chosen options by name, as written in the scenario
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record SystemFacts(String name, List<String> nodes, List<String> clients, Map<String, String> options) {
         /** Copies the collections; the map keeps its order. */
         public SystemFacts {
@@ -215,6 +231,7 @@ public record RunResult(
      * @param name the name of the event, as processes report it
      * @param seen the number of times that it occurred
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Goal(String name, long seen) {}
 
     /**
@@ -226,6 +243,7 @@ public record RunResult(
      * @param verdict whether the limit was met; inconclusive if there was nothing to measure
      * @param notExercised why the limit was met only because the run had nothing that could exceed it; otherwise null
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Threshold(
             String name,
             String limit,
@@ -239,11 +257,13 @@ public record RunResult(
     }
 
     /** The number of messages of one type that were sent, delivered, lost and duplicated. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record MessageCounts(String type, long sent, long delivered, long lost, long duplicated) {}
 
     /**
      * The versions of the program, of the formats of results and traces, of Java, and the name of the operating system.
      */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Versions(String orrery, int result, int trace, String java, String os) {
         /** Returns the versions in use. */
         public static Versions current(String orrery) {

@@ -1,9 +1,13 @@
 package dev.orrery.scenarios.result;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.check.CheckResult;
 import java.util.Locale;
+import org.apiguardian.api.API;
 
 /** The verdict of a check, or of a run as a whole. */
+@API(status = STABLE, since = "0.3.0")
 public enum Verdict {
     /** No violation was found. */
     PASS,

@@ -1,8 +1,11 @@
 package dev.orrery.scenarios.result;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToLongFunction;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param latency the latencies of their completed operations; null if none completed
  * @param outages the periods without a successful operation in this zone that its users would notice
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public record ZoneFigures(
         String zone,
         int clients,

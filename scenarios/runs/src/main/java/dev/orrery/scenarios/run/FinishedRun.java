@@ -1,5 +1,7 @@
 package dev.orrery.scenarios.run;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.result.CapacityFigures;
 import dev.orrery.scenarios.result.RunResult;
@@ -22,9 +24,11 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** A finished run: its result, and the data that is too large for a result. */
+@API(status = STABLE, since = "0.2.0")
 public final class FinishedRun {
     private final RunResult result;
     private final Simulation simulation;

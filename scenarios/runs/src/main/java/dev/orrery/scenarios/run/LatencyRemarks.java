@@ -93,7 +93,7 @@ final class LatencyRemarks {
         if (open.clients() <= 2 * usual / rate.gap()) {
             sentences.add(Counted.of(open.clients(), "client") + " cannot send "
                     + String.format(Locale.ROOT, "%,d/s", SECOND / rate.gap()) + ": latency includes client-side"
-                            + " queueing");
+                    + " queueing");
         }
     }
 

@@ -97,8 +97,8 @@ final class ReportKeeper implements Observer {
     List<String> notices() {
         List<String> notices = new ArrayList<>();
         if (rolesLeftOut > 0) {
-            notices.add(
-                    "the last " + rolesLeftOut + " role changes are omitted: a result stores at most " + MAX_ROLE_CHANGES);
+            notices.add("the last " + rolesLeftOut + " role changes are omitted: a result stores at most "
+                    + MAX_ROLE_CHANGES);
         }
         if (seriesLeftOut) {
             notices.add("some node states are omitted: a result stores at most " + MAX_SERIES + " state series");

@@ -1,5 +1,7 @@
 package dev.orrery.scenarios.run;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.InputNotes;
 import dev.orrery.scenarios.language.Overrides;
@@ -10,6 +12,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * A scenario and its text, which is part of a trace, so that a trace is enough to reproduce the run.
@@ -18,6 +21,7 @@ import java.util.List;
  * @param text the text of the whole file
  * @param sha256 the hash of the text in UTF-8, in lower-case hexadecimal digits
  */
+@API(status = INTERNAL)
 public record Subject(Scenario scenario, String text, String sha256) {
 
     /** Creates a subject with the hash of its text. */

@@ -18,8 +18,8 @@ public record SeedRange(long first, long last) {
                     "the first seed, " + text(first) + ", must not be greater than the last one, " + text(last));
         }
         if (last - first + 1 <= 0) {
-            throw new IllegalArgumentException(text(first) + BETWEEN + text(last) + " contains too many seeds for a"
-                    + " sweep");
+            throw new IllegalArgumentException(
+                    text(first) + BETWEEN + text(last) + " contains too many seeds for a" + " sweep");
         }
     }
 

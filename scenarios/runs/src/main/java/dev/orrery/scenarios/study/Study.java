@@ -1,8 +1,11 @@
 package dev.orrery.scenarios.study;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * The result of a study.
@@ -11,6 +14,7 @@ import java.util.List;
  * @param tables the measured values
  * @param plots the charts
  */
+@API(status = STABLE, since = "0.1.0")
 public record Study(List<String> settings, List<Table> tables, List<Plot> plots) {
     /**
      * Keeps copies of the lists.

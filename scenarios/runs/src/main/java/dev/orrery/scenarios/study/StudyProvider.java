@@ -1,16 +1,20 @@
 package dev.orrery.scenarios.study;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a study. A file selects the provider by its name with the key {@code study:}. Providers are found by {@link
  * java.util.ServiceLoader} and are stateless.
  */
+@API(status = STABLE, since = "0.1.0")
 public interface StudyProvider {
 
     /** Returns the name, in lower case with hyphens. */
@@ -49,6 +53,7 @@ public interface StudyProvider {
     Study run(Options options, Seed seed, Progress progress);
 
     /** Receives the progress of a study in steps, which take about the same time. Reports may come from any thread. */
+    @API(status = STABLE, since = "0.1.0")
     interface Progress extends dev.orrery.sim.Progress {
         /** Ignores all reports, and never cancels the study. */
         Progress UNHEARD = (done, all) -> {};

@@ -143,7 +143,8 @@ final class YamlReaderTest {
 
     @Test
     void tabForIndentationGivesOneError() throws IOException {
-        assertEquals(List.of("S005 2:1+1 tabs are not allowed in indentation: use spaces"), errors("a:\n\tb: 2\n\tc: 2\n"));
+        assertEquals(
+                List.of("S005 2:1+1 tabs are not allowed in indentation: use spaces"), errors("a:\n\tb: 2\n\tc: 2\n"));
     }
 
     @Test
@@ -190,8 +191,9 @@ final class YamlReaderTest {
     @Test
     void syntaxErrorsHaveThePositionOfTheProblem() throws IOException {
         assertEquals(
-                List.of("S006 2:2+1 this indentation does not match any line above: indent 'b' by 0 spaces, like the key on"
-                        + " line 1"),
+                List.of(
+                        "S006 2:2+1 this indentation does not match any line above: indent 'b' by 0 spaces, like the key on"
+                                + " line 1"),
                 errors("a: 1\n b: 2\n"));
         assertEquals(
                 List.of("S006 3:1+1 expected ',' or ']', but got <stream end>,"

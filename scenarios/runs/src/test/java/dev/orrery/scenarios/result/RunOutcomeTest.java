@@ -48,7 +48,8 @@ final class RunOutcomeTest {
     @Test
     void missedThresholdIsAFailure() {
         RunOutcome outcome = RunOutcome.of(List.of(pass("a")), List.of(KEPT, MISSED), SOME, "pass", false);
-        assertEquals(new RunOutcome(Verdict.FAIL, "pass", false, "op-latency.p99 missed its threshold", false), outcome);
+        assertEquals(
+                new RunOutcome(Verdict.FAIL, "pass", false, "op-latency.p99 missed its threshold", false), outcome);
         assertTrue(RunOutcome.of(List.of(pass("a")), List.of(KEPT), SOME, "pass", false)
                 .expected());
     }

@@ -1,11 +1,11 @@
 package dev.orrery.scenarios.run;
 
+import com.example.notebook.NotebookSystem;
 import dev.orrery.scenarios.ClockSpec;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.WorkloadSpec;
-import com.example.notebook.NotebookSystem;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.disk.DiskConfig;

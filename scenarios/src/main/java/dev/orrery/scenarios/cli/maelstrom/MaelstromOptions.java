@@ -71,9 +71,8 @@ public final class MaelstromOptions {
             names = {"-w", "--workload"},
             paramLabel = "NAME",
             defaultValue = "lin-kv",
-            description =
-                    "One of echo, unique-ids, broadcast, g-set, g-counter, pn-counter, kafka, lin-kv,"
-                            + " txn-list-append, txn-rw-register. Default: ${DEFAULT-VALUE}.")
+            description = "One of echo, unique-ids, broadcast, g-set, g-counter, pn-counter, kafka, lin-kv,"
+                    + " txn-list-append, txn-rw-register. Default: ${DEFAULT-VALUE}.")
     private String workload = "";
 
     @Option(names = "--bin", paramLabel = "FILE", required = true, description = "The program that each server runs.")
@@ -124,8 +123,7 @@ public final class MaelstromOptions {
             names = "--latency-dist",
             paramLabel = "NAME",
             defaultValue = "constant",
-            description =
-                    "The latency distribution: constant, uniform or exponential. Default: ${DEFAULT-VALUE}.")
+            description = "The latency distribution: constant, uniform or exponential. Default: ${DEFAULT-VALUE}.")
     Latencies latencies = Latencies.CONSTANT;
 
     @Option(
@@ -146,9 +144,8 @@ public final class MaelstromOptions {
             names = "--topology",
             paramLabel = "NAME",
             defaultValue = "grid",
-            description =
-                    "The topology that servers receive in the broadcast workload: grid, line, tree, tree2, tree3,"
-                            + " tree4 or total. Default: ${DEFAULT-VALUE}.")
+            description = "The topology that servers receive in the broadcast workload: grid, line, tree, tree2, tree3,"
+                    + " tree4 or total. Default: ${DEFAULT-VALUE}.")
     String topology = "grid";
 
     @Option(
@@ -182,33 +179,29 @@ public final class MaelstromOptions {
             names = "--max-writes-per-key",
             paramLabel = "N",
             defaultValue = "16",
-            description =
-                    "The number of appends after which txn-list-append switches to a new key. Default:"
-                            + " ${DEFAULT-VALUE}.")
+            description = "The number of appends after which txn-list-append switches to a new key. Default:"
+                    + " ${DEFAULT-VALUE}.")
     int maxWrites = 16;
 
     @SuppressWarnings("UnusedVariable") // A line for Maelstrom must work.
     @Option(
             names = {"--log-stderr", "--log-net-send", "--log-net-recv"},
-            description =
-                    "Accepted for compatibility with Maelstrom. The HTML report always shows all messages and the"
-                            + " servers' standard error.")
+            description = "Accepted for compatibility with Maelstrom. The HTML report always shows all messages and the"
+                    + " servers' standard error.")
     private boolean[] logs = {};
 
     @Option(
             names = "--threshold",
             paramLabel = "LIMIT",
-            description =
-                    "A limit on a metric, such as 'messages/op < 30' or 'stable-latency.p50 < 400ms'. Can be"
-                            + " repeated.")
+            description = "A limit on a metric, such as 'messages/op < 30' or 'stable-latency.p50 < 400ms'. Can be"
+                    + " repeated.")
     private List<String> thresholds = List.of();
 
     @Option(
             names = "--readable",
             paramLabel = "DIR",
-            description =
-                    "A directory or file that a script may read, in addition to its own directory and installed"
-                            + " software. Can be repeated.")
+            description = "A directory or file that a script may read, in addition to its own directory and installed"
+                    + " software. Can be repeated.")
     List<Path> readable = List.of();
 
     MaelstromWorkload workload() {
@@ -247,8 +240,7 @@ public final class MaelstromOptions {
             }
         }
         if (arguments().stream().anyMatch(argument -> argument.isEmpty() || argument.contains(" "))) {
-            throw wrong(
-                    "a program argument must not be empty or contain a space; pass each argument separately");
+            throw wrong("a program argument must not be empty or contain a space; pass each argument separately");
         }
         if (!Files.isRegularFile(program)) {
             throw wrong("--bin specifies " + program + ", which "

@@ -38,9 +38,8 @@ public final class HistoryArgument {
     @Parameters(
             paramLabel = "HISTORY",
             arity = "1..*",
-            description =
-                    "A file, a run directory, a Maelstrom store, or - for standard input. Several files, one per"
-                            + " client, are merged by timestamp.")
+            description = "A file, a run directory, a Maelstrom store, or - for standard input. Several files, one per"
+                    + " client, are merged by timestamp.")
     private List<String> words = List.of();
 
     @Option(
@@ -116,7 +115,8 @@ public final class HistoryArgument {
                             text.text(),
                             1,
                             1,
-                            "unrecognized format; the supported formats are " + String.join(", ", HistoryFormat.names())));
+                            "unrecognized format; the supported formats are "
+                                    + String.join(", ", HistoryFormat.names())));
         } catch (UnreadableHistoryException wrong) {
             HistoryText.File file = text.files().get(wrong.file());
             throw new UnreadableFileException(

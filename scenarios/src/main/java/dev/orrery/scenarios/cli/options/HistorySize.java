@@ -56,7 +56,8 @@ public record HistorySize(long operations, long neededBytes) {
         String what = operations == 0
                 ? "this history needs"
                 : "roughly " + Numbers.count(rounded(operations)) + " operations need";
-        return what + " about " + gigabytes(least) + " of memory, but the JVM heap is limited to " + gigabytes(heapBytes)
+        return what + " about " + gigabytes(least) + " of memory, but the JVM heap is limited to "
+                + gigabytes(heapBytes)
                 + "; increase it, for example with JAVA_TOOL_OPTIONS=-Xmx" + (long) Math.ceil(least / GIGA)
                 + "g, or check only some of the keys";
     }

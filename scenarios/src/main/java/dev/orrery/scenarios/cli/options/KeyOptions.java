@@ -27,9 +27,8 @@ public final class KeyOptions {
     @Option(
             names = {"-k", "--keys"},
             paramLabel = "FILE",
-            description =
-                    "The key file: a list, a CSV or TSV table, or an access log, optionally gzipped. Use - for"
-                            + " standard input.")
+            description = "The key file: a list, a CSV or TSV table, or an access log, optionally gzipped. Use - for"
+                    + " standard input.")
     private @Nullable String file;
 
     @Option(
@@ -44,13 +43,11 @@ public final class KeyOptions {
             names = {"-r", "--replicas"},
             paramLabel = "R",
             defaultValue = "1",
-            description = "The number of nodes per key. The preferred node is listed first. Default:"
-                    + " ${DEFAULT-VALUE}.")
+            description =
+                    "The number of nodes per key. The preferred node is listed first. Default:" + " ${DEFAULT-VALUE}.")
     private int replicas = 1;
 
-    @Option(
-            names = "--across-zones",
-            description = "Place a key's replicas in different zones where possible.")
+    @Option(names = "--across-zones", description = "Place a key's replicas in different zones where possible.")
     private boolean acrossZones;
 
     /** Returns whether a key file was specified. */

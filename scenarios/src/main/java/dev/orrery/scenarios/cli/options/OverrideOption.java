@@ -19,18 +19,16 @@ public final class OverrideOption {
     @Option(
             names = Overrides.OPTION,
             paramLabel = "KEY=VALUE",
-            description =
-                    "Override a scenario value, such as system.nodes=3 or faults.0.for=2s. The value is YAML, and"
-                            + " null removes the key. Can be repeated.")
+            description = "Override a scenario value, such as system.nodes=3 or faults.0.for=2s. The value is YAML, and"
+                    + " null removes the key. Can be repeated.")
     private List<String> arguments = List.of();
 
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description =
-                    "Read the product and its options from its configuration file, such as etcd.conf.yml,"
-                            + " consul.hcl, cassandra.yaml, sentinel.conf or patroni.yml, or from its start command."
-                            + " Settings that are not simulated are listed. Can be repeated.")
+            description = "Read the product and its options from its configuration file, such as etcd.conf.yml,"
+                    + " consul.hcl, cassandra.yaml, sentinel.conf or patroni.yml, or from its start command."
+                    + " Settings that are not simulated are listed. Can be repeated.")
     private List<Path> configurations = List.of();
 
     /**

@@ -21,9 +21,8 @@ public final class PlacementOptions {
     @Option(
             names = {"-a", "--algorithm"},
             paramLabel = "NAME",
-            description =
-                    "The hashing algorithm (see `orrery list algorithms`). Default: the algorithm of the load"
-                            + " balancer in the node file, or else ring.")
+            description = "The hashing algorithm (see `orrery list algorithms`). Default: the algorithm of the load"
+                    + " balancer in the node file, or else ring.")
     private @Nullable String algorithm;
 
     @Option(
@@ -51,19 +50,17 @@ public final class PlacementOptions {
     @Option(
             names = "--method",
             paramLabel = "NAME",
-            description =
-                    "The load balancer's method. nginx: consistent, plain or ip_hash. haproxy: consistent or"
-                            + " map-based. twemproxy: ketama or modula. envoy: ring-hash or maglev. Default: the"
-                            + " method in the node file, or else the first one listed here.")
+            description = "The load balancer's method. nginx: consistent, plain or ip_hash. haproxy: consistent or"
+                    + " map-based. twemproxy: ketama or modula. envoy: ring-hash or maglev. Default: the"
+                    + " method in the node file, or else the first one listed here.")
     private @Nullable String method;
 
     @Option(
             names = "--hash",
             paramLabel = "NAME",
-            description =
-                    "The hash function for keys: xxh64 (the default), murmur3, murmur2, md5, crc32, fnv1_32,"
-                            + " fnv1a_32, fnv1_64, fnv1a_64, sdbm or djb2. haproxy and twemproxy accept the names"
-                            + " from their own configuration, such as djb2+avalanche or crc32a.")
+            description = "The hash function for keys: xxh64 (the default), murmur3, murmur2, md5, crc32, fnv1_32,"
+                    + " fnv1a_32, fnv1_64, fnv1a_64, sdbm or djb2. haproxy and twemproxy accept the names"
+                    + " from their own configuration, such as djb2+avalanche or crc32a.")
     private @Nullable String hash;
 
     @Option(names = "--hash-tag", paramLabel = "CHARS", description = "The hash_tag of twemproxy, such as '{}'.")
@@ -72,16 +69,15 @@ public final class PlacementOptions {
     @Option(
             names = "--order",
             paramLabel = "ORDER",
-            description = "The order in which jump, jumpback and modulo number the nodes: name (the default) or"
-                    + " given.")
+            description =
+                    "The order in which jump, jumpback and modulo number the nodes: name (the default) or" + " given.")
     private @Nullable String order;
 
     @Option(
             names = "--size",
             paramLabel = "N",
-            description =
-                    "The algorithm's size parameter, such as the number of virtual nodes or the table size (see"
-                            + " `orrery list algorithms`).")
+            description = "The algorithm's size parameter, such as the number of virtual nodes or the table size (see"
+                    + " `orrery list algorithms`).")
     private @Nullable Integer size;
 
     @Option(
@@ -137,9 +133,8 @@ public final class PlacementOptions {
      */
     public void checkText(String word) {
         if (word.indexOf('\uFFFD') >= 0) {
-            throw wrong(
-                    "'" + word + "' contains bytes that are not valid in this locale: write it to a file (--keys"
-                            + " FILE, --nodes @FILE), or set LC_ALL=C.UTF-8");
+            throw wrong("'" + word + "' contains bytes that are not valid in this locale: write it to a file (--keys"
+                    + " FILE, --nodes @FILE), or set LC_ALL=C.UTF-8");
         }
     }
 

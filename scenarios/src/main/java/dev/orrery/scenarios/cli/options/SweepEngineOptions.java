@@ -33,8 +33,7 @@ public final class SweepEngineOptions {
             names = "--task-seeds",
             paramLabel = "N",
             defaultValue = "10000",
-            description =
-                    "The number of seeds per Spark task. Default: ${DEFAULT-VALUE}. Use fewer for long runs.")
+            description = "The number of seeds per Spark task. Default: ${DEFAULT-VALUE}. Use fewer for long runs.")
     private long seedsPerTask = 10_000;
 
     /** Returns whether the sweep runs on the threads of this machine. */

@@ -22,10 +22,9 @@ public final class VariantOptions {
     @Option(
             names = Overrides.OPTION,
             paramLabel = "KEY=VALUE[,VALUE]",
-            description =
-                    "Override a scenario value, such as system.nodes=3. Each value creates a variant, and several"
-                            + " --set options create every combination. Put a value that contains a comma in quotes"
-                            + " or brackets. null removes the key.")
+            description = "Override a scenario value, such as system.nodes=3. Each value creates a variant, and several"
+                    + " --set options create every combination. Put a value that contains a comma in quotes"
+                    + " or brackets. null removes the key.")
     private List<String> arguments = List.of();
 
     @Option(

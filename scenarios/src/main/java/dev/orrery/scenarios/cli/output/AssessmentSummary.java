@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param reproduction returns the command that shows a broken promise
  */
 public record AssessmentSummary(Assessment assessment, Function<Breach, String> reproduction, StatusSymbols symbols) {
-    private static final List<String> FINDINGS = List.of("failure mode", "mean outage", "worst outage", "p99", "errors");
+    private static final List<String> FINDINGS =
+            List.of("failure mode", "mean outage", "worst outage", "p99", "errors");
     private static final List<String> HELPS = List.of("failure mode", "mitigation", "mean outage", "p99");
     private static final String PROMISES = "guarantees";
     private static final double NANOS_PER_SECOND = 1e9;
@@ -170,8 +171,8 @@ public record AssessmentSummary(Assessment assessment, Function<Breach, String> 
                             String.join(". ", breach.reasons()),
                             reproduction.apply(breach)))
                     .toList();
-            tables.add(
-                    new Table("broken", "Violated guarantees", List.of("failure mode", "seeds", "example", "reproduce"), rows));
+            tables.add(new Table(
+                    "broken", "Violated guarantees", List.of("failure mode", "seeds", "example", "reproduce"), rows));
         }
         String words = words(verdict);
         String answer = words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1) + ". ";

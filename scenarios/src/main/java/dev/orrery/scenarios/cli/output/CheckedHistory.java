@@ -71,7 +71,8 @@ public record CheckedHistory(
                     "read", ControlCharacters.escape(history.reading().text())));
         }
         usual.ifPresent(level -> lines.add(TextLayout.field(
-                "level", level.name() + ", because " + level.reason() + "; use --level linearizable for a stricter"
+                "level",
+                level.name() + ", because " + level.reason() + "; use --level linearizable for a stricter"
                         + " check")));
         for (CheckResult result : results) {
             switch (result.outcome()) {

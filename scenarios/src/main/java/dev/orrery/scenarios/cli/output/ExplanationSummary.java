@@ -139,7 +139,10 @@ public final class ExplanationSummary {
         }
 
         private void addSlow(SlowOperations slow) {
-            addHeading(explanation.signature().check().equals(Refusals.NAME) ? "Rejected operations" : "Waiting operations");
+            addHeading(
+                    explanation.signature().check().equals(Refusals.NAME)
+                            ? "Rejected operations"
+                            : "Waiting operations");
             for (Waiting waiting : slow.operations()) {
                 Operation operation = waiting.operation();
                 String key = operation.key() == null ? "" : " on key " + operation.key();

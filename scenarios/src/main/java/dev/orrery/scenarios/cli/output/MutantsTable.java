@@ -157,8 +157,7 @@ public final class MutantsTable {
             output.print(CoverageSummary.lines("the campaign for " + family, holes));
             long chosen = names(all) - names(holes);
             if (chosen > 0) {
-                output.print(
-                        List.of("Intentional gaps: " + Numbers.count(chosen, "case") + " (--verbose lists them)"));
+                output.print(List.of("Intentional gaps: " + Numbers.count(chosen, "case") + " (--verbose lists them)"));
             }
         }
     }

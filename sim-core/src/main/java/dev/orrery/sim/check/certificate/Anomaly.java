@@ -1,11 +1,18 @@
 package dev.orrery.sim.check.certificate;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /** The kinds of violations that an {@link Explanation} can name. */
+@API(status = STABLE, since = "0.1.0")
 public enum Anomaly {
     STALE_READ("stale-read", "A read returned a value that had been overwritten before the read started."),
     FRACTURED_READ("fractured-read", "A transaction read some of another transaction's writes, but not all of them."),
     LOST_VALUE("lost-value", "A value was written and never removed, but it is missing."),
-    GARBAGE_VALUE("garbage-value", "A response contains a value that no operation wrote, or that only a failed operation wrote."),
+    GARBAGE_VALUE(
+            "garbage-value",
+            "A response contains a value that no operation wrote, or that only a failed operation wrote."),
     FUTURE_READ("future-read", "A response contains a value that was not written until later."),
     DUPLICATE_VALUE("duplicate-value", "A value was removed or returned more often than it was added."),
     OUT_OF_TURN(

@@ -1,8 +1,11 @@
 package dev.orrery.sim.check.certificate;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 
 /**
  * Proof that a history is not linearizable: a few operations that are illegal by themselves, and what is wrong with every
@@ -19,6 +22,7 @@ import java.util.regex.Pattern;
  * @param state the state that {@code prefix} leads to, in words
  * @param attempts the prefixes of an order that no operation can extend
  */
+@API(status = STABLE, since = "0.1.0")
 public record Explanation(
         Anomaly anomaly,
         String sentence,
@@ -92,6 +96,7 @@ public record Explanation(
      * @param state the last state, in words; the initial one if the prefix is empty
      * @param refusals the operations that real time allows next, each with the reason why it is illegal
      */
+    @API(status = STABLE, since = "0.1.0")
     public record Attempt(List<Integer> order, List<String> states, String state, List<Refusal> refusals) {
         /** Copies the lists. */
         public Attempt {
@@ -107,5 +112,6 @@ public record Explanation(
      * @param operation its index in the history
      * @param why the reason, as a predicate of the operation: {@code should have answered 3, not 2}
      */
+    @API(status = STABLE, since = "0.1.0")
     public record Refusal(int operation, String why) {}
 }

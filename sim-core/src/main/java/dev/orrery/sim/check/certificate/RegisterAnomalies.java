@@ -45,10 +45,9 @@ record RegisterAnomalies(Conflict conflict) {
             }
         }
         return latestChangeBefore(read)
-                .flatMap(later ->
-                        stale(answered + ", although " + OperationText.nameAndClient(later) + " had left "
-                                + left(later) + " before it started, and no operation can have changed it to "
-                                + value + " since"));
+                .flatMap(later -> stale(answered + ", although " + OperationText.nameAndClient(later) + " had left "
+                        + left(later) + " before it started, and no operation can have changed it to "
+                        + value + " since"));
     }
 
     /** The reason why the value that an operation found is newer than the one read now; empty if only the order of all tells it. */

@@ -122,8 +122,7 @@ final class ConvergingSet implements EventualProperty {
 
     @Override
     public String evidence(long count) {
-        return "final reads contain " + Counted.of(count, "acknowledged element")
-                + ", and nothing that was not added";
+        return "final reads contain " + Counted.of(count, "acknowledged element") + ", and nothing that was not added";
     }
 
     private static List<Object> inputs(List<Operation> adds) {

@@ -49,8 +49,8 @@ final class OrderedLogs implements EventualProperty {
                 case "assign", "subscribe" -> {}
                 default -> {
                     if (!IGNORED.contains(operation.f())) {
-                        throw new IllegalArgumentException("operation " + operation.index() + " is a "
-                                + operation.f() + ", which the log check does not support");
+                        throw new IllegalArgumentException("operation " + operation.index() + " is a " + operation.f()
+                                + ", which the log check does not support");
                     }
                 }
             }
@@ -171,7 +171,8 @@ final class OrderedLogs implements EventualProperty {
                     if (same.size() > sends.getOrDefault(message.value(), 0)) {
                         return broken(
                                 Anomaly.DUPLICATE_VALUE,
-                                OperationText.value(message.value()) + " appears at offsets " + same.get(0).offset()
+                                OperationText.value(message.value()) + " appears at offsets "
+                                        + same.get(0).offset()
                                         + " and " + message.offset() + " of log " + key + ", but was sent "
                                         + OperationText.times(same.size() - 1L),
                                 message,

@@ -72,9 +72,9 @@ final class QueueDelivery implements EventualProperty {
                 lost.stream().map(Operation::input).map(Object.class::cast).toList();
         Interval emptied = emptied(object);
         if (emptied == null) {
-            return new Finding.Undecided(
-                    OperationText.list(values) + " was never dequeued, but the queue was not drained after the last enqueue, so it"
-                            + " may still contain " + (values.size() == 1 ? "that" : "them"));
+            return new Finding.Undecided(OperationText.list(values)
+                    + " was never dequeued, but the queue was not drained after the last enqueue, so it"
+                    + " may still contain " + (values.size() == 1 ? "that" : "them"));
         }
         List<Operation> shown = new ArrayList<>();
         lost.stream().limit(MAX_SHOWN).forEach(shown::add);

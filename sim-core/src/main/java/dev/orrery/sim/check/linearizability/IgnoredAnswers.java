@@ -43,8 +43,7 @@ final class IgnoredAnswers {
                 state = next == null ? state : next;
             }
         }
-        return ignored.isEmpty() ? "" : "; the numbers returned by " + String.join(", ", ignored)
-                + " were not checked";
+        return ignored.isEmpty() ? "" : "; the numbers returned by " + String.join(", ", ignored) + " were not checked";
     }
 
     private static @Nullable Object otherNumber(@Nullable Object answer) {

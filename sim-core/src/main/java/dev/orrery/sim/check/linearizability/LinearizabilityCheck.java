@@ -1,5 +1,7 @@
 package dev.orrery.sim.check.linearizability;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.check.CheckResult;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.HistoryCheck;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * model, and of memory. A search that exceeds it is inconclusive. The searches take turns with growing shares of the budget, so
  * that a hard object does not hide a violation of another one. No clock is read, so the verdict is the same on every machine.
  */
+@API(status = STABLE, since = "0.1.0")
 public final class LinearizabilityCheck implements HistoryCheck {
     /** The default memory budget, in bytes. */
     public static final long DEFAULT_MEMORY = SearchBudget.DEFAULT_BYTES;

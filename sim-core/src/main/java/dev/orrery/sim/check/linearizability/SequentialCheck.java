@@ -254,7 +254,10 @@ public final class SequentialCheck implements HistoryCheck {
                         .append(OperationText.nameAndClient(operation))
                         .append(" returned ")
                         .append(OperationText.value(operation.output()))
-                        .append(operation.key() == null ? ", where the value is " : ", where key " + operation.key() + " is ")
+                        .append(
+                                operation.key() == null
+                                        ? ", where the value is "
+                                        : ", where key " + operation.key() + " is ")
                         .append(model.describe(state(farthest, Objects.requireNonNull(operation))));
             }
             return text.toString();

@@ -1,6 +1,9 @@
 package dev.orrery.sim.check.model;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.history.Operation;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * {@code incrementAndGet}, or in all operations the one before it, as of {@code getAndIncrement}: see {@link #otherConvention}. After
  * an argument the answer is ignored, since recorded histories repeat the argument there.
  */
+@API(status = STABLE, since = "0.2.0")
 public final class CounterModel implements BundledModel<Long> {
     private final boolean answersCountBefore;
 

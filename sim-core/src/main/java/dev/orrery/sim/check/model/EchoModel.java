@@ -1,14 +1,18 @@
 package dev.orrery.sim.check.model;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.history.Keyword;
 import dev.orrery.sim.history.Operation;
 import java.util.Map;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A server without a state: {@code echo} of a message is answered with the same message, or with a map that has it under {@code echo}, as
  * in Maelstrom.
  */
+@API(status = STABLE, since = "0.2.0")
 public final class EchoModel implements BundledModel<String> {
     private static final String ECHO = "echo";
 

@@ -1,7 +1,10 @@
 package dev.orrery.sim.check.model;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.history.Operation;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <S> the type of its states
  */
+@API(status = STABLE, since = "0.1.0")
 public interface Model<S> {
 
     /** The state before any operation. */

@@ -1,5 +1,7 @@
 package dev.orrery.sim.check.model;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.check.model.LockModels.CountingSemaphoreModel;
 import dev.orrery.sim.check.model.LockModels.LockModel;
 import dev.orrery.sim.check.model.LockModels.MutexModel;
@@ -12,8 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /** All models by name: the built-in ones, and those that a {@link ModelProvider} adds or replaces. */
+@API(status = STABLE, since = "0.1.0")
 public final class Models {
 
     private record Entry(String name, String description, Model<?> model) implements ModelProvider {}
@@ -33,7 +37,10 @@ public final class Models {
         add("counter", "A number: add, increment or incr, decrement or decr, read or get.", new CounterModel());
         add("set", "A set: add or broadcast, remove, contains, read (whole set).", new SetModel());
         add("queue", "A FIFO queue: enqueue, dequeue, peek, drain.", new QueueModel());
-        add("deque", "A double-ended queue: push-front, push-back, pop-front, pop-back, peek-front, peek-back.", new DequeModel());
+        add(
+                "deque",
+                "A double-ended queue: push-front, push-back, pop-front, pop-back, peek-front, peek-back.",
+                new DequeModel());
         add("stack", "A stack: push, pop, peek.", new StackModel());
         add("priority-queue", "A priority queue, smallest value first: insert, poll, peek.", new PriorityQueueModel());
         add("mutex", "A lock without an owner: acquire, release.", new MutexModel());
@@ -44,8 +51,14 @@ public final class Models {
                 "reentrant-fenced-mutex",
                 "A lock with fencing tokens that its owner can acquire twice: acquire, release.",
                 LockModel.reentrantFenced());
-        add("semaphore", "A semaphore, with two permits by default: acquire or release a number of permits.", new SemaphoreModel(2));
-        add("counting-semaphore", "A semaphore without owners, initially with no permits: incr, decr.", new CountingSemaphoreModel());
+        add(
+                "semaphore",
+                "A semaphore, with two permits by default: acquire or release a number of permits.",
+                new SemaphoreModel(2));
+        add(
+                "counting-semaphore",
+                "A semaphore without owners, initially with no permits: incr, decr.",
+                new CountingSemaphoreModel());
         ServiceLoader.load(ModelProvider.class).forEach(provider -> byName.put(provider.name(), provider));
     }
 

@@ -70,8 +70,8 @@ public final class MultiRegisterModel implements BundledModel<Map<Object, Object
             same = requested.get(i).isSameRequest(answered.get(i));
         }
         if (!same) {
-            throw new IllegalArgumentException("operation " + operation.index() + ", a txn, has the steps "
-                    + requested + ", but the response has the steps " + answered);
+            throw new IllegalArgumentException("operation " + operation.index() + ", a txn, has the steps " + requested
+                    + ", but the response has the steps " + answered);
         }
         return answered;
     }

@@ -49,8 +49,8 @@ final class OperationReader {
 
     /** The exception for an operation that a model does not support. */
     static IllegalArgumentException unsupported(Operation operation, String object) {
-        return new IllegalArgumentException("operation " + operation.index() + " is '" + operation.f()
-                + "', which the " + object + " model does not support");
+        return new IllegalArgumentException("operation " + operation.index() + " is '" + operation.f() + "', which the "
+                + object + " model does not support");
     }
 
     /** Whether the operation acquires or else releases a lock; an {@link IllegalArgumentException} if neither. */

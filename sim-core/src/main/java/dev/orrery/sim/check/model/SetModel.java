@@ -1,8 +1,11 @@
 package dev.orrery.sim.check.model;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.history.Operation;
 import java.util.Collection;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * true or false, and {@code read}, answered with all elements in any order, or null for none. An add or a remove may be
  * answered with true if it changed the set and false if it did not; any other answer is ignored.
  */
+@API(status = STABLE, since = "0.2.0")
 public final class SetModel implements BundledModel<PersistentBag> {
 
     @Override

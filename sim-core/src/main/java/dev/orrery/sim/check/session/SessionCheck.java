@@ -1,5 +1,7 @@
 package dev.orrery.sim.check.session;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.check.CheckResult;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.HistoryCheck;
@@ -13,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.apiguardian.api.API;
 
 /**
  * Checks a session guarantee. A session is a process of the history; it ends with an operation of unknown outcome. The package
@@ -22,6 +25,7 @@ import java.util.Set;
  * one value was written to it twice, if nil was written, or if two reads of a list contradict each other. The result is then
  * inconclusive, unless another key shows a violation.
  */
+@API(status = STABLE, since = "0.1.0")
 public final class SessionCheck implements HistoryCheck {
     private final SessionGuarantee guarantee;
 
@@ -50,8 +54,8 @@ public final class SessionCheck implements HistoryCheck {
         int answered = history.count(Outcome.OK);
         if (answered == 0) {
             return CheckResult.inconclusive(
-                    name(), "none of the " + history.size()
-                            + " operations got a response, so there is nothing to check");
+                    name(),
+                    "none of the " + history.size() + " operations got a response, so there is nothing to check");
         }
         try {
             TransactionLog log = TransactionLog.of(history);

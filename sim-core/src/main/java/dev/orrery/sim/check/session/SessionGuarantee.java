@@ -1,14 +1,18 @@
 package dev.orrery.sim.check.session;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * The session guarantees of Terry et al. (Session guarantees for weakly consistent replicated data, PDIS 1994), and causal
  * consistency.
  */
+@API(status = STABLE, since = "0.1.0")
 public enum SessionGuarantee {
     /** Reads see the last write of the session, or a newer one. */
     READ_YOUR_WRITES(
@@ -16,10 +20,12 @@ public enum SessionGuarantee {
     /** Reads never return an older version than before. */
     MONOTONIC_READS("monotonic-reads", "A client that reads a key twice never sees an older version the second time."),
     /** Writes take effect in the order in which the session wrote. */
-    MONOTONIC_WRITES("monotonic-writes", "A client's writes to a key take effect in the order in which it issued them."),
+    MONOTONIC_WRITES(
+            "monotonic-writes", "A client's writes to a key take effect in the order in which it issued them."),
     /** Writes come after the versions that the session had read. */
     WRITES_FOLLOW_READS(
-            "writes-follow-reads", "A client's write to a key is ordered after the versions of that key that it has read."),
+            "writes-follow-reads",
+            "A client's write to a key is ordered after the versions of that key that it has read."),
     /** A client that sees an effect also sees its causes. */
     CAUSAL(
             "causal",

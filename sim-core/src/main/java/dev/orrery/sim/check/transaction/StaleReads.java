@@ -45,8 +45,7 @@ final class StaleReads implements HistoryCheck {
         try {
             log = TransactionLog.of(history);
         } catch (MalformedTransaction malformed) {
-            return CheckResult.inconclusive(
-                    NAME, "this is not a list or register history: " + malformed.getMessage());
+            return CheckResult.inconclusive(NAME, "this is not a list or register history: " + malformed.getMessage());
         }
         int reads = 0;
         boolean followsWrite = false;
@@ -93,8 +92,8 @@ final class StaleReads implements HistoryCheck {
         int writer = log.transactionOf(missed);
         return CheckResult.fail(
                 NAME,
-                log.name(reader) + " found a stale value, " + log.describeMicro(read) + ", although "
-                        + log.name(writer) + " had already committed " + log.describeMicro(missed),
+                log.name(reader) + " found a stale value, " + log.describeMicro(read) + ", although " + log.name(writer)
+                        + " had already committed " + log.describeMicro(missed),
                 List.of(reader, writer));
     }
 

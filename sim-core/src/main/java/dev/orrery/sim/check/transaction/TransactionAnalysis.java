@@ -1,5 +1,7 @@
 package dev.orrery.sim.check.transaction;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.check.transaction.dependency.SearchLimits;
 import dev.orrery.sim.check.transaction.inference.Finding;
 import dev.orrery.sim.check.transaction.inference.Findings;
@@ -11,6 +13,7 @@ import dev.orrery.sim.history.History;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /**
  * All anomalies of the transactions in a history, independent of the isolation level to be checked.
@@ -21,6 +24,7 @@ import java.util.stream.Collectors;
  * @param undecided the anomalies that the search could neither show nor exclude within its budget
  * @param strongest the strongest ordering that the history records
  */
+@API(status = STABLE, since = "0.1.0")
 public record TransactionAnalysis(
         List<Finding> findings,
         Map<Anomaly, Integer> counts,

@@ -1,5 +1,7 @@
 package dev.orrery.sim.check.transaction;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.check.CheckResult;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.HistoryCheck;
@@ -17,6 +19,7 @@ import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * refuted. The result is inconclusive if the history does not fit the model, is ambiguous because a value was written twice, or does
  * not record the order that the level requires, and no violation was found all the same.
  */
+@API(status = STABLE, since = "0.1.0")
 public final class TransactionCheck implements HistoryCheck {
     /** The reason why transactions that only write exercise no check. */
     static final String NO_READ = "no committed transaction read a value";
@@ -174,7 +178,8 @@ public final class TransactionCheck implements HistoryCheck {
         return (strongest.isEmpty() ? "" : "strongest levels not refuted: " + names(strongest))
                 + (undecided.isEmpty()
                         ? ""
-                        : (strongest.isEmpty() ? "" : "; ") + "undecided, so check them explicitly: " + names(undecided));
+                        : (strongest.isEmpty() ? "" : "; ") + "undecided, so check them explicitly: "
+                                + names(undecided));
     }
 
     private static String names(List<IsolationLevel> levels) {

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The workload {@code controllers}: plans that some clients make, others put into force, and all others use. */
 public final class Controllers implements WorkloadProvider {
-    private static final Option<Long> CONTROLLERS = Option.count(
-            "controllers", 2, 1, 1000, "Number of controllers, starting at c2. c1 creates the plans.");
+    private static final Option<Long> CONTROLLERS =
+            Option.count("controllers", 2, 1, 1000, "Number of controllers, starting at c2. c1 creates the plans.");
 
     private static final Option<Long> KEEP = Option.count(
             "keep",

@@ -30,9 +30,7 @@ public final class Watchers implements WorkloadProvider {
                     + " WithRequireLeader. Otherwise that server keeps reporting that nothing has changed.");
 
     private static final Option<Long> TOLD_WITHIN = Option.duration(
-            "told-within",
-            "2s",
-            "Maximum time until each client is notified of a change, for the told-in-time check.");
+            "told-within", "2s", "Maximum time until each client is notified of a change, for the told-in-time check.");
 
     @Override
     public String name() {

@@ -21,11 +21,7 @@ abstract class RandomTransactions extends TransactionWorkload {
     static final Option<Long> READS =
             Option.count("reads", 50, 0, 100, "Percentage of a transaction's steps that are reads.");
     private static final Option<Long> RANGES = Option.count(
-            "ranges",
-            0,
-            0,
-            100,
-            "Percentage of reads that are range reads (rp), which can encounter phantoms.");
+            "ranges", 0, 0, 100, "Percentage of reads that are range reads (rp), which can encounter phantoms.");
     private static final Option<DurationRange> PAUSE = Option.delay(
             "pause",
             "0s",

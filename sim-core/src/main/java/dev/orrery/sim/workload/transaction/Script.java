@@ -21,8 +21,9 @@ public final class Script extends TransactionWorkload {
             ScriptLines::parse);
 
     private static final Option<Long> START = Option.duration(
-            "start", "500ms", "Time of the first step. If the system elects a leader, choose a time after the first"
-                    + " election.");
+            "start",
+            "500ms",
+            "Time of the first step. If the system elects a leader, choose a time after the first" + " election.");
 
     private static final Option<Long> EVERY =
             Option.duration("every", "20ms", "Time between steps. It should be longer than a step takes.");

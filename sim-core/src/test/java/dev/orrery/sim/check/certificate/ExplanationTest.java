@@ -142,8 +142,7 @@ final class ExplanationTest {
         ok(1, "read", null, 1);
         ok(1, "read", null, null);
 
-        assertEquals(
-                "  #0  client 0  cas nothing to 1: no response  from 0s on", lines(check("cas-register"), 1, 2));
+        assertEquals("  #0  client 0  cas nothing to 1: no response  from 0s on", lines(check("cas-register"), 1, 2));
     }
 
     @Test

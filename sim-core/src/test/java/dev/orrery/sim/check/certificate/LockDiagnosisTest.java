@@ -130,7 +130,8 @@ final class LockDiagnosisTest {
         history.ok(0, "release", null, false);
 
         assertEquals(
-                "release #1 by client 0 was rejected, although client 0 held the lock", history.sentence("owner-mutex"));
+                "release #1 by client 0 was rejected, although client 0 held the lock",
+                history.sentence("owner-mutex"));
     }
 
     @Test
@@ -147,7 +148,8 @@ final class LockDiagnosisTest {
         history.ok(0, "release", null, true);
         history.ok(1, "acquire", null, false);
 
-        assertEquals("acquire #2 by client 1 was rejected, although the lock was free", history.sentence("owner-mutex"));
+        assertEquals(
+                "acquire #2 by client 1 was rejected, although the lock was free", history.sentence("owner-mutex"));
     }
 
     @Test

@@ -29,10 +29,9 @@ final class SpentBudgetTest {
         assertEquals(Outcome.INCONCLUSIVE, result.outcome());
         assertTrue(
                 result.message()
-                        .startsWith(
-                                "the budget of 10000 steps was exhausted; undecided: key x (up to 41"
-                                        + " concurrent operations, no updates of unknown outcome; 2 of 43"
-                                        + " responses ordered)"),
+                        .startsWith("the budget of 10000 steps was exhausted; undecided: key x (up to 41"
+                                + " concurrent operations, no updates of unknown outcome; 2 of 43"
+                                + " responses ordered)"),
                 result.message());
     }
 
@@ -55,7 +54,9 @@ final class SpentBudgetTest {
         CheckResult steps = new LinearizabilityCheck(new CounterModel(), 10_000).check(history);
         CheckResult memory = new LinearizabilityCheck(new CounterModel(), AMPLE, 2 << 20).check(history);
 
-        assertTrue(steps.message().contains(". A larger step budget may give a verdict. Fewer clients per key"), steps.message());
+        assertTrue(
+                steps.message().contains(". A larger step budget may give a verdict. Fewer clients per key"),
+                steps.message());
         assertTrue(memory.message().contains(". Fewer clients per key"), memory.message());
     }
 

@@ -45,7 +45,8 @@ final class ThinAirReadsTest extends Sessions {
         txn(0, List.of(micro("r", "x", 1), micro("w", "x", 1)));
 
         assertEquals(ALL, broken());
-        assertEquals("key x: operation 0 of client 0 read 1, which its client did not write until later", causalMessage());
+        assertEquals(
+                "key x: operation 0 of client 0 read 1, which its client did not write until later", causalMessage());
     }
 
     @Test

@@ -192,9 +192,8 @@ final class BlindWritesTest {
                 .message();
 
         assertTrue(
-                message.contains(
-                        "exhausted its budget of 10 steps or 1 MB. A larger step budget may give a"
-                                + " verdict: --budget 100. More memory may give a verdict: -Xmx2g"),
+                message.contains("exhausted its budget of 10 steps or 1 MB. A larger step budget may give a"
+                        + " verdict: --budget 100. More memory may give a verdict: -Xmx2g"),
                 message);
     }
 

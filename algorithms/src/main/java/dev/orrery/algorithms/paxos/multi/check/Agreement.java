@@ -1,5 +1,7 @@
 package dev.orrery.algorithms.paxos.multi.check;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.algorithms.paxos.Proposal;
 import dev.orrery.algorithms.paxos.multi.Journal.Announcement;
 import dev.orrery.algorithms.paxos.multi.Journal.Announcement.AcceptedProposal;
@@ -14,12 +16,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * At each instance only a single value is chosen, and a server never learns that a value has been chosen unless it actually has
  * been (§2.1). A value is chosen once a phase-2 quorum has accepted the same proposal, even if at different times.
  */
+@API(status = STABLE, since = "0.1.0")
 public final class Agreement extends AnnouncementInvariant {
     private final Map<NodeId, Long> learnedThrough = new TreeMap<>();
     private final Map<Long, Decree> decrees = new TreeMap<>();
@@ -108,7 +112,8 @@ public final class Agreement extends AnnouncementInvariant {
             Proposal right = decree == null ? null : decree.chosen;
             Object value = known == null ? null : known.value();
             if (right == null) {
-                return node + " considers " + value + " chosen at instance " + instance + ", but no value was chosen there";
+                return node + " considers " + value + " chosen at instance " + instance
+                        + ", but no value was chosen there";
             }
             if (!right.value().equals(value)) {
                 return node + " considers " + value + " chosen at instance " + instance + ", but " + right.value()

@@ -123,9 +123,7 @@ final class JsonEvents {
             return "expected ':'";
         }
         char here = json.charAt(place);
-        return here == ',' || here == close
-                ? "the text before this is not a value"
-                : "expected ',' or '" + close + "'";
+        return here == ',' || here == close ? "the text before this is not a value" : "expected ',' or '" + close + "'";
     }
 
     private static char lastBefore(String json, int place) {

@@ -150,7 +150,8 @@ public final class Scope {
         problem(
                 ProblemCode.UNKNOWN_KEY,
                 first,
-                names + (keys.size() == 1 ? " belongs" : " belong") + " at the same level as '" + beside.text() + "'" + where);
+                names + (keys.size() == 1 ? " belongs" : " belong") + " at the same level as '" + beside.text() + "'"
+                        + where);
     }
 
     /** Reports a node that is empty or of the wrong kind, such as a list in place of a text. */

@@ -236,8 +236,8 @@ public final class Shape<R> implements Form<R> {
                 scope.problem(
                         ProblemCode.UNKNOWN_KEY,
                         entry.key(),
-                        "'" + name + "' belongs under '" + owner + "': indent it further, or write " + owner + ": {" + name
-                                + ": …}");
+                        "'" + name + "' belongs under '" + owner + "': indent it further, or write " + owner + ": {"
+                                + name + ": …}");
                 values.leaveEmpty(owner);
                 good = false;
             } else {

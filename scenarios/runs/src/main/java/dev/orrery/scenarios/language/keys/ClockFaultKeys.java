@@ -26,8 +26,9 @@ final class ClockFaultKeys {
     private ClockFaultKeys() {}
 
     private static Key<PlannedFault, Fault> skew() {
-        Key<Fault, Long> by = by(Skew::by, "The clock offset. A positive value sets the clock ahead, and a negative"
-                + " value sets it behind.");
+        Key<Fault, Long> by = by(
+                Skew::by,
+                "The clock offset. A positive value sets the clock ahead, and a negative" + " value sets it behind.");
         return withOffset("clock-skew", "Shifts the wall clock by a constant offset until the fault ends.", by)
                 .ofNodes(values -> new Skew(values.get(by)));
     }

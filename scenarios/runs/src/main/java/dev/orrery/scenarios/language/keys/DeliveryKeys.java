@@ -108,8 +108,7 @@ final class DeliveryKeys {
 
     private static String kind(String text) {
         if (!text.matches("[A-Za-z_][A-Za-z0-9_]{0,99}")) {
-            throw new IllegalArgumentException(
-                    "'" + text + "' is not a message type: write its simple class name");
+            throw new IllegalArgumentException("'" + text + "' is not a message type: write its simple class name");
         }
         return text;
     }

@@ -114,8 +114,10 @@ final class DistributionKeys {
 
     private static void exponential() {
         Key<Distribution, Long> mean = time("mean", "The mean. 63% of values are below it.", "2ms", "20ms", "");
-        shape("exponential", "The exponential distribution. It models the time until an event that occurs at a"
-                + " constant rate.")
+        shape(
+                        "exponential",
+                        "The exponential distribution. It models the time until an event that occurs at a"
+                                + " constant rate.")
                 .key(mean)
                 .make(values -> Distribution.exponential(values.get(mean)));
     }

@@ -33,8 +33,10 @@ public final class DriverKeys {
     private static final String OUTAGE = "\nfaults: [{pause: {target: {mode: all}}, at: 1s, for: 1s}]";
 
     private static final Choice<LoadBalancing> LOAD_BALANCINGS = new Choice<LoadBalancing>("load-balancing")
-            .word("leader", LoadBalancing.LEADER, "The server that responded last, which is the leader if there is"
-                    + " one.")
+            .word(
+                    "leader",
+                    LoadBalancing.LEADER,
+                    "The server that responded last, which is the leader if there is" + " one.")
             .word("sticky", LoadBalancing.STICKY, "The same server until it stops responding, like gRPC's pick_first.")
             .word("round-robin", LoadBalancing.ROUND_ROBIN, "Each server in turn.")
             .word("random", LoadBalancing.RANDOM, "A random server.")
@@ -215,8 +217,10 @@ public final class DriverKeys {
             .examples("{max-attempts: 1}", "{initial-backoff: 50ms, max-backoff: 1s, budget: 20%}");
 
     private static final Key<DriverConfig, Hedging> HEDGING = Key.<DriverConfig, Hedging>of(
-                    "hedging", HEDGING_SHAPE, DriverConfig::hedging, "Hedged reads: a slow read is also sent to"
-                            + " other servers.")
+                    "hedging",
+                    HEDGING_SHAPE,
+                    DriverConfig::hedging,
+                    "Hedged reads: a slow read is also sent to" + " other servers.")
             .defaultDescription("none")
             .examples("{delay: 2ms}", "{delay: 5ms, max-attempts: 3}")
             .exampleFrame(
@@ -368,14 +372,13 @@ public final class DriverKeys {
                     values.keyAt(MAX_POOL_SIZE),
                     "the clients of " + system.name()
                             + " cannot share connections, because a waiting client could block the lock holder's"
-                                    + " release: remove 'max-pool-size'");
+                            + " release: remove 'max-pool-size'");
         }
         if (values.has(CACHE) && !features.contains(DriverFeature.POOL)) {
             scope.problem(
                     ProblemCode.WRONG_OPTION,
                     values.keyAt(CACHE),
-                    "the clients of " + system.name()
-                            + " use a lock and have no reads to cache: remove 'cache'");
+                    "the clients of " + system.name() + " use a lock and have no reads to cache: remove 'cache'");
         }
         if (values.find(LOAD_BALANCING) == LoadBalancing.LEADER && !features.contains(DriverFeature.LEADER)) {
             scope.problem(
@@ -403,8 +406,8 @@ public final class DriverKeys {
             scope.problem(
                     ProblemCode.NOT_A_DURATION,
                     values.at(DRIVER),
-                    "'attempt-timeout' must be at most the operation timeout, " + Durations.format(timeout)
-                            + ", not " + Durations.format(attempt));
+                    "'attempt-timeout' must be at most the operation timeout, " + Durations.format(timeout) + ", not "
+                            + Durations.format(attempt));
         }
         Hedging hedging = driver.hedging();
         long request = Math.min(timeout, driver.attemptTimeoutNanos() == 0 ? usualAttempt(scope) : attempt);
@@ -412,8 +415,8 @@ public final class DriverKeys {
             scope.problem(
                     ProblemCode.NOT_A_DURATION,
                     values.at(DRIVER),
-                    "the 'hedging' delay must be less than the request timeout, " + Durations.format(request)
-                            + ", not " + Durations.format(hedging.delayNanos()));
+                    "the 'hedging' delay must be less than the request timeout, " + Durations.format(request) + ", not "
+                            + Durations.format(hedging.delayNanos()));
         }
     }
 

@@ -58,7 +58,8 @@ final class InputFiles implements FileForm.Source {
         } catch (KeyFileException invalid) {
             throw new MeasurementException(
                     invalid.line(),
-                    invalid.getMessage() + (invalid.needsField() ? "; set 'field' to the field that contains the keys" : ""));
+                    invalid.getMessage()
+                            + (invalid.needsField() ? "; set 'field' to the field that contains the keys" : ""));
         }
     }
 
@@ -89,7 +90,8 @@ final class InputFiles implements FileForm.Source {
             raw.reset();
             byte[] bytes = (isGzip ? new GZIPInputStream(raw) : raw).readNBytes((MAX_MEBIBYTES << 20) + 1);
             if (bytes.length > MAX_MEBIBYTES << 20) {
-                throw new MeasurementException("the file is larger than " + MAX_MEBIBYTES + " MiB: use only part of it");
+                throw new MeasurementException(
+                        "the file is larger than " + MAX_MEBIBYTES + " MiB: use only part of it");
             }
             return TextFile.decode(bytes);
         }

@@ -48,8 +48,9 @@ final class LatencyFileKeys {
             .exampleSiblings("file: pings.csv");
 
     private static final Key<Values, String> COLUMN = FileForm.key(
-                    "column", FileForm.STRING, "The column that contains the times, in a table with one row per pair"
-                            + " of zones.")
+                    "column",
+                    FileForm.STRING,
+                    "The column that contains the times, in a table with one row per pair" + " of zones.")
             .defaultDescription("the only column with times")
             .examples("avg", "max")
             .exampleSiblings("file: ping-statistics.csv");

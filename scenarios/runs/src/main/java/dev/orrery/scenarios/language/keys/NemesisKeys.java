@@ -63,10 +63,7 @@ final class NemesisKeys {
                     new Budget(values.get(WIPED), orMinority(values.find(DAMAGED)), orMinority(values.find(LOST))));
 
     private static final Key<Nemesis, Profile> PROFILE = Key.<Nemesis, Profile>of(
-                    "profile",
-                    Scalars.choice("profile", PROFILES),
-                    Nemesis::profile,
-                    "The fault types to choose from.")
+                    "profile", Scalars.choice("profile", PROFILES), Nemesis::profile, "The fault types to choose from.")
             .defaultValue("all")
             .examples("partitions", "crashes");
 

@@ -108,8 +108,8 @@ record OptionsForm(String of, Function<Scope, Optional<List<Option<?>>>> known) 
         options.forEach((owner, table) -> {
             Map<String, Object> properties = new LinkedHashMap<>();
             for (Option<?> option : table) {
-                Map<String, Object> property = Definitions.object(
-                        "description", option.description() + " Default: " + option.initial() + ".");
+                Map<String, Object> property =
+                        Definitions.object("description", option.description() + " Default: " + option.initial() + ".");
                 property.putAll(schema(option.form()));
                 properties.put(option.name(), property);
             }

@@ -57,8 +57,10 @@ final class PartitionKeys {
 
     private static final Choice<Block> BLOCKS = new Choice<Block>("block")
             .word("drop", Block.DROP, "Messages are dropped, and the sender is not notified.")
-            .word("reject", Block.REJECT, "Messages are dropped, and the sender gets an error immediately, as from a"
-                    + " closed port.")
+            .word(
+                    "reject",
+                    Block.REJECT,
+                    "Messages are dropped, and the sender gets an error immediately, as from a" + " closed port.")
             .word("queue", Block.QUEUE, "Messages are held, and delivered in order when the partition ends.")
             .word(
                     "deliver-and-time-out",
@@ -69,8 +71,10 @@ final class PartitionKeys {
                             + " resource. In other systems, such as raft-kv, it has no effect: use 'direction' instead.");
 
     private static final Key<Fault, Partition.Shape> SHAPE = parameter(
-                    "shape", SHAPES, Partition::shape, "The shape of the partition, which determines the links to"
-                            + " block.")
+                    "shape",
+                    SHAPES,
+                    Partition::shape,
+                    "The shape of the partition, which determines the links to" + " block.")
             .defaultValue("isolate")
             .defaultDescription("groups if 'groups' is given, otherwise isolate")
             .examples("halves", "bridge");
@@ -150,8 +154,10 @@ final class PartitionKeys {
             return;
         }
         if (shape == Partition.Shape.GROUPS && !values.has(GROUPS)) {
-            scope.problem(ProblemCode.MISSING_KEY, values.at(SHAPE), "the key 'groups' is missing: this shape"
-                    + " requires it");
+            scope.problem(
+                    ProblemCode.MISSING_KEY,
+                    values.at(SHAPE),
+                    "the key 'groups' is missing: this shape" + " requires it");
         }
         if (shape != Partition.Shape.GROUPS && values.has(GROUPS)) {
             scope.problem(
@@ -179,7 +185,7 @@ final class PartitionKeys {
                     values.mapping(),
                     "clients can still reach the servers in zone '" + target.zone()
                             + "', which are also partitioned from each other: write shape: zone to isolate the whole"
-                                    + " zone");
+                            + " zone");
         }
         Direction direction = values.find(DIRECTION);
         if (shape == Partition.Shape.MAJORITIES_RING && direction != null && direction != Direction.BOTH) {
@@ -202,8 +208,9 @@ final class PartitionKeys {
             groups.get(0).forEach(rest::remove);
             if (known && rest.isEmpty()) {
                 scope.problem(
-                        ProblemCode.CUTS_OFF_NO_NODE, values.at(GROUPS), "a single group with all servers does not"
-                                + " partition anything");
+                        ProblemCode.CUTS_OFF_NO_NODE,
+                        values.at(GROUPS),
+                        "a single group with all servers does not" + " partition anything");
             }
         }
     }

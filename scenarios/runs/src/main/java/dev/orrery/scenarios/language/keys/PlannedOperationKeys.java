@@ -79,8 +79,10 @@ public final class PlannedOperationKeys {
             .exampleSiblings("client: c1, f: write, key: 3, at: 1s");
 
     private static final Key<PlannedOperation, Long> AT = Key.<PlannedOperation, Long>of(
-                    "at", Scalars.TIME, PlannedOperation::at, "The time of the invocation. A busy client completes"
-                            + " its current operation first.")
+                    "at",
+                    Scalars.TIME,
+                    PlannedOperation::at,
+                    "The time of the invocation. A busy client completes" + " its current operation first.")
             .required()
             .examples("500ms", "1s")
             .exampleSiblings("client: c1, f: write, key: 3, value: 7");

@@ -40,8 +40,10 @@ final class ProcessFaultKeys {
 
     private static Key<PlannedFault, Fault> kill() {
         Choice<CrashPolicy> policies = new Choice<CrashPolicy>("disk")
-                .word("keep", CrashPolicy.KEEP, "Only the process crashes, not the machine, so all written data"
-                        + " survives.")
+                .word(
+                        "keep",
+                        CrashPolicy.KEEP,
+                        "Only the process crashes, not the machine, so all written data" + " survives.")
                 .word(
                         "lose-unsynced",
                         CrashPolicy.LOSE_UNSYNCED,
@@ -127,8 +129,9 @@ final class ProcessFaultKeys {
                 .required()
                 .examples("election", "heartbeat")
                 .exampleSiblings("target: {mode: all}");
-        return new FaultForm("timeout", "Fires a timer immediately. Targets on which the timer is not set are not"
-                + " affected.")
+        return new FaultForm(
+                        "timeout",
+                        "Fires a timer immediately. Targets on which the timer is not set are not" + " affected.")
                 .atOnce()
                 .examples("{target: {nodes: [n1]}, timer: election}", "{target: {nodes: [n2]}, timer: election}")
                 .key(timer)
@@ -180,8 +183,11 @@ final class ProcessFaultKeys {
     }
 
     private static Key<Fault, DurationRange> restartAfter() {
-        return parameter("restart-after", Scalars.RANGE, Shutdown::restartAfter, "The downtime, chosen at random for"
-                + " each node.")
+        return parameter(
+                        "restart-after",
+                        Scalars.RANGE,
+                        Shutdown::restartAfter,
+                        "The downtime, chosen at random for" + " each node.")
                 .defaultDescription("the node stays down until the heal")
                 .examples("500ms", "1s..5s");
     }

@@ -46,8 +46,10 @@ public final class ScenarioKeys {
     private static final String PASS = "pass";
 
     private static final Key<Scenario, String> NAME = Key.<Scenario, String>of(
-                    "name", Scalars.NAME, Scenario::name, "The name of the scenario, used in results and for its run"
-                            + " directory.")
+                    "name",
+                    Scalars.NAME,
+                    Scenario::name,
+                    "The name of the scenario, used in results and for its run" + " directory.")
             .required()
             .examples("raft-leader-isolated", "my-first-scenario");
 
@@ -189,8 +191,8 @@ public final class ScenarioKeys {
                     HealKeys.SHAPE,
                     scenario -> scenario.faults().heal(),
                     "The end of the faults. A core of servers is healed and must make progress.")
-            .defaultDescription("faults last until the end of the run, or until the load ends if clients make final"
-                    + " reads")
+            .defaultDescription(
+                    "faults last until the end of the run, or until the load ends if clients make final" + " reads")
             .examples("{at: 1500ms, converge-within: 1s}", "{at: 2s, core: [n1, n2], converge-within: 1s}")
             .exampleSiblings("faults: [{partition: {target: {nodes: [n1]}}, at: 500ms}]")
             .readFirst()
@@ -254,8 +256,9 @@ public final class ScenarioKeys {
 
     /** The form of a scenario: the root of the table of keys. */
     public static final Shape<Scenario> SHAPE = Shape.<Scenario>of(
-                    "scenario", "A scenario describes a system, a workload, faults, and the properties that must"
-                            + " hold.", "…")
+                    "scenario",
+                    "A scenario describes a system, a workload, faults, and the properties that must" + " hold.",
+                    "…")
             .key(NAME)
             .key(DESCRIPTION)
             .key(SYSTEM)

@@ -46,8 +46,8 @@ final class Sizes {
         Long unit = UNITS.get(words.group(2));
         if (unit == null) {
             String wrong = words.group(2).isEmpty() ? "has no unit" : "has the unknown unit '" + words.group(2) + "'";
-            throw new IllegalArgumentException("'" + text + "' " + wrong + ": use one of B KiB MiB GiB TiB kB MB GB"
-                    + " TB");
+            throw new IllegalArgumentException(
+                    "'" + text + "' " + wrong + ": use one of B KiB MiB GiB TiB kB MB GB" + " TB");
         }
         BigInteger bytes = new BigInteger(words.group(1)).multiply(BigInteger.valueOf(unit));
         if (bytes.bitLength() > 63) {

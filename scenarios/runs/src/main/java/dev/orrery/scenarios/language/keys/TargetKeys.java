@@ -21,8 +21,10 @@ final class TargetKeys {
             .word("one", Mode.ONE, "One of the selected nodes, chosen at random.")
             .word("all", Mode.ALL, "All selected nodes.")
             .word("fixed", Mode.FIXED, "The number of nodes given by value, or all if there are fewer.")
-            .word("fixed-percent", Mode.FIXED_PERCENT, "The percentage of the selected nodes given by value, rounded"
-                    + " down.")
+            .word(
+                    "fixed-percent",
+                    Mode.FIXED_PERCENT,
+                    "The percentage of the selected nodes given by value, rounded" + " down.")
             .word("minority", Mode.MINORITY, "The largest minority of the selected nodes: 2 of 5, 1 of 4.")
             .word("majority", Mode.MAJORITY, "The smallest majority of the selected nodes: 3 of 5, 3 of 4.");
 
@@ -160,8 +162,9 @@ final class TargetKeys {
                     "'value' has an effect only with the mode fixed or fixed-percent");
         } else if (counts && !values.has(VALUE)) {
             scope.problem(
-                    ProblemCode.MISSING_KEY, values.at(MODE), "the key 'value' is missing: this mode requires a"
-                            + " number");
+                    ProblemCode.MISSING_KEY,
+                    values.at(MODE),
+                    "the key 'value' is missing: this mode requires a" + " number");
         } else if (value != null && (mode == Mode.FIXED ? value < 1 : value > 100)) {
             scope.problem(
                     ProblemCode.NOT_A_NUMBER,
@@ -188,7 +191,10 @@ final class TargetKeys {
                         value + " % of " + there + " nodes is less than one node");
             }
         } else if (value > there) {
-            scope.problem(ProblemCode.HITS_NO_NODE, values.at(VALUE), value + " nodes cannot be chosen from " + there + " candidates");
+            scope.problem(
+                    ProblemCode.HITS_NO_NODE,
+                    values.at(VALUE),
+                    value + " nodes cannot be chosen from " + there + " candidates");
         }
     }
 }

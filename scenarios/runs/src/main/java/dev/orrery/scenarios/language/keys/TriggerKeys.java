@@ -47,8 +47,10 @@ final class TriggerKeys {
             .examples("term", "commit");
 
     private static final Key<Trigger, DurationRange> AFTER = Key.<Trigger, DurationRange>of(
-                    "after", Scalars.RANGE_FROM_0, Trigger::after, "The delay after the report. For a range, it is"
-                            + " chosen at random each time.")
+                    "after",
+                    Scalars.RANGE_FROM_0,
+                    Trigger::after,
+                    "The delay after the report. For a range, it is" + " chosen at random each time.")
             .defaultValue("0s")
             .examples("200ms", "500ms..1s")
             .exampleSiblings("event: leader-elected");

@@ -48,8 +48,10 @@ final class WorkloadKeys {
             .examples("1", "100");
 
     private static final Key<Keys, Kind> DISTRIBUTION = Key.<Keys, Kind>of(
-                    "distribution", KINDS, Keys::kind, "The distribution from which keys are chosen. The names"
-                            + " follow YCSB.")
+                    "distribution",
+                    KINDS,
+                    Keys::kind,
+                    "The distribution from which keys are chosen. The names" + " follow YCSB.")
             .defaultValue("uniform")
             .examples("zipfian", "latest");
 
@@ -63,8 +65,10 @@ final class WorkloadKeys {
             .exampleSiblings("distribution: hotspot");
 
     private static final Key<Keys, Probability> HOT_SHARE = Key.<Keys, Probability>of(
-                    "hot-share", Scalars.PERCENT, Keys::hotShare, "For hotspot: the percentage of operations on hot"
-                            + " keys.")
+                    "hot-share",
+                    Scalars.PERCENT,
+                    Keys::hotShare,
+                    "For hotspot: the percentage of operations on hot" + " keys.")
             .defaultValue("80%")
             .examples("50%", "95%")
             .exampleSiblings("distribution: hotspot");

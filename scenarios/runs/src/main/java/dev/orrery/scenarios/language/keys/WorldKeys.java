@@ -116,7 +116,10 @@ final class WorldKeys {
     /** Returns the form of a place with another disk; its value is the name of the place. */
     static Shape<String> profile() {
         Key<String, String> name = Key.<String, String>of(
-                        "name", Vocabularies.profile("profile", Profile.PLACE), place -> place, "The name of the environment.")
+                        "name",
+                        Vocabularies.profile("profile", Profile.PLACE),
+                        place -> place,
+                        "The name of the environment.")
                 .required()
                 .examples("lan", "aws-three-zones");
         Key<String, String> disk = Key.<String, String>of(

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 public final class CapacityStudy implements StudyProvider {
     private static final Option<String> SCENARIO =
             Option.text("scenario", "load/raft", "Cluster and workload to measure: a file or a bundled scenario.");
-    private static final Option<Long> LIMIT = Option.duration(
-            "p99", "50ms", "Latency limit: 99% of requests must complete within this time.");
+    private static final Option<Long> LIMIT =
+            Option.duration("p99", "50ms", "Latency limit: 99% of requests must complete within this time.");
     private static final Option<Long> DURATION =
             Option.duration("duration", "5s", "Minimum virtual time for which each rate is measured.");
     private static final Option<Long> CLIENTS = Option.count(
@@ -154,11 +154,10 @@ public final class CapacityStudy implements StudyProvider {
             conditions.add("messages use no CPU time, because the scenario has no 'cpu': a real cluster handles less"
                     + " load");
         }
-        conditions.add(
-                "each load was measured for at least " + Durations.format(options.get(DURATION)) + " with "
-                        + (test.clients() == 0 ? "enough" : test.clients())
-                        + " clients, Poisson arrivals and no faults; latency is measured from the time a request"
-                        + " was due");
+        conditions.add("each load was measured for at least " + Durations.format(options.get(DURATION)) + " with "
+                + (test.clients() == 0 ? "enough" : test.clients())
+                + " clients, Poisson arrivals and no faults; latency is measured from the time a request"
+                + " was due");
         if (test.warmUp() != LoadTest.NEVER) {
             conditions.add("warm-up: no load for the first " + Durations.format(test.warmUp())
                     + ", until latency had stabilised");

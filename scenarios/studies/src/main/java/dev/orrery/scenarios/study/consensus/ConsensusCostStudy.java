@@ -17,8 +17,8 @@ import java.util.Locale;
 
 /** The study {@code consensus-cost}: messages and delays of each kind of operation, compared with theory. */
 public final class ConsensusCostStudy implements StudyProvider {
-    private static final Option<List<Long>> SERVERS = Option.several(
-            Option.count("servers", 5, 2, 99, "Cluster sizes. Each size gets a table."), "3, 5, 9");
+    private static final Option<List<Long>> SERVERS =
+            Option.several(Option.count("servers", 5, 2, 99, "Cluster sizes. Each size gets a table."), "3, 5, 9");
     private static final Option<Long> CLIENTS = Option.count(
             "clients",
             32,

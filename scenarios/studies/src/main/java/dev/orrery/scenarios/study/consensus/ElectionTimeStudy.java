@@ -33,7 +33,10 @@ public final class ElectionTimeStudy implements StudyProvider {
             Option.count("trials", 1000, 1, 1_000_000, "Number of elections for each timeout range.");
 
     private static final Option<List<DurationRange>> TIMEOUTS = Option.several(
-            Option.range("election-timeouts", "150ms", "Ranges of random election timeouts. Each range gets a line in the chart."),
+            Option.range(
+                    "election-timeouts",
+                    "150ms",
+                    "Ranges of random election timeouts. Each range gets a line in the chart."),
             "150ms, 150ms..151ms, 150ms..155ms, 150ms..175ms, 150ms..200ms, 150ms..300ms");
 
     // One latency for all lines, chosen so that the results are close to those of the paper. Its broadcast time of

@@ -32,12 +32,14 @@ public final class SplitVoteStudy implements StudyProvider {
             Option.several(Option.count("servers", 5, 2, 99, "Cluster sizes."), "5, 9");
     private static final Option<List<Long>> DOWN = Option.several(
             Option.count(
-                    "down", 0, 0, 49, "Numbers of servers that are down, never a majority. Each number gets a line in the"
-                            + " chart."),
+                    "down",
+                    0,
+                    0,
+                    49,
+                    "Numbers of servers that are down, never a majority. Each number gets a line in the" + " chart."),
             "0, 1, 2");
     private static final Option<List<Long>> LATENCIES = Option.several(
-            Option.count(
-                    "latencies", 10, 1, 45, "Message latencies, as a percentage of the election timeout range."),
+            Option.count("latencies", 10, 1, 45, "Message latencies, as a percentage of the election timeout range."),
             "1, 5, 10, 20, 30");
 
     @Override

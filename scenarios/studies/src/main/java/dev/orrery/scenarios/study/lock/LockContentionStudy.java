@@ -85,11 +85,7 @@ public final class LockContentionStudy implements StudyProvider {
                                 + " items, one at a time; no other resource is limited",
                         "contention is k²n/D, for n concurrent transactions with k locks each on D items"),
                 List.of(
-                        table(
-                                "throughput",
-                                "Commits per action time",
-                                rows,
-                                ContentionTrial.Outcome::throughput),
+                        table("throughput", "Commits per action time", rows, ContentionTrial.Outcome::throughput),
                         table("aborts", "Aborts per commit", rows, ContentionTrial.Outcome::aborts)),
                 List.of(new LinePlot(
                         "throughput-by-contention",

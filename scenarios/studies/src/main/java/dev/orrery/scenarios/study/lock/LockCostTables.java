@@ -99,7 +99,11 @@ record LockCostTables(List<Integer> clients, List<LockCost> light, List<LockCost
                         "99th percentile wait time",
                         Axis.logarithmic("wait, p99 (ms)"),
                         cost -> cost.wait(0.99) / MS),
-                plot("throughput", "Lock acquisitions by all clients", Axis.linear("entries a second"), LockCost::throughput),
+                plot(
+                        "throughput",
+                        "Lock acquisitions by all clients",
+                        Axis.linear("entries a second"),
+                        LockCost::throughput),
                 bars(
                         "delay",
                         "Synchronization delay, from a release to the next acquisition",

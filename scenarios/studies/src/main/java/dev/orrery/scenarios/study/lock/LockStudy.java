@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 public final class LockStudy implements StudyProvider {
     private static final Option<List<Long>> CLIENTS = Option.several(
             Option.count("clients", 3, 2, 100, "Numbers of clients. Each number gets a table."), "3, 7, 13, 21, 31");
-    private static final Option<Long> ENTRIES = Option.count(
-            "entries", 20, 1, 10_000, "Number of lock acquisitions per client when measuring costs.");
+    private static final Option<Long> ENTRIES =
+            Option.count("entries", 20, 1, 10_000, "Number of lock acquisitions per client when measuring costs.");
     private static final Option<Long> LATENCY =
             Option.duration("latency", "1ms", "Message latency when measuring costs.");
     private static final Option<List<Long>> LATENCIES = Option.several(

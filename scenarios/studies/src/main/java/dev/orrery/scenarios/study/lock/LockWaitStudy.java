@@ -41,8 +41,7 @@ public final class LockWaitStudy implements StudyProvider {
 
     @Override
     public String description() {
-        return "Measures how often transactions wait for locks and how often they deadlock, compared with"
-                + " theory.";
+        return "Measures how often transactions wait for locks and how often they deadlock, compared with" + " theory.";
     }
 
     @Override

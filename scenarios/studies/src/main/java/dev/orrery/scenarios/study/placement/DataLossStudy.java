@@ -32,8 +32,7 @@ public final class DataLossStudy implements StudyProvider {
     private static final long MAX_POINTS = 5_000_000;
 
     private static final Option<Long> NODES = PlacementOptions.nodes(5000);
-    private static final Option<Long> REPLICAS =
-            Option.count("replicas", 3, 1, 9, "Number of replicas of each key.");
+    private static final Option<Long> REPLICAS = Option.count("replicas", 3, 1, 9, "Number of replicas of each key.");
     private static final Option<List<Long>> DEAD = Option.several(
             Option.count(
                     "dead",
@@ -46,11 +45,7 @@ public final class DataLossStudy implements StudyProvider {
     private static final Option<List<Long>> VNODES = Option.several(
             Option.count("vnodes", 100, 1, 10_000, "Numbers of virtual nodes per node."), "1, 4, 16, 64, 256");
     private static final Option<Long> TRIALS = Option.count(
-            "trials",
-            10_000,
-            1,
-            1_000_000,
-            "Number of trials for each placement, each with different failed nodes.");
+            "trials", 10_000, 1, 1_000_000, "Number of trials for each placement, each with different failed nodes.");
 
     /**
      * The losses of a placement.

@@ -27,7 +27,11 @@ public final class DisruptionStudy implements StudyProvider {
     private static final Option<Long> NODES = PlacementOptions.nodes(50);
     private static final Option<Long> KEYS = PlacementOptions.keys(100_000);
     private static final Option<Long> CHANGES = Option.count(
-            "changes", 30, 1, 10_000, "Number of membership changes. Alternately, a random node leaves and a new node joins.");
+            "changes",
+            30,
+            1,
+            10_000,
+            "Number of membership changes. Alternately, a random node leaves and a new node joins.");
     private static final Option<List<String>> ALGORITHMS = PlacementOptions.algorithms(
             "ring, ketama, partitions, rendezvous, jump, multiprobe, maglev, anchor, bounded");
 

@@ -194,7 +194,8 @@ public final class PlacementTableStudy implements StudyProvider {
                 return row;
             }));
         }
-        return new Table("speed", "Lookup time, compared with hashing the key, and time per membership change", columns, rows);
+        return new Table(
+                "speed", "Lookup time, compared with hashing the key, and time per membership change", columns, rows);
     }
 
     /** Returns the time of a lookup; a dash if the algorithm does not support so many members. */

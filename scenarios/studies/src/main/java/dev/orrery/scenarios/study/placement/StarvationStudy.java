@@ -51,8 +51,7 @@ public final class StarvationStudy implements StudyProvider {
         return new Study(
                 List.of(
                         Counted.of(members.size(), "node") + ", " + Counted.of(keys.length, "key"),
-                        "the standard deviation with a random node for each key is "
-                                + TableNumbers.percent(deviation)),
+                        "the standard deviation with a random node for each key is " + TableNumbers.percent(deviation)),
                 List.of(new Table(
                         "extremes",
                         "Maximum and minimum node load relative to the mean",

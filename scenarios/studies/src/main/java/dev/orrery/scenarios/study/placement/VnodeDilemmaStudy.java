@@ -31,14 +31,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VnodeDilemmaStudy implements StudyProvider {
     private static final Option<Long> NODES = PlacementOptions.nodes(100);
-    private static final Option<Long> REPLICAS =
-            Option.count("replicas", 3, 2, 9, "Number of replicas of each key.");
+    private static final Option<Long> REPLICAS = Option.count("replicas", 3, 2, 9, "Number of replicas of each key.");
     private static final Option<Long> TRIALS = Option.count(
-            "trials",
-            300,
-            1,
-            100_000,
-            "Number of rings for each vnode count, each with different crashes.");
+            "trials", 300, 1, 100_000, "Number of rings for each vnode count, each with different crashes.");
     private static final Option<List<Long>> VNODES = Option.several(
             Option.count("vnodes", 100, 1, 10_000, "Numbers of virtual nodes per node, in ascending order."),
             "1, 4, 16, 64, 256");

@@ -32,8 +32,8 @@ public final class VnodeSweepStudy implements StudyProvider {
     private static final double HIGH = 0.95;
 
     private static final Option<Long> NODES = Option.count("nodes", 100, 2, 10_000, "Number of nodes.");
-    private static final Option<Long> RINGS = Option.count(
-            "rings", 100, 1, 100_000, "Number of rings for each vnode count. Each ring is one sample.");
+    private static final Option<Long> RINGS =
+            Option.count("rings", 100, 1, 100_000, "Number of rings for each vnode count. Each ring is one sample.");
     private static final Option<List<Long>> VNODES = Option.several(
             Option.count("vnodes", 100, 1, 100_000, "Numbers of virtual nodes per node, in ascending order."),
             "1, 4, 16, 64, 256, 1024");

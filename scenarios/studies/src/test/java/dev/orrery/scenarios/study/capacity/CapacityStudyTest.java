@@ -139,9 +139,7 @@ class CapacityStudyTest {
                         Map.of())
                 .settings()
                 .get(0);
-        assertTrue(
-                answer.endsWith("; 2 entries per round trip are the limit (max-entries and max-inflight)"),
-                answer);
+        assertTrue(answer.endsWith("; 2 entries per round trip are the limit (max-entries and max-inflight)"), answer);
     }
 
     @Test

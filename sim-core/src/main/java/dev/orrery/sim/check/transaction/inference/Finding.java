@@ -1,7 +1,10 @@
 package dev.orrery.sim.check.transaction.inference;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import dev.orrery.sim.check.transaction.isolation.Anomaly;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * An occurrence of an anomaly in a history.
@@ -10,6 +13,7 @@ import java.util.List;
  * @param message the evidence, in plain words
  * @param operations the indices of the operations involved, the most suspicious one first
  */
+@API(status = STABLE, since = "0.1.0")
 public record Finding(Anomaly anomaly, String message, List<Integer> operations) {
     public Finding {
         operations = List.copyOf(operations);

@@ -5,11 +5,13 @@ import static dev.orrery.sim.check.transaction.isolation.Isolation.READ_UNCOMMIT
 import static dev.orrery.sim.check.transaction.isolation.Isolation.REPEATABLE_READ;
 import static dev.orrery.sim.check.transaction.isolation.Isolation.SERIALIZABLE;
 import static dev.orrery.sim.check.transaction.isolation.Isolation.SNAPSHOT_ISOLATION;
+import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * Anomalies of transactions, the worst first. The names are those of Elle (Kingsbury and Alvaro, Elle: Inferring Isolation Anomalies
@@ -19,6 +21,7 @@ import java.util.Optional;
  * {@code wr} (read dependency: it read a version) and {@code rw} (anti-dependency: it replaced a version that the other one had read).
  * If the cycle needs the order of a session or of real time, its name ends with {@code -process} or {@code -realtime}.
  */
+@API(status = STABLE, since = "0.1.0")
 public enum Anomaly {
     /** A read returned a value that was never written. */
     GARBAGE_READ("garbage-read", READ_UNCOMMITTED),
@@ -193,8 +196,7 @@ public enum Anomaly {
                 + switch (ordering) {
                     case NONE -> "";
                     case SESSION -> " It is an anomaly only if each session's transactions must keep their order.";
-                    case REAL_TIME ->
-                        " It is an anomaly only if transactions must be ordered in real time.";
+                    case REAL_TIME -> " It is an anomaly only if transactions must be ordered in real time.";
                 };
     }
 
