@@ -34,31 +34,31 @@ import java.util.SortedMap;
 import org.apiguardian.api.API;
 
 /**
- * Writes the report of a finished run from its folder. The same folder always gives the same report.
+ * A writer for the HTML report and chart files of a finished run. The same run directory always produces the same report.
  *
- * <p>The page takes little time, so every run can have one. The chart files are for use elsewhere, such as in a
- * README. They need {@code org.jfree:jfreechart}, an optional dependency that your project has to declare.
+ * <p>The HTML report is fast enough to generate for every run. The chart files are for use elsewhere, such as in a README. To write them,
+ * your project must declare the optional dependency {@code org.jfree:jfreechart}.
  *
- * <p>Files are replaced atomically, so readers never see a part of one. All methods throw a {@link RunFolderException}, and
- * write nothing, if the folder does not hold a readable run; and an {@link IOException} if a file cannot be read or written.
+ * <p>Files are replaced atomically, so readers never see a partial file. If the directory does not contain a readable run, the methods that
+ * read it throw a {@link RunFolderException} and write nothing. An {@link IOException} means that a file could not be read or written.
  */
 @API(status = STABLE, since = "0.1.0")
 public final class Report {
-    /** The name of a run's page in its folder. */
+    /** The file name of the HTML report in a run directory. */
     public static final String PAGE = "report.html";
 
-    /** The folder of the charts in the run's folder. */
+    /** The name of the chart directory in a run directory. */
     public static final String CHARTS = "charts";
 
-    /** The name of the overview of many runs, in the folder that contains them. */
+    /** The file name of the overview of multiple runs, in the directory that contains them. */
     public static final String INDEX = "index.html";
 
     private Report() {}
 
     /**
-     * Writes an overview of all runs, sweeps and studies in a folder, and the charts of each sweep into the sweep's folder.
+     * Writes an overview of all runs, sweeps and studies in a directory, and writes each sweep's charts to the sweep's directory.
      *
-     * @return the path of the page
+     * @return the path of the overview
      */
     public static Path writeIndex(Path folder) throws RunFolderException, IOException {
         RunCollection all = RunCollection.in(folder);
@@ -73,9 +73,9 @@ public final class Report {
     }
 
     /**
-     * Writes the page and the charts.
+     * Writes the HTML report and the chart files.
      *
-     * @return the path of the page
+     * @return the path of the HTML report
      */
     public static Path write(Path runFolder) throws RunFolderException, IOException {
         SavedRun run = SavedRun.read(runFolder);
@@ -84,18 +84,18 @@ public final class Report {
     }
 
     /**
-     * Writes only the page.
+     * Writes only the HTML report.
      *
-     * @return the path of the page
+     * @return the path of the HTML report
      */
     public static Path writePage(Path runFolder) throws RunFolderException, IOException {
         return writePage(runFolder, SavedRun.read(runFolder));
     }
 
     /**
-     * Writes only the page, with another history than that in the folder.
+     * Writes only the HTML report, using the given history instead of the saved history.
      *
-     * @return the path of the page
+     * @return the path of the HTML report
      * @deprecated use {@link #writePage(Path, SavedRun)}
      */
     @Deprecated
@@ -107,10 +107,10 @@ public final class Report {
     }
 
     /**
-     * Writes only the page.
+     * Writes only the HTML report.
      *
-     * @param run the contents of the folder, so that they need not be read again
-     * @return the path of the page
+     * @param run the contents of the run directory, passed to avoid reading them again
+     * @return the path of the HTML report
      */
     public static Path writePage(Path runFolder, SavedRun run) throws IOException {
         PackedTrace trace = PackedTrace.read(runFolder, turns(run.result()));
@@ -122,7 +122,7 @@ public final class Report {
     }
 
     /**
-     * Writes the page of a run whose folder is otherwise complete.
+     * Writes the HTML report for a run whose directory is otherwise complete.
      *
      * @throws FolderException if the file cannot be written
      */
@@ -135,7 +135,7 @@ public final class Report {
     }
 
     /**
-     * Writes the chart files of a run whose folder is not finished yet.
+     * Writes the chart files for a run whose directory is not complete yet.
      *
      * @throws FolderException if a file cannot be written
      */

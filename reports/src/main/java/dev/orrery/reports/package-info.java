@@ -1,7 +1,7 @@
 /**
- * Reports and charts of finished runs. Start at {@link dev.orrery.reports.Report}.
+ * HTML reports and charts for finished runs. The entry point is {@link dev.orrery.reports.Report}.
  *
- * <p>A report depends only on the files in the run's folder. This module does not know any algorithm by name.
+ * <p>A report depends only on the files in the run directory. This module does not refer to any specific algorithm.
  */
 @NullMarked
 package dev.orrery.reports;

@@ -6,21 +6,20 @@ import java.util.Locale;
 import org.apiguardian.api.API;
 
 /**
- * An arc of the circle of all 2<sup>64</sup> hashes, which are unsigned numbers: the hashes after one point, up to and
- * including another. It may pass through 0.
+ * A range on the circle of all 2<sup>64</sup> unsigned hash values, with an exclusive start and an inclusive end. An arc may wrap around 0.
  *
- * @param after the point before its first hash
- * @param to its last hash; equal to {@code after} if the arc is the whole circle
+ * @param after the start of the arc, exclusive
+ * @param to the end of the arc, inclusive; equal to {@code after} if the arc is the whole circle
  */
 @API(status = STABLE, since = "0.1.0")
 public record Arc(long after, long to) {
 
-    /** Whether it contains a hash. */
+    /** Returns whether this arc contains the given hash. */
     public boolean contains(long hash) {
         return Long.compareUnsigned(hash - after - 1, to - after - 1) <= 0;
     }
 
-    /** The share of the circle, above 0 and up to 1. */
+    /** Returns the fraction of the circle that this arc covers, greater than 0 and at most 1. */
     public double share() {
         // One less than the length, since the length of the whole circle exceeds a long.
         long beforeLast = to - after - 1;

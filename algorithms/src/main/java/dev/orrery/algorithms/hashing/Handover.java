@@ -6,7 +6,7 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * An arc whose keys move in a change of membership.
+ * An arc whose keys move when the membership changes.
  *
  * @param before the previous replicas, in order of preference
  * @param after the new replicas, in order of preference

@@ -5,9 +5,9 @@ import static org.apiguardian.api.API.Status.STABLE;
 import org.apiguardian.api.API;
 
 /**
- * A key that moves in a change of membership.
+ * A key that moves when the membership changes.
  *
- * @param key its position among the given keys, from 0
+ * @param key the zero-based index of the key among the given keys
  * @param from its previous owner
  * @param to its new owner
  */

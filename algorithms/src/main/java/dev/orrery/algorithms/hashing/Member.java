@@ -7,17 +7,17 @@ import org.apiguardian.api.API;
 /**
  * A member that can own keys.
  *
- * @param name its identity: two members of the same name are the same member
- * @param weight its share in proportion to the others, a finite number above 0
+ * @param name the member's identity; two members with the same name are the same member
+ * @param weight the member's capacity relative to the others, a finite number greater than 0
  * @param zone its failure domain, such as a rack or a data centre; empty if unknown
  */
 @API(status = STABLE, since = "0.1.0")
 public record Member(String name, double weight, String zone) {
 
     /**
-     * Checks the name and the weight.
+     * Validates the name and the weight.
      *
-     * @throws IllegalArgumentException if the name is empty or the weight is not above 0
+     * @throws IllegalArgumentException if the name is empty or the weight is not greater than 0
      */
     public Member {
         if (name.isEmpty()) {

@@ -13,8 +13,8 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of one epoch, in order of their names; at least one. Immutable: each join, leave or change creates the members of
- * the next epoch. They also remember the order in which they were {@link #given()}.
+ * An immutable, non-empty set of members for one epoch, sorted by name. Each join, leave or change creates a new set for the next epoch.
+ * The original order is available from {@link #given()}.
  */
 @API(status = STABLE, since = "0.1.0")
 public final class Members implements Iterable<Member> {
@@ -40,8 +40,8 @@ public final class Members implements Iterable<Member> {
     /**
      * Creates the members of an epoch.
      *
-     * @param members in the order that {@link #given()} returns
-     * @throws IllegalArgumentException if there are none, or two have the same name
+     * @param members the members, in the order that {@link #given()} should return
+     * @throws IllegalArgumentException if the collection is empty, or two members have the same name
      */
     public static Members of(long epoch, Collection<Member> members) {
         if (members.isEmpty()) {
@@ -58,22 +58,22 @@ public final class Members implements Iterable<Member> {
         return of(0, Arrays.stream(names).map(Member::new).toList());
     }
 
-    /** The number of this view of the membership, which increases with each change. */
+    /** Returns the epoch number, which increases with each membership change. */
     public long epoch() {
         return epoch;
     }
 
-    /** The number of members, at least 1. */
+    /** Returns the number of members, which is at least 1. */
     public int size() {
         return sorted.length;
     }
 
-    /** Returns the member at an index in the order of names, from 0. */
+    /** Returns the member at the given zero-based index, in name order. */
     public Member get(int index) {
         return sorted[index];
     }
 
-    /** Returns the index of a member in the order of names, or a negative number if there is no member of that name. */
+    /** Returns the index of a member in name order, or a negative number if no member has the given name. */
     public int indexOf(String name) {
         int low = 0;
         int high = sorted.length - 1;
@@ -91,12 +91,12 @@ public final class Members implements Iterable<Member> {
         return -low - 1;
     }
 
-    /** The number of zones; members without a zone count as one zone. */
+    /** Returns the number of zones. All members without a zone count as one zone. */
     public int zones() {
         return zones;
     }
 
-    /** The sum of their weights. */
+    /** Returns the total weight of all members. */
     public double weight() {
         double sum = 0;
         for (Member member : sorted) {
@@ -106,9 +106,9 @@ public final class Members implements Iterable<Member> {
     }
 
     /**
-     * Returns the members of the next epoch, with one more.
+     * Returns the members of the next epoch, with the given member added.
      *
-     * @throws IllegalArgumentException if there is a member of that name
+     * @throws IllegalArgumentException if a member with the same name exists
      */
     public Members join(Member joiner) {
         int place = indexOf(joiner.name());
@@ -125,9 +125,9 @@ public final class Members implements Iterable<Member> {
     }
 
     /**
-     * Returns the members of the next epoch, without one.
+     * Returns the members of the next epoch, with the specified member removed.
      *
-     * @throws IllegalArgumentException if there is no member of that name, or it is the last one
+     * @throws IllegalArgumentException if no member has that name, or it is the last member
      */
     public Members leave(String name) {
         int place = indexOfMember(name);
@@ -153,9 +153,9 @@ public final class Members implements Iterable<Member> {
     }
 
     /**
-     * Returns the members of the next epoch, with another weight or zone for one.
+     * Returns the members of the next epoch, with one member's weight or zone changed.
      *
-     * @throws IllegalArgumentException if there is no member of that name
+     * @throws IllegalArgumentException if no member has that name
      */
     public Members change(Member changed) {
         Member[] next = sorted.clone();
@@ -200,14 +200,14 @@ public final class Members implements Iterable<Member> {
         return zones.size();
     }
 
-    /** All members, in order of their names. */
+    /** Returns all members, sorted by name. */
     public List<Member> list() {
         return Collections.unmodifiableList(Arrays.asList(sorted));
     }
 
     /**
-     * Returns all members in the order in which they were given, as in a configuration file. A member that joins comes last. This
-     * order does not affect {@link #equals}.
+     * Returns all members in their original order, for example the order in a configuration file. A member that joins is added at the end.
+     * This order does not affect {@link #equals}.
      */
     public List<Member> given() {
         return Collections.unmodifiableList(Arrays.asList(given));

@@ -9,15 +9,15 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * A mapping from keys to members: an immutable snapshot for one epoch.
+ * An immutable mapping from keys to members, valid for one epoch.
  *
- * <p>Keys are given as hashes, spread evenly over all values of {@code long}. The same members give the same results in every
- * process and on every machine.
+ * <p>Keys are passed as hashes that are uniformly distributed over all {@code long} values. The same members produce the same results in
+ * every process and on every machine.
  */
 @API(status = STABLE, since = "0.1.0")
 public interface Placement {
 
-    /** The members of this epoch. */
+    /** Returns the members of this epoch. */
     Members members();
 
     /** Returns the index, in {@link #members()}, of the member that owns a key. */
@@ -29,8 +29,8 @@ public interface Placement {
     }
 
     /**
-     * Returns the owners of several keys, as indices in {@link #members()}. The order of the keys only matters with bounded
-     * loads.
+     * Returns the owners of several keys, as indices in {@link #members()}. The order of the keys matters only for consistent hashing with
+     * bounded loads.
      */
     default int[] locateAll(long... hashes) {
         int[] owners = new int[hashes.length];
@@ -40,7 +40,7 @@ public interface Placement {
         return owners;
     }
 
-    /** Returns the keys that have another owner in another placement, in their order. */
+    /** Returns the keys that have a different owner in {@code next}, in the order given. */
     default List<KeyMove> moves(Placement next, long... hashes) {
         int[] before = locateAll(hashes);
         int[] after = next.locateAll(hashes);
@@ -55,13 +55,13 @@ public interface Placement {
         return moves;
     }
 
-    /** The lookup table, for display; empty if the algorithm has none. */
+    /** Returns the lookup table for display, or an empty list if the algorithm has no table. */
     default List<TableEntry> table() {
         return List.of();
     }
 
     /**
-     * Returns the hash of a key: XXH64 with seed 0, unless the system that this algorithm follows prescribes another
+     * Returns the hash of a key. The hash function is XXH64 with seed 0, unless the system that this algorithm models specifies a different
      * function.
      */
     default long hash(byte[] key) {
@@ -69,15 +69,15 @@ public interface Placement {
     }
 
     /**
-     * Returns the placement for other members, with the same settings.
+     * Returns a placement with the same settings for the given members.
      *
-     * @throws IllegalArgumentException if this algorithm does not support them
+     * @throws IllegalArgumentException if this algorithm does not support these members
      */
     Placement with(Members next);
 
     /**
-     * Returns the placement while some members are down but still configured. The failed members are not among the members of the
-     * result. By default, this is the same as removing them.
+     * Returns the placement that applies while some members are down but still configured. The result does not contain the failed members.
+     * By default, this is equivalent to removing them.
      *
      * @throws IllegalArgumentException if a name is not a member, if no member is left, or if no other member takes over the keys
      */

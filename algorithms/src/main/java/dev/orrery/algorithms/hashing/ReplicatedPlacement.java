@@ -10,15 +10,15 @@ import org.apiguardian.api.API;
 public interface ReplicatedPlacement extends Placement {
 
     /**
-     * Returns the first members of a key's preference list: distinct ones, the owner first.
+     * Returns the first distinct members of a key's preference list, starting with the owner.
      *
      * @param count the number of replicas, at least 1; if there are fewer members, all are returned
      */
     List<Member> replicas(long hash, int count);
 
     /**
-     * Returns replicas like {@link #replicas}, but in as many zones as possible: first the first member of each zone in the
-     * order of preference, then the others in that order.
+     * Returns replicas like {@link #replicas}, but spread over as many zones as possible. The first member of each zone comes first,
+     * followed by the remaining members. Both groups are in preference order.
      */
     List<Member> replicasAcrossZones(long hash, int count);
 }

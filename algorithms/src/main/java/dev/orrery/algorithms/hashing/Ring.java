@@ -10,15 +10,15 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * The hash ring with virtual nodes: each member has several points on the circle of all hashes, and a key is owned by the
- * member of the first point at or after its hash. After the highest point, the lowest follows.
+ * A consistent hash ring with virtual nodes. Each member has several virtual nodes, which are points on the circle of all hashes. A key
+ * belongs to the member with the first point at or after the key's hash, wrapping around from the highest point to the lowest.
  *
- * <p>A member's points depend only on its name and weight. So if a member joins, keys move only to it; if one leaves, only its
- * own keys move; and the same members always have the same ring. A changed ring is merged from the previous one, which is much
- * faster than building it again.
+ * <p>A member's points depend only on its name and weight, so the same members always produce the same ring. When a member joins, keys move
+ * only to that member. When a member leaves, only its own keys move. A changed ring is derived from the previous ring, which is much faster
+ * than rebuilding it.
  *
- * <p>Sources: Karger et al., <i>Consistent Hashing and Random Trees</i>, STOC 1997; DeCandia et al., <i>Dynamo</i>, SOSP 2007,
- * §4.2 for virtual nodes and §4.3 for the preference list.
+ * <p>Sources: Karger et al., <i>Consistent Hashing and Random Trees</i>, STOC 1997; DeCandia et al., <i>Dynamo</i>, SOSP 2007, §4.2 for
+ * virtual nodes and §4.3 for the preference list.
  */
 @API(status = STABLE, since = "0.1.0")
 public final class Ring extends CirclePlacement {
@@ -35,10 +35,11 @@ public final class Ring extends CirclePlacement {
     }
 
     /**
-     * Creates the ring of some members.
+     * Creates a ring for the given members.
      *
-     * @param vnodes the number of points of a member of weight 1, at least 1; others have a proportional number, at least 1
-     * @throws IllegalArgumentException if {@code vnodes} is below 1, or there would be more than 2<sup>30</sup> points
+     * @param vnodes the number of virtual nodes for a member of weight 1, at least 1; other members get a proportional number, but at least
+     *     1
+     * @throws IllegalArgumentException if {@code vnodes} is less than 1, or there would be more than 2<sup>30</sup> virtual nodes
      */
     public static Ring of(Members members, int vnodes) {
         if (vnodes < 1) {
@@ -123,20 +124,17 @@ public final class Ring extends CirclePlacement {
         return missing;
     }
 
-    /** Returns the number of points. */
+    /** Returns the total number of points (virtual nodes) on the ring. */
     public int points() {
         return circle().size();
     }
 
-    /** Returns the index of the first point at or after a hash. All hashes with the same one have the same preference list. */
+    /** Returns the index of the first point at or after a hash. Hashes that map to the same point have the same preference list. */
     public int pointAt(long hash) {
         return circle().placeAt(hash);
     }
 
-    /**
-     * Returns the arcs between the points, in ascending order. All keys of an arc have the same preference list: that of
-     * {@link Arc#to()}.
-     */
+    /** Returns the arcs between the points, in ascending order. All keys in an arc have the same preference list as {@link Arc#to()}. */
     public List<Arc> arcs() {
         List<Arc> arcs = new ArrayList<>(circle().size());
         for (int place = 0; place < circle().size(); place++) {
@@ -147,7 +145,7 @@ public final class Ring extends CirclePlacement {
         return arcs;
     }
 
-    /** Returns each member's share of the circle, in the order of {@link #members()}. The sum is 1. */
+    /** Returns the fraction of the hash space that each member owns, in the order of {@link #members()}. The fractions sum to 1. */
     public double[] shares() {
         double[] shares = new double[members().size()];
         for (int place = 0; place < circle().size(); place++) {
@@ -158,7 +156,7 @@ public final class Ring extends CirclePlacement {
         return shares;
     }
 
-    /** The points as unsigned numbers, in ascending order. */
+    /** Returns the points as unsigned numbers, in ascending order. */
     @Override
     public List<TableEntry> table() {
         return circle().table(members(), Long::toUnsignedString);
@@ -174,10 +172,10 @@ public final class Ring extends CirclePlacement {
     }
 
     /**
-     * Returns the data that moves if another ring replaces this one: the arcs whose preference lists differ, in ascending
-     * order. Adjacent arcs with the same change are merged.
+     * Returns the arcs whose preference lists change if {@code next} replaces this ring, in ascending order. Their data has to move.
+     * Adjacent arcs with the same change are merged.
      *
-     * @param replicas the number of members that hold a key
+     * @param replicas the number of replicas of each key
      */
     public List<Handover> diff(Ring next, int replicas) {
         return new Difference(this, next, replicas).handovers();

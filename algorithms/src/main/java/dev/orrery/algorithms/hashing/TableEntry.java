@@ -7,7 +7,7 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * An entry of an algorithm's lookup table.
+ * An entry in an algorithm's lookup table.
  *
  * @param place a point, a slot or a bucket
  * @param owner the member that owns it

@@ -4,12 +4,12 @@ import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 
 import org.apiguardian.api.API;
 
-/** The mode of a screen for which a chart is drawn. */
+/** The colour scheme of a chart. */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public enum ChartMode {
-    /** Dark shapes on a white ground. */
+    /** Dark shapes on a white background. */
     LIGHT(""),
-    /** Light shapes on a dark ground. */
+    /** Light shapes on a dark background. */
     DARK("-dark");
 
     private final String suffix;
@@ -18,7 +18,7 @@ public enum ChartMode {
         this.suffix = suffix;
     }
 
-    /** Returns the name of the picture of a chart. */
+    /** Returns the name of the chart's PNG file in this mode. */
     public String file(String chart) {
         return chart + suffix + ".png";
     }

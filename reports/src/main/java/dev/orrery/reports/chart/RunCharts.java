@@ -35,7 +35,7 @@ public final class RunCharts {
     /**
      * Reads a run directory, such as {@code runs/latest}.
      *
-     * @throws RunFolderException if the directory does not hold a readable run
+     * @throws RunFolderException if the directory does not contain a readable run
      */
     public static RunCharts read(Path runDirectory) throws RunFolderException, IOException {
         return new RunCharts(SavedRun.read(runDirectory));
@@ -47,7 +47,7 @@ public final class RunCharts {
     }
 
     /**
-     * Returns the latency of each operation over time, with the median and the 99th percentile.
+     * Returns a chart of each operation's latency over time, with the median and the 99th percentile.
      *
      * @throws NoSuchElementException if no operation completed
      */
@@ -56,7 +56,7 @@ public final class RunCharts {
     }
 
     /**
-     * Returns the load of each server relative to its fair share.
+     * Returns a chart of each server's load relative to its fair share.
      *
      * @throws NoSuchElementException if the simulated system does not distribute keys over servers
      */

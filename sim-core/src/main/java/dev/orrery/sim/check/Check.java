@@ -7,22 +7,22 @@ import java.util.function.Supplier;
 import org.apiguardian.api.API;
 
 /**
- * A named property that a scenario can check. Each run gets a new checker. Two checks are equal if they have the same kind and
+ * A named property that a scenario can check. A new checker is created for each run. Two checks are equal if they have the same kind and
  * name.
  */
 @API(status = STABLE, since = "0.1.0")
 public sealed interface Check {
 
-    /** The property's name in the literature, in lower case with hyphens. */
+    /** Returns the name that the property has in the literature, in lower case with hyphens. */
     String name();
 
-    /** The property, its origin, and the meaning of a violation, in a paragraph of plain words. */
+    /** Returns a paragraph that explains the property, its origin, and what a violation means. */
     String description();
 
     /**
-     * A property of the history, checked when the run is over.
+     * A property of the history, checked after the run.
      *
-     * @param make creates the checker of one run
+     * @param make the factory that creates a checker for each run
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record OnHistory(String name, String description, Supplier<HistoryCheck> make) implements Check {
@@ -40,11 +40,11 @@ public sealed interface Check {
     /**
      * A property of the nodes, checked during the run.
      *
-     * @param make creates the checker of one run
+     * @param make the factory that creates a checker for each run
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record OnNodes(String name, String description, Supplier<Invariant> make) implements Check {
-        /** Creates a check with the name of its invariant. */
+        /** Creates a check that takes its name from the invariant. */
         public OnNodes(String description, Supplier<Invariant> make) {
             this(make.get().name(), description, make);
         }

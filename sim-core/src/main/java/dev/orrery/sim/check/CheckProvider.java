@@ -5,10 +5,13 @@ import static org.apiguardian.api.API.Status.STABLE;
 import java.util.List;
 import org.apiguardian.api.API;
 
-/** Checks that belong to no system or workload, found by {@link java.util.ServiceLoader}. Users can add their own. */
+/**
+ * A service provider for checks that are independent of any system or workload. To add your own checks, register an implementation with
+ * {@link java.util.ServiceLoader}.
+ */
 @API(status = STABLE, since = "0.1.0")
 public interface CheckProvider {
 
-    /** The checks. Each runs only in scenarios that name it. */
+    /** Returns the checks. A check runs only in scenarios that list it. */
     List<Check> checks();
 }

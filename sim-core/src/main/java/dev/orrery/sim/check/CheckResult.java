@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the name of the check
  * @param outcome the verdict
- * @param message the reason, in plain words
+ * @param message a human-readable reason for the verdict
  * @param event the sequence number of the event that violated the property, or {@link #NO_EVENT}
- * @param operations the indices in the history of the operations involved, the illegal one first; may be empty
- * @param certificate the proof that a history is linearizable or not; null for other results
- * @param notExercised why the history has not tested a property that it does not violate; null if it has, and for other outcomes
+ * @param operations the history indices of the operations involved, starting with the illegal operation; may be empty
+ * @param certificate the proof that the history is or is not linearizable, or null for other results
+ * @param notExercised the reason why a passing run did not test the property; null if it did, or if the outcome is not a pass
  */
 @API(status = STABLE, since = "0.1.0")
 public record CheckResult(
@@ -32,17 +32,17 @@ public record CheckResult(
         @Nullable Certificate certificate,
         @Nullable String notExercised) {
 
-    /** Stands for no event. */
+    /** The value of {@code event} if the result does not refer to an event. */
     public static final long NO_EVENT = -1;
 
-    /** A verdict. */
+    /** The verdict of a check. */
     @API(status = STABLE, since = "0.1.0")
     public enum Outcome {
         /** The property holds in this run. */
         PASS,
         /** The property is violated. */
         FAIL,
-        /** Not decided: there was nothing to check, or a budget was spent. */
+        /** The check could not decide, because there was nothing to check or a budget was exhausted. */
         INCONCLUSIVE
     }
 
@@ -75,22 +75,22 @@ public record CheckResult(
         this(name, outcome, message, event, operations, null);
     }
 
-    /** Creates the result of a property that holds. */
+    /** Creates a passing result. */
     public static CheckResult pass(String name, String message) {
         return new CheckResult(name, Outcome.PASS, message, NO_EVENT, List.of());
     }
 
-    /** Creates the result of a property that holds, with its proof. */
+    /** Creates a passing result with a proof. */
     public static CheckResult pass(String name, String message, Linearization proof) {
         return new CheckResult(name, Outcome.PASS, message, NO_EVENT, List.of(), proof);
     }
 
-    /** Creates the result of a violation, shown by these operations of the history. */
+    /** Creates a failing result that refers to the given operations in the history. */
     public static CheckResult fail(String name, String message, List<Integer> operations) {
         return new CheckResult(name, Outcome.FAIL, message, NO_EVENT, operations);
     }
 
-    /** Creates the result of a violation with its explanation; {@link Explanation#illegalOperation} comes first among the operations. */
+    /** Creates a failing result with an explanation. {@link Explanation#illegalOperation} is listed first among the operations. */
     public static CheckResult fail(String name, String message, Explanation explanation) {
         List<Integer> operations = new ArrayList<>(List.of(explanation.illegalOperation()));
         explanation.operations().stream()
@@ -99,12 +99,12 @@ public record CheckResult(
         return new CheckResult(name, Outcome.FAIL, message, NO_EVENT, operations, explanation);
     }
 
-    /** Creates the result of a violation at an event. */
+    /** Creates a failing result for a violation at the given event. */
     public static CheckResult fail(String name, String message, long event) {
         return new CheckResult(name, Outcome.FAIL, message, event, List.of());
     }
 
-    /** Creates the result of a check that could not decide. */
+    /** Creates an inconclusive result. */
     public static CheckResult inconclusive(String name, String message) {
         return new CheckResult(name, Outcome.INCONCLUSIVE, message, NO_EVENT, List.of());
     }

@@ -6,18 +6,18 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A difference between the replicas of a system that must disappear.
+ * A difference between replicas that must eventually be resolved.
  *
- * @param key the key whose values differ, as text; null if the difference does not concern a single key
- * @param what the difference in plain words, such as {@code n1 has [5] and n2 has [5, 6]}
- * @param since virtual nanoseconds at which the difference arose, or {@link #UNKNOWN}
+ * @param key the key whose values differ, as a string, or null if the difference does not concern a single key
+ * @param what a description of the difference, such as {@code n1 has [5] and n2 has [5, 6]}
+ * @param since the virtual time at which the difference arose, in nanoseconds, or {@link #UNKNOWN}
  */
 @API(status = STABLE, since = "0.1.0")
 public record Disagreement(@Nullable String key, String what, long since) {
-    /** The time of a difference whose age follows from the last change of its key. */
+    /** The value of {@code since} for a difference whose age is derived from the last change to its key. */
     public static final long UNKNOWN = -1;
 
-    /** Creates a difference that has existed since the last change of the key or, without a key, from the beginning. */
+    /** Creates a difference that has existed since the key last changed or, if there is no key, since the start of the run. */
     public Disagreement(@Nullable String key, String what) {
         this(key, what, UNKNOWN);
     }

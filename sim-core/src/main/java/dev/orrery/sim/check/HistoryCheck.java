@@ -6,37 +6,37 @@ import dev.orrery.sim.history.History;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** A check of a history, made when the run is over. */
+/** A check that examines the history after the run. */
 @API(status = STABLE, since = "0.1.0")
 public interface HistoryCheck {
 
-    /** The name that scenarios and results use, in lower case with hyphens. */
+    /** Returns the name used in scenarios and results, in lower case with hyphens. */
     String name();
 
     /**
-     * Checks a history without changing it. A history in which no operation was answered is inconclusive, never a pass.
-     * If the history could not have violated the property, mark the pass with {@link CheckResult#notExercisedIf}.
+     * Checks a history without modifying it. If no operation received a response, the result is inconclusive, never a pass. If the history
+     * could not have violated the property, mark the pass with {@link CheckResult#notExercisedIf}.
      *
      * @throws IllegalArgumentException if the check does not support an operation
      */
     CheckResult check(History history);
 
-    /** Creates a watch that detects violations during one run; null if the check has none. */
+    /** Creates a watch that detects violations during one run, or returns null if this check has no watch. */
     default @Nullable HistoryWatch watch() {
         return null;
     }
 
     /**
-     * Checks a history like {@link #check(History)}, with the order in which operations took effect according to the system. That
-     * may be faster, and supply an order that clients cannot observe. It never overrides what clients observed.
+     * Checks a history like {@link #check(History)}, using the order in which the system claims that the operations took effect. The
+     * witness can speed up the check and supply an order that clients cannot observe. It never overrides what clients observed.
      */
     default CheckResult check(History history, Witness witness) {
         return check(history);
     }
 
     /**
-     * Returns whether the property limits a time without progress, which faults can exceed in a correct system. A hunt leaves such a check
-     * out. By default it does not.
+     * Returns whether the property limits the time without progress. Faults can make a correct system exceed such a limit, so a hunt omits
+     * these checks. The default is false.
      */
     default boolean hasDeadline() {
         return false;

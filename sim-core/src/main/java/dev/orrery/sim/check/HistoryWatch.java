@@ -6,15 +6,15 @@ import dev.orrery.sim.history.History;
 import org.apiguardian.api.API;
 
 /**
- * Detects early, while a history is being written, that a {@link HistoryCheck} will fail. It may miss violations, which the check
- * then finds at the end, but never reports one in a history that passes the check.
+ * A listener that detects, while a history is being recorded, that a {@link HistoryCheck} will fail. A watch may miss violations, which the
+ * check then finds at the end of the run. It never reports a violation in a history that passes the check.
  */
 @API(status = STABLE, since = "0.1.0")
 public interface HistoryWatch extends History.Listener {
 
-    /** Called before the first event, with the history that will grow. */
+    /** Called before the first event, with the history to which events will be appended. */
     default void begins(History history) {}
 
-    /** Whether the history so far is a violation, whatever follows. */
+    /** Returns whether the history so far violates the property, regardless of later events. */
     boolean isViolated();
 }

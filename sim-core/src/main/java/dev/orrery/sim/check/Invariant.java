@@ -9,11 +9,26 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A property that must hold at every moment of a run. It can inspect the processes of the nodes. One object checks one run and may
- * keep state.
+ * A property that must hold at every moment of a run. An invariant can inspect the nodes' processes. Each instance checks a single run and
+ * may keep state.
  *
- * <p>The checking methods return a violation in plain words, with the nodes and the conflicting values, or null if the property
- * holds.
+ * <p>The checking methods return null if the property holds. Otherwise, they return a message that describes the violation, including the
+ * nodes and the conflicting values. For example, if your process class is {@code Account}:
+ *
+ * <pre>{@code
+ * final class NoOverdraft implements Invariant {
+ *     public String name() {
+ *         return "no-overdraft";
+ *     }
+ *
+ *     public String afterEvent(NodeId node, Process process) {
+ *         if (process instanceof Account account && account.balance() < 0) {
+ *             return node + " has a balance of " + account.balance();
+ *         }
+ *         return null;
+ *     }
+ * }
+ * }</pre>
  */
 @API(status = STABLE, since = "0.1.0")
 public interface Invariant {
@@ -21,74 +36,84 @@ public interface Invariant {
     /** The value of {@link #parts} for an invariant that is checked after each event. */
     int ALL_PARTS = -1;
 
-    /** The name that scenarios and results use, in lower case with hyphens. */
+    /** Returns the name used in scenarios and results, in lower case with hyphens. */
     String name();
 
-    /** Whether the invariant applies to nodes with this process; it is not called for others. The answer must not change. */
+    /**
+     * Returns whether this invariant applies to nodes that run the given process. It is not called for other nodes. The result must not
+     * change.
+     */
     default boolean concerns(Process process) {
         return true;
     }
 
     /**
-     * The parts of the state of a {@link TrackedProcess} that the invariant depends on, one bit each. {@link #afterEvent} is not called after
-     * an event that changed none of them. By default it is called after each event, whatever has changed.
+     * Returns a bit mask of the parts of a {@link TrackedProcess}'s state that this invariant depends on. {@link #afterEvent} is skipped
+     * for events that change none of these parts. By default, it is called after every event.
      */
     default int parts() {
         return ALL_PARTS;
     }
 
-    /** Called when a node starts a new process, before this handles its first event. */
+    /** Called when a node starts a new process, before the process handles its first event. */
     default void booted(NodeId node, Process process) {}
 
     /**
-     * Checks a process for the last time before it crashes. The crash may interrupt a handler: some of its messages have been
-     * sent, {@link #afterEvent} was not called for that event, and other nodes may act on them. Check only the state that the process
-     * has announced to other nodes, since the rest may be incomplete. Not called in an exploration, in which crashes come between
-     * handlers.
+     * Checks a process one last time before it crashes. The crash may interrupt a handler after it has sent some of its messages. Other
+     * nodes may act on these messages, although {@link #afterEvent} was not called for that event. Check only the state that the process
+     * has announced to other nodes, because the rest may be incomplete. This method is not called during model checking, where crashes
+     * occur only between handlers.
      */
     default @Nullable String ending(NodeId node, Process process) {
         return null;
     }
 
-    /** Called when a node has crashed and the state in the fields of its process is lost. */
+    /** Called when a node has crashed and its process has lost its in-memory state. */
     default void crashed(NodeId node) {}
 
     /**
-     * Called when the faults of a run are healed. A property that the system only reaches after a while can be checked from then on.
+     * Called when the run's faults are healed. From then on, you can check properties that the system satisfies only eventually.
      *
      * @param nodes the healed servers
-     * @param withinNanos the time that the system may take, in nanoseconds
+     * @param withinNanos the time that the system has to recover, in nanoseconds
      */
     default void healed(List<NodeId> nodes, long withinNanos) {}
 
-    /** Checks a node after each event that it handled, unless {@link #parts} excludes it. Called very often, so it must be fast. */
+    /**
+     * Checks a node after each event that it handles, unless {@link #parts} excludes the event. This method is called very often, so it
+     * must be fast.
+     */
     default @Nullable String afterEvent(NodeId node, Process process) {
         return null;
     }
 
-    /** Calls {@link #afterEvent}, under its former name. Override either method. To delegate to another invariant, call this one. */
+    /**
+     * Calls {@link #afterEvent}. This is its former name, and you can override either method. To delegate to another invariant, call this
+     * method.
+     */
     default @Nullable String touched(NodeId node, Process process) {
         return afterEvent(node, process);
     }
 
-    /** Checks what is too expensive after each event. Called at intervals of many events, and at the end of the run. */
+    /** Performs checks that are too expensive to run after each event. Called periodically, many events apart, and at the end of the run. */
     default @Nullable String fullCheck() {
         return null;
     }
 
-    /** Calls {@link #fullCheck}, under its former name. Override either method. To delegate to another invariant, call this one. */
+    /**
+     * Calls {@link #fullCheck}. This is its former name, and you can override either method. To delegate to another invariant, call this
+     * method.
+     */
     default @Nullable String swept() {
         return fullCheck();
     }
 
-    /** Checks the end of the run, in place of {@link #fullCheck}. It may include even more expensive checks. */
+    /** Performs the final check of the run, instead of {@link #fullCheck}. It may include even more expensive checks. */
     default @Nullable String ended() {
         return swept();
     }
 
-    /**
-     * The number of cases checked so far, in plain words. Empty if the invariant does not count.
-     */
+    /** Describes how many cases have been checked so far. Returns an empty string if this invariant does not count them. */
     default String evidence() {
         return "";
     }

@@ -5,16 +5,16 @@ import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 import org.apiguardian.api.API;
 
 /**
- * The limits of a search, with advice on how to raise them.
+ * The step and memory limits of a search, with advice on how to raise them. A limit below 1 causes an {@link IllegalArgumentException}.
  *
- * @param steps the limit of steps for the whole history; at least 1, or an {@link IllegalArgumentException}
- * @param bytes the approximate limit of memory in bytes; at least 1, or an {@link IllegalArgumentException}
- * @param moreSteps the way to allow more steps, such as {@code --budget}; empty if there is none
- * @param moreBytes the way to allow more memory; empty if there is none
+ * @param steps the maximum number of steps for the whole history
+ * @param bytes the approximate memory limit, in bytes
+ * @param moreSteps how to raise the step limit, such as {@code --budget}; empty if it cannot be raised
+ * @param moreBytes how to raise the memory limit; empty if it cannot be raised
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public record SearchBudget(long steps, long bytes, String moreSteps, String moreBytes) {
-    /** The default limit of memory in bytes. */
+    /** The default memory limit, in bytes. */
     public static final long DEFAULT_BYTES = 256L << 20;
 
     public SearchBudget {
@@ -24,27 +24,27 @@ public record SearchBudget(long steps, long bytes, String moreSteps, String more
         }
     }
 
-    /** Creates a budget with the default memory and without advice. */
+    /** Creates a budget with the default memory limit and no advice. */
     public static SearchBudget of(long steps) {
         return new SearchBudget(steps, DEFAULT_BYTES, "", "");
     }
 
-    /** The beginning of a message when the steps were spent. */
+    /** Returns the start of the message for a search that reached the step limit. */
     public String stepsSpent() {
         return "the budget of " + steps + " steps was exhausted";
     }
 
-    /** The beginning of a message when the memory was spent. */
+    /** Returns the start of the message for a search that reached the memory limit. */
     public String bytesSpent() {
         return "the search reached its memory limit of " + (bytes >> 20) + " MB";
     }
 
-    /** The advice when the steps were spent. */
+    /** Returns the advice for a search that reached the step limit. */
     public String adviceForSteps() {
         return "A larger step budget may give a verdict" + (moreSteps.isEmpty() ? "" : ": " + moreSteps);
     }
 
-    /** The advice when the memory was spent; empty if there is none. */
+    /** Returns the advice for a search that reached the memory limit, or an empty string if there is none. */
     public String adviceForBytes() {
         return moreBytes.isEmpty() ? "" : "More memory may give a verdict: " + moreBytes;
     }

@@ -5,24 +5,24 @@ import static org.apiguardian.api.API.Status.STABLE;
 import org.apiguardian.api.API;
 
 /**
- * The order in which operations took effect according to the system, such as their indices in a replicated log.
+ * The order in which the system claims that operations took effect, such as their indices in a replicated log.
  *
- * <p>A checker can try this order first and avoid a search. It need not trust it: an order that explains all answers is a proof
- * whatever its source, and one that does not explain them proves no violation.
+ * <p>A checker can try this order first to avoid a search. It does not have to trust the witness: an order that explains all responses is a
+ * proof regardless of its source, and an order that fails to explain them does not prove a violation.
  */
 @FunctionalInterface
 @API(status = STABLE, since = "0.1.0")
 public interface Witness {
 
-    /** The place of an operation that took no effect, or whose place is unknown. */
+    /** The position of an operation that had no effect, or whose position is unknown. */
     long NOWHERE = -1;
 
-    /** A witness that knows no place. */
+    /** A witness that returns {@link #NOWHERE} for every operation. */
     Witness NONE = operation -> NOWHERE;
 
     /**
-     * The place of an operation, at least 0, or {@link #NOWHERE}. Operations with the same place took effect in the order of their
-     * invocation.
+     * Returns the non-negative position of an operation, or {@link #NOWHERE}. Operations with the same position took effect in invocation
+     * order.
      *
      * @param operation the index of the operation in the history
      */

@@ -7,23 +7,23 @@ import java.util.List;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** A chart or table that a system provides for the report of a run. Its numbers are for display only and affect no verdict. */
+/** A chart or table that a system contributes to a run's report. Its values are for display only and do not affect any verdict. */
 @API(status = STABLE, since = "0.1.0")
 public sealed interface Exhibit {
 
-    /** Returns the name for files with this exhibit: lower case with hyphens, unique in a run. */
+    /** Returns the name used for this exhibit's files. It is in lower case with hyphens, and is unique within a run. */
     String name();
 
-    /** Returns a title of a few words. */
+    /** Returns a short title. */
     String title();
 
     /**
-     * A bar chart with a number for each of several items.
+     * A bar chart with a value for each of several items.
      *
-     * @param unit the unit of the numbers
+     * @param unit the unit of the values
      * @param things the names of the items, in order
-     * @param groups the series of bars, each with a number for each item
-     * @param expected the theoretical value for the first group; null if there is none
+     * @param groups the series of bars, each with one value per item
+     * @param expected the theoretical value for the first group, or null if there is none
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record Bars(
@@ -37,7 +37,7 @@ public sealed interface Exhibit {
         /**
          * Copies the lists.
          *
-         * @throws IllegalArgumentException if a group does not have exactly one number for each item
+         * @throws IllegalArgumentException if a group does not have exactly one value per item
          */
         public Bars {
             things = List.copyOf(things);
@@ -60,9 +60,9 @@ public sealed interface Exhibit {
     }
 
     /**
-     * A theoretical value.
+     * A theoretically expected value.
      *
-     * @param why the source of the value, in a few words
+     * @param why a short description of where the value comes from
      * @param value the expected value
      * @param low the lower end of the likely range
      * @param high the upper end of the likely range
@@ -71,9 +71,9 @@ public sealed interface Exhibit {
     record Expected(String why, double value, double low, double high) {}
 
     /**
-     * A chart of numbers over virtual time. A number is constant until its next change.
+     * A step chart of values over virtual time. Each value stays constant until its next change.
      *
-     * @param unit the unit of the numbers
+     * @param unit the unit of the values
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record Curves(String name, String title, String unit, List<Curve> curves) implements Exhibit {
@@ -84,9 +84,9 @@ public sealed interface Exhibit {
     }
 
     /**
-     * A number over virtual time.
+     * A time series in virtual time.
      *
-     * @param points its changes, in order of time
+     * @param points the changes of the value, in chronological order
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record Curve(String name, List<Point> points) {
@@ -96,15 +96,15 @@ public sealed interface Exhibit {
         }
     }
 
-    /** A value that a number has from {@code at} on, in nanoseconds of virtual time. */
+    /** A value that applies from time {@code at} onwards, in virtual nanoseconds. */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record Point(long at, long value) {}
 
     /**
-     * A heat map: a number for each item and interval of virtual time, shown as colours.
+     * A heat map that shows one colour-coded value per item and interval of virtual time.
      *
-     * @param unit the unit of the numbers
-     * @param times the starts of the intervals in nanoseconds, in order; the last interval ends with the run
+     * @param unit the unit of the values
+     * @param times the start times of the intervals in nanoseconds, in order; the last interval ends with the run
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record HeatMap(String name, String title, String unit, List<Long> times, List<Row> rows) implements Exhibit {
@@ -114,7 +114,7 @@ public sealed interface Exhibit {
         /**
          * Copies the lists.
          *
-         * @throws IllegalArgumentException if a row does not have exactly one number for each interval
+         * @throws IllegalArgumentException if a row does not have exactly one value per interval
          */
         public HeatMap {
             times = List.copyOf(times);
@@ -128,7 +128,7 @@ public sealed interface Exhibit {
         }
     }
 
-    /** The numbers of an item, one for each interval; {@link HeatMap#NOTHING} where there is none. */
+    /** The values for one item, one per interval. {@link HeatMap#NOTHING} marks an interval without data. */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record Row(String name, List<Long> values) {
         /** Copies the list. */
@@ -138,16 +138,16 @@ public sealed interface Exhibit {
     }
 
     /**
-     * A table of texts.
+     * A table of strings.
      *
-     * @param columns the headings; one that ends with {@code #} is that of numbers
+     * @param columns the column headings; a heading that ends with {@code #} marks a numeric column
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record Table(String name, String title, List<String> columns, List<List<String>> rows) implements Exhibit {
         /**
          * Copies the lists.
          *
-         * @throws IllegalArgumentException if a row does not have exactly one text for each column
+         * @throws IllegalArgumentException if a row does not have exactly one string per column
          */
         public Table {
             columns = List.copyOf(columns);
@@ -160,7 +160,7 @@ public sealed interface Exhibit {
         }
     }
 
-    /** Circles side by side, each divided among owners, such as a hash ring at several times. */
+    /** A row of circles, each divided among owners, such as a hash ring at different times. */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record Circles(String name, String title, List<Circle> circles) implements Exhibit {
         /** Copies the list. */
@@ -169,7 +169,7 @@ public sealed interface Exhibit {
         }
     }
 
-    /** A circle; its arcs are adjacent, in order, and cover all of it. */
+    /** A circle whose arcs are adjacent, in order, and cover it completely. */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record Circle(String title, List<Arc> arcs) {
         /** Copies the list. */
@@ -181,7 +181,7 @@ public sealed interface Exhibit {
     /**
      * An arc of a circle.
      *
-     * @param to the end of the arc, as a fraction of the circle from 0 to 1; it begins at the end of the previous one
+     * @param to the end of the arc, as a fraction of the circle from 0 to 1; the arc starts where the previous arc ends
      * @param changed whether its owner differs between this circle and the next
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")

@@ -13,16 +13,15 @@ import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 
 /**
- * The distribution of a hash ring, of its keys and of the requests over the servers of a run. A server's fair share is proportional to its
- * weight.
+ * The distribution of hash space, keys and requests over the servers in a run. A server's fair share is proportional to its weight.
  *
- * @param item what the ring places, in the plural: {@code keys} or {@code blocks}
+ * @param item the plural name of the items on the ring: {@code keys} or {@code blocks}
  * @param servers the members of the ring at the end of the run, and servers that have left it
  * @param changes the membership changes, in order
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public record LoadBalance(String item, List<Server> servers, List<Change> changes) {
-    /** The ownership of a server that holds every replica of the whole ring. */
+    /** The ownership value of a server that holds every replica of the whole ring. */
     public static final long WHOLE_RING = 1_000_000_000;
 
     private static final int DECIMALS = 2;
@@ -39,10 +38,10 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
         changes = List.copyOf(changes);
     }
 
-    /** A quantity that the servers share. */
+    /** A kind of load that is distributed over the servers. */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public enum Load {
-        /** The hash space, with all replicas, at the end of the run. */
+        /** The hash space owned at the end of the run, counting all replicas. */
         OWNERSHIP,
         /** The replicas of stored keys at the end of the run. */
         KEYS,
@@ -55,10 +54,10 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
      *
      * @param weight its weight, at least 1
      * @param member whether it is on the ring at the end of the run
-     * @param ownership its part of all replicas of the hash space, in billionths
+     * @param ownership its fraction of the hash space, counting all replicas, in billionths
      * @param keys the number of stored keys of which it owns a replica
      * @param requests the number of requests that it received
-     * @param fairRequests its share by weight of the requests that all servers received while it was running
+     * @param fairRequests its weighted share of the requests that all servers received while it was running
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Server(
@@ -69,8 +68,8 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
      *
      * @param name the servers that joined and left, such as {@code +n6} or {@code -n2}
      * @param replicas the number of replicas of the keys that were stored at that time
-     * @param moved the number of these that got a new owner
-     * @param minimum the number that a perfectly even placement moves
+     * @param moved the number of those replicas that moved to a new owner
+     * @param minimum the number of replicas that a perfectly balanced placement would move
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Change(String name, long replicas, long moved, long minimum) {}
@@ -79,12 +78,15 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Peak(String server, BigDecimal ratio) {}
 
-    /** Returns the name of a load in summaries and reports. */
+    /** Returns the label for a kind of load in summaries and reports. */
     public String label(Load load) {
         return load == Load.KEYS ? item : load.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns each server's load divided by its fair share, with two decimals; empty if the server has no share, or ran only briefly. */
+    /**
+     * Returns each server's load divided by its fair share, rounded to two decimal places. An element is empty if the server has no share
+     * or ran only briefly.
+     */
     public List<Optional<BigDecimal>> ratios(Load load) {
         if (load == Load.REQUESTS) {
             long longest = servers.stream()
@@ -109,7 +111,7 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
         return load == Load.KEYS ? server.keys : server.ownership;
     }
 
-    /** Returns the server with the highest load relative to its fair share; empty if there was no such load. */
+    /** Returns the server with the highest load relative to its fair share, or empty if there was no such load. */
     public Optional<Peak> peak(Load load) {
         List<Optional<BigDecimal>> ratios = ratios(load);
         return IntStream.range(0, servers.size())
@@ -118,7 +120,7 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
                 .max(Comparator.comparing(Peak::ratio));
     }
 
-    /** Returns a warning if too few keys are stored for their balance to say much about the ring. */
+    /** Returns a warning if too few keys are stored for their distribution to be meaningful. */
     public Optional<String> caveat() {
         long stored =
                 servers.stream().filter(Server::member).mapToLong(Server::keys).sum();
@@ -136,12 +138,12 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
                 : Optional.empty();
     }
 
-    /** Returns the percentage of the replicas that moved, summed over all membership changes. */
+    /** Returns the percentage of replicas that moved, summed over all membership changes. */
     public BigDecimal movedPercent() {
         return percent(Change::moved);
     }
 
-    /** Returns the percentage that a perfectly even placement moves, summed over all membership changes. */
+    /** Returns the percentage of replicas that a perfectly balanced placement would move, summed over all membership changes. */
     public BigDecimal minimumPercent() {
         return percent(Change::minimum);
     }

@@ -5,14 +5,14 @@ import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 import org.apiguardian.api.API;
 
 /**
- * The period in which one client held a lock. Times are virtual nanoseconds.
+ * The period in which one client held a lock. Times are in virtual nanoseconds.
  *
  * @param client the name of the holder
- * @param from the time of the acquisition
- * @param until the time at which the holder released the lock or failed; {@link Long#MAX_VALUE} if it is still working. A pause or a partition
- *     counts from its start, but only if the holder did not recover with its lease intact
+ * @param from the time at which the client acquired the lock
+ * @param until the time at which the holder released the lock or failed, or {@link Long#MAX_VALUE} if it is still working. A pause or a
+ *     partition counts as a failure from its start, unless the holder recovered with its lease intact
  * @param end the reason why the term ended
- * @param claimedUntil the time until which the client considered itself the holder; {@link Long#MAX_VALUE} if it still does
+ * @param claimedUntil the time until which the client considered itself the holder, or {@link Long#MAX_VALUE} if it still does
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public record LockTerm(String client, long from, long until, End end, long claimedUntil) {
@@ -27,9 +27,9 @@ public record LockTerm(String client, long from, long until, End end, long claim
         PAUSED("was paused"),
         /** The holder could not reach the protected resource. */
         PARTITIONED("was partitioned"),
-        /** The holder lost its lease while it could reach the protected resource, but no majority of the lock's servers. */
+        /** The holder lost its lease while it could reach the protected resource but not a majority of the lock servers. */
         DISCONNECTED("was partitioned from the lock service"),
-        /** The lease ended although the holder was running and not partitioned. */
+        /** The lease expired although the holder was running and not partitioned. */
         EXPIRED("lost its lease");
 
         private final String phrase;
@@ -38,13 +38,16 @@ public record LockTerm(String client, long from, long until, End end, long claim
             this.phrase = phrase;
         }
 
-        /** Returns the words that follow the holder's name in a sentence. */
+        /** Returns a phrase that follows the holder's name in a sentence, such as {@code released the lock}. */
         public String phrase() {
             return phrase;
         }
     }
 
-    /** Returns the time at which the holder stopped working. Without the lock service, it works until it finds its lease expired. */
+    /**
+     * Returns the time at which the holder stopped working, in virtual nanoseconds. A holder that is partitioned from the lock service
+     * keeps working until it detects that its lease has expired.
+     */
     public long workedUntil() {
         return end == End.DISCONNECTED ? claimedUntil : until;
     }

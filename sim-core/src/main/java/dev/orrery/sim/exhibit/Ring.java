@@ -9,12 +9,12 @@ import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /**
- * A hash ring and its versions during a run. Each server reports the number of the version that it uses, so the report can show which
- * servers do not know the latest one.
+ * A hash ring and its versions during a run. Each server reports the version number that it uses, so the report can show which servers are
+ * out of date.
  *
- * @param state the name under which the servers report the number of their version ({@link dev.orrery.sim.node.Host#state})
+ * @param state the name under which the servers report their version number ({@link dev.orrery.sim.node.Host#state})
  * @param size the number of positions on the ring, numbered from 0; at least 1
- * @param versions the versions in order of their numbers, at least one
+ * @param versions the versions, sorted by number; at least one
  * @param keys the positions of the keys
  */
 @API(status = STABLE, since = "0.1.0")
@@ -28,7 +28,7 @@ public record Ring(String state, long size, List<Version> versions, SortedMap<St
     /**
      * A version of the ring.
      *
-     * @param parts the parts of the ring; they are adjacent, in order, and cover all of it
+     * @param parts the ranges of the ring, which are adjacent, in order, and cover it completely
      */
     @API(status = STABLE, since = "0.1.0")
     public record Version(long number, List<Part> parts) {
@@ -41,7 +41,7 @@ public record Ring(String state, long size, List<Version> versions, SortedMap<St
     /**
      * A range of positions with the same owners.
      *
-     * @param end the end of the range, exclusive; it begins at the end of the previous one
+     * @param end the end of the range, exclusive; the range starts where the previous range ends
      * @param owners the servers that hold the range, in the order in which they receive requests
      */
     @API(status = STABLE, since = "0.1.0")

@@ -1,6 +1,6 @@
 /**
- * The charts that a system provides for the report of a run, as plain data: bars, curves over virtual time, heat maps, circles, and
- * the owners of keys on a hash ring. The report draws them without knowing the system.
+ * The charts that a system contributes to a run's report, as plain data: bar charts, time series, heat maps, circles, and key ownership on
+ * a hash ring. The report renders them without any knowledge of the system.
  */
 @NullMarked
 package dev.orrery.sim.exhibit;

@@ -6,11 +6,11 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * A path to a violation.
+ * A sequence of steps that leads to a violation.
  *
  * @param invariant the name of the violated invariant
  * @param message the description of the violation
- * @param way the steps after all nodes have booted
+ * @param way the steps taken after all nodes have booted
  */
 @API(status = STABLE, since = "0.1.0")
 public record Counterexample(String invariant, String message, List<Step> way) {

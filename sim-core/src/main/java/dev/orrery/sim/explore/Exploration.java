@@ -7,21 +7,22 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a search.
+ * The result of a model-checking search.
  *
  * @param ending the reason why the search ended
- * @param states the number of different states; symmetric ones count once
+ * @param states the number of distinct states, counting symmetric states once
  * @param steps the number of steps taken from these states
  * @param depth the length of the longest path, in steps
  * @param complete the depth up to which all paths were covered, in steps; 0 if a depth-first search did not finish
- * @param nodeStates the number of different states of single nodes
- * @param messages the number of different messages
+ * @param nodeStates the number of distinct states of individual nodes
+ * @param messages the number of distinct messages
  * @param symmetries the number of permutations of interchangeable nodes; 1 if there are none
  * @param beyond the number of steps that were not taken because a reported number would have exceeded its bound
- * @param pathInvariants the invariants that were checked on each path to each state
- * @param stateInvariants the invariants that were checked on each state by itself, since they are not {@link Fingerprinted}
- * @param counterexample a path to a violation; null if none was found
- * @param notExercised the invariants that gave a reason with {@link dev.orrery.sim.check.Invariant#notExercised} on every path or in every state
+ * @param pathInvariants the invariants that were checked along every path to every state
+ * @param stateInvariants the invariants that were checked on each state in isolation, because they are not {@link Fingerprinted}
+ * @param counterexample a path to a violation, or null if none was found
+ * @param notExercised the invariants for which {@link dev.orrery.sim.check.Invariant#notExercised} returned a reason on every path or in
+ *     every state
  */
 @API(status = STABLE, since = "0.1.0")
 public record Exploration(
@@ -75,7 +76,7 @@ public record Exploration(
                 List.of());
     }
 
-    /** The reasons for the end of a search. */
+    /** The reason why a search ended. */
     @API(status = STABLE, since = "0.1.0")
     public enum Ending {
         /** All states within the bounds were visited. */
@@ -91,15 +92,15 @@ public record Exploration(
     }
 
     /**
-     * Returns an upper bound for the probability that a state was omitted because another one has the same 64-bit hash: n²/2⁶⁵ for each
-     * symmetry, since the hash is the least of that many.
+     * Returns an upper bound on the probability that a state was missed because of a 64-bit hash collision. For n states, the bound is
+     * n²/2⁶⁵ times the number of symmetries, because a state's hash is the minimum over all symmetries.
      */
     public double omission() {
         return (double) states * states * symmetries / 0x1p65;
     }
 
     /**
-     * Returns the invariants that were checked on each path to each state.
+     * Returns the invariants that were checked along every path to every state.
      *
      * @deprecated use {@link #pathInvariants}
      */
@@ -109,7 +110,7 @@ public record Exploration(
     }
 
     /**
-     * Returns the invariants that were checked on each state by itself.
+     * Returns the invariants that were checked on each state in isolation.
      *
      * @deprecated use {@link #stateInvariants}
      */

@@ -13,10 +13,10 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A 64-bit hash of a state, to which its parts are added in order.
+ * A 64-bit hash of a state, built by adding the parts of the state in order.
  *
- * <p>For symmetry reduction the hash is also computed with the nodes permuted: each {@link NodeId} then counts as the one in its place.
- * So node ids must be added as ids, not as their indices or names.
+ * <p>For symmetry reduction, the hash is also computed with the nodes permuted, so that each {@link NodeId} is replaced by its counterpart.
+ * Always add node IDs as {@code NodeId} objects, not as indices or names.
  */
 @API(status = STABLE, since = "0.1.0")
 public final class Fingerprint {
@@ -44,9 +44,9 @@ public final class Fingerprint {
     }
 
     /**
-     * Adds a value of a kind that messages contain: numbers, strings, enums, node ids, byte arrays, records, lists of these, and null.
+     * Adds a value of a type that messages can contain: a number, string, enum, node ID, byte array, record, list of these, or null.
      *
-     * @throws IllegalArgumentException if the value is of another class
+     * @throws IllegalArgumentException if the value has any other type
      */
     public Fingerprint value(@Nullable Object value) {
         if (value == null) {
@@ -85,7 +85,7 @@ public final class Fingerprint {
     /**
      * Adds elements whose order does not matter, such as the votes of several nodes.
      *
-     * @param each adds one element to a fingerprint of its own
+     * @param each adds one element to a separate fingerprint
      */
     public <T> Fingerprint unordered(Iterable<T> elements, BiConsumer<Fingerprint, T> each) {
         long sum = 0;
@@ -97,13 +97,13 @@ public final class Fingerprint {
         return number(sum);
     }
 
-    /** Adds a map; the order of its entries does not matter. */
+    /** Adds a map, ignoring the order of its entries. */
     public Fingerprint map(Map<?, ?> map) {
         return unordered(
                 map.entrySet(), (into, entry) -> into.value(entry.getKey()).value(entry.getValue()));
     }
 
-    /** Adds the fingerprint of a part, or the name of its class if it is not {@link Fingerprinted}. */
+    /** Adds the fingerprint of a component, or its class name if it is not {@link Fingerprinted}. */
     public Fingerprint part(@Nullable Object part) {
         if (part instanceof Fingerprinted known) {
             known.fingerprint(this);

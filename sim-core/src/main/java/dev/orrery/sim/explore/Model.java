@@ -13,8 +13,8 @@ import org.apiguardian.api.API;
  * The system that a search explores.
  *
  * @param nodes all nodes, by index
- * @param servers the number of servers, which come first and may crash and have timeouts; the other nodes are clients
- * @param processes creates the factories of all nodes, by index; factories from different calls must share no state
+ * @param servers the number of servers; servers come first in {@code nodes} and can crash and time out, and the remaining nodes are clients
+ * @param processes creates the process factories for all nodes, by index; factories from different calls must not share state
  * @param invariants the invariants; a search creates many instances of each
  * @param alike disjoint groups of interchangeable nodes, for symmetry reduction
  */
@@ -47,7 +47,7 @@ public record Model(
     @Deprecated
     public static final int MOST_NODES = MAX_NODES;
 
-    /** Returns the same model without symmetry reduction. */
+    /** Returns a copy of this model without symmetry reduction. */
     public Model withoutSymmetry() {
         return new Model(nodes, servers, processes, invariants, List.of());
     }

@@ -12,7 +12,7 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Visits each state that can be reached within the bounds once.
+ * A model checker that visits every reachable state within the given bounds once. For example:
  *
  * <pre>{@code
  * Exploration found = new Search(model, Bounds.DEFAULT.crashes(1), Search.Order.BREADTH_FIRST).run(Progress.NONE);
@@ -50,14 +50,17 @@ public final class Search {
     /** The order in which states are expanded. */
     @API(status = STABLE, since = "0.1.0")
     public enum Order {
-        /** In the order in which they were found: the first violation has a shortest path. */
+        /** Expands states in the order in which they were found, so the first counterexample is a shortest one. */
         BREADTH_FIRST,
-        /** The latest one first: reaches deep states soon and needs less memory, but its first counterexample is rarely short. */
+        /**
+         * Expands the newest state first. This reaches deep states sooner and needs less memory, but the first counterexample is rarely
+         * short.
+         */
         DEPTH_FIRST
     }
 
     /**
-     * Receives the progress of a search, and may stop it.
+     * A callback that receives progress updates and can stop the search.
      *
      * @deprecated use {@link Progress}
      */
@@ -66,19 +69,19 @@ public final class Search {
     @API(status = STABLE, since = "0.1.0")
     public interface Watcher {
         /**
-         * Receives the progress every few thousand states.
+         * Receives a progress update every few thousand states.
          *
          * @param states the number of states found
          * @param steps the number of steps taken
-         * @param depth the length of the path to the present state, in steps
-         * @return whether the search continues
+         * @param depth the length of the path to the current state, in steps
+         * @return whether the search should continue
          */
         boolean goesOn(long states, long steps, int depth);
     }
 
     private record Finding(int state, int transition, String invariant, String message) {}
 
-    /** Prepares a search. */
+    /** Creates a search. */
     public Search(Model model, Bounds bounds, Order order) {
         this.model = model;
         this.bounds = bounds;
@@ -88,7 +91,7 @@ public final class Search {
     }
 
     /**
-     * Searches until a violation is found, all states were visited, or the search is cancelled.
+     * Searches until a violation is found, all states have been visited, or the search is cancelled.
      *
      * @param progress receives the number of states every few thousand states
      */
@@ -111,7 +114,7 @@ public final class Search {
     }
 
     /**
-     * Searches until a violation is found, all states were visited, or the watcher stops the search.
+     * Searches until a violation is found, all states have been visited, or the watcher stops the search.
      *
      * @deprecated use {@link #run(Progress)}
      */

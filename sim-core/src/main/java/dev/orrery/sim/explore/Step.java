@@ -6,34 +6,34 @@ import static org.apiguardian.api.API.Status.STABLE;
 import org.apiguardian.api.API;
 
 /**
- * A step on a path, which can be understood without the search that found it. Messages are numbered from 1 in the order in which they
- * are sent, including those of the boots.
+ * A step on a path, which is meaningful independently of the search that found it. Messages are numbered from 1 in the order in which they
+ * are sent, including messages sent during boot.
  */
 @API(status = STABLE, since = "0.1.0")
 public sealed interface Step {
-    /** A message is delivered. */
+    /** The delivery of a message. */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record Deliver(int message) implements Step {}
 
-    /** A message is delivered, and remains in flight. */
+    /** The delivery of a message that also remains in flight. */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record Duplicate(int message) implements Step {}
 
-    /** A message is lost. */
+    /** The loss of a message. */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record Drop(int message) implements Step {}
 
     /**
-     * A timer fires.
+     * The firing of a timer.
      *
      * @param node the index of its node
      * @param timer the name of the timer
-     * @param ordinal its ordinal among the set timers of that name, from 0
+     * @param ordinal its zero-based index among the pending timers with that name
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record Fire(int node, String timer, int ordinal) implements Step {}
 
-    /** A node crashes, loses unsynced data and the messages in flight to it, and boots again. */
+    /** The crash and restart of a node. The node loses its unsynced data and the messages in flight to it. */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record Crash(int node) implements Step {}
 
@@ -54,7 +54,7 @@ public sealed interface Step {
     /**
      * Parses a step.
      *
-     * @throws IllegalArgumentException if the text is not a step
+     * @throws IllegalArgumentException if the string is not a valid step
      */
     static Step parse(String text) {
         if (!text.matches("(deliver|duplicate|drop|crash) [0-9]{1,9}|fire [0-9]{1,9} [0-9]{1,9} .+")) {

@@ -6,8 +6,8 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The input of a compare-and-set operation: write {@code to} if the value is {@code from}. Null stands for no value. The answer is
- * {@link Boolean#TRUE} if the value was {@code from}, otherwise {@link Boolean#FALSE}.
+ * The input of a compare-and-set operation, which writes {@code to} if the current value is {@code from}. Null represents an absent value.
+ * The operation returns {@link Boolean#TRUE} if the value was {@code from}, and {@link Boolean#FALSE} otherwise.
  */
 @API(status = STABLE, since = "0.2.0")
 public record CompareAndSet(@Nullable Object from, @Nullable Object to) {}

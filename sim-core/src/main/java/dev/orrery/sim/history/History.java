@@ -19,23 +19,23 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All client operations and all faults of one run, in the order in which they happened. Entries are only appended, never changed.
+ * An append-only record of all client operations and faults in one run, in the order in which they happened.
  *
- * <p>Times are virtual nanoseconds, at least 0 and never less than that of the entry before. A {@code process} is a logical client,
- * numbered from 0, with at most one open operation. After an unknown outcome a process is retired, and its client continues under a
- * new process number, as in Jepsen, since the old operation may still take effect. {@link ClientRecorder} assigns these numbers. An
- * entry that breaks these rules is rejected with an {@link IllegalArgumentException} and leaves the history unchanged.
+ * <p>Times are in virtual nanoseconds, are never negative, and never decrease from one entry to the next. A {@code process} is a logical
+ * client, numbered from 0, with at most one open operation. After an unknown outcome, the operation may still take effect, so the process
+ * is retired and its client continues under a new process number, as in Jepsen. {@link ClientRecorder} assigns these numbers. An entry that
+ * breaks these rules is rejected with an {@link IllegalArgumentException} and leaves the history unchanged.
  */
 @API(status = STABLE, since = "0.1.0")
 public final class History {
 
-    /** The place of an operation that had no effect, or whose place the system did not report. */
+    /** The position of an operation that had no effect, or whose position the system did not report. */
     public static final long NOWHERE = -1;
 
     /**
-     * One event of a history.
+     * The invocation or completion of an operation.
      *
-     * @param operation the operation in its latest state: an invocation already shows how the operation completed, if it has
+     * @param operation the operation in its latest state, so even an invocation event shows the outcome once the operation has completed
      * @param invocation true for the invocation, false for the completion
      */
     @API(status = STABLE, since = "0.1.0")
@@ -45,20 +45,20 @@ public final class History {
      * An action of the nemesis.
      *
      * @param f the action, for example {@code start-partition} or {@code stop-partition}
-     * @param what the nodes concerned and other details, in plain words
+     * @param what a description of the affected nodes and other details
      * @param at the virtual time in nanoseconds
      * @param eventsBefore the number of {@link #events} that were appended before it
      */
     @API(status = STABLE, since = "0.1.0")
     public record Fault(String f, String what, long at, int eventsBefore) {}
 
-    /** Receives each event of an operation after it was appended. */
+    /** A listener that is notified after each invocation or completion is appended. */
     @API(status = STABLE, since = "0.1.0")
     public interface Listener {
-        /** An operation was invoked. */
+        /** Called when an operation is invoked. */
         void invoked(Operation operation);
 
-        /** An operation completed. */
+        /** Called when an operation completes. */
         void completed(Operation operation);
     }
 
@@ -97,14 +97,14 @@ public final class History {
         listeners.add(listener);
     }
 
-    /** Creates an empty history in which only the order within each process is meaningful, not that between processes. */
+    /** Creates an empty history in which events are ordered only within each process, not across processes. */
     public static History untimed() {
         History history = new History();
         history.isTimed = false;
         return history;
     }
 
-    /** Creates an empty history with the same provenance and kind of times, for a part of these events. */
+    /** Creates an empty history with the same provenance and kind of timestamps, to hold a subset of this history's events. */
     public History withoutEvents() {
         History empty = new History();
         empty.isTimed = isTimed;
@@ -114,12 +114,12 @@ public final class History {
         return empty;
     }
 
-    /** Returns a history of only some of the operations, which get new indices, without the faults. */
+    /** Returns a history that contains only the matching operations, with new indices and without faults. */
     public History only(Predicate<Operation> isKept) {
         return copy(isKept, UnaryOperator.identity(), LongUnaryOperator.identity());
     }
 
-    /** Returns the same history with other names or answers of its operations, without the faults. */
+    /** Returns a copy of this history with changed operation names or responses, and without faults. */
     public History with(UnaryOperator<Operation> change) {
         History other = copy(operation -> true, change, LongUnaryOperator.identity());
         other.sessionOfProcess.putAll(sessionOfProcess);
@@ -129,7 +129,10 @@ public final class History {
         return other;
     }
 
-    /** Returns the operations and faults with converted times. The conversion must keep their order, and must not return negative times. */
+    /**
+     * Returns a copy of the operations and faults with converted times. The conversion must preserve their order and must not return
+     * negative times.
+     */
     public History withTimes(LongUnaryOperator convert) {
         History other = copy(operation -> true, UnaryOperator.identity(), convert);
         faults.forEach(fault -> other.faults.add(
@@ -171,32 +174,32 @@ public final class History {
         return part;
     }
 
-    /** Returns whether the order of events is their real-time order, also between processes. */
+    /** Returns whether the events are in real-time order, even across processes. */
     public boolean isTimed() {
         return isTimed;
     }
 
-    /** Returns whether times are nanoseconds. If the recording has no times, each one is the number of events before it. */
+    /** Returns whether times are in nanoseconds. If the recording has no timestamps, an event's time is the number of events before it. */
     public boolean hasClock() {
         return hasClock;
     }
 
-    /** Declares that times are numbers of events. */
+    /** Declares that times are event counts instead of nanoseconds. */
     public void setWithoutClock() {
         hasClock = false;
     }
 
-    /** Returns the run that recorded this history; null if it has another origin. */
+    /** Returns the run that recorded this history, or null if the history has a different origin. */
     public @Nullable Provenance provenance() {
         return provenance;
     }
 
-    /** Sets the run that recorded this history; null for another origin. */
+    /** Sets the run that recorded this history. Pass null if the history has a different origin. */
     public void setProvenance(@Nullable Provenance run) {
         provenance = run;
     }
 
-    /** Returns the fields from which this history was read; null if it was not read from a text with named fields. */
+    /** Returns the fields from which this history was read, or null if it was not read from a format with named fields. */
     public @Nullable Reading reading() {
         return reading;
     }
@@ -210,7 +213,7 @@ public final class History {
         zones.put(client, zone);
     }
 
-    /** Returns the zone of a client ({@link Operation#client}); null if it is in none. */
+    /** Returns the zone of a client ({@link Operation#client}), or null if the client has no zone. */
     public @Nullable String zoneOf(String client) {
         return zones.get(client);
     }
@@ -220,7 +223,7 @@ public final class History {
         return zones.values().stream().distinct().sorted().toList();
     }
 
-    /** Marks a read as final: invoked at the end of the run, when all changes should have reached each replica. */
+    /** Marks a read as final. A final read is invoked at the end of the run, when all changes should have reached every replica. */
     public void markFinal(int operation) {
         finalReads.set(get(operation).index());
     }
@@ -235,7 +238,7 @@ public final class History {
         listeners.add(listener);
     }
 
-    /** Appends an invocation by a client without a name, which is called by its process number. */
+    /** Appends an invocation by an unnamed client, which is identified by its process number. */
     public int invoke(int process, String f, @Nullable Object key, @Nullable Object value, long intendedAt, long at) {
         return invoke(process, nameless(process), f, key, value, intendedAt, at);
     }
@@ -247,7 +250,7 @@ public final class History {
      * @param f the name of the operation: lower-case letters, digits and hyphens
      * @param intendedAt the time at which the client intended to invoke the operation, in nanoseconds; at most {@code at}
      * @param at the time of the invocation, in nanoseconds
-     * @return the index of the operation, with which to complete it
+     * @return the index of the operation, which you need to complete it
      */
     public int invoke(
             int process,
@@ -302,30 +305,33 @@ public final class History {
         return index;
     }
 
-    /** Appends a completion: the operation took effect and returned this value, which may be null. */
+    /** Records that an operation took effect and returned the given value, which may be null. */
     public void ok(int operation, @Nullable Object value, long at) {
         complete(operation, Outcome.OK, value, null, at);
     }
 
-    /** Appends a failure: the operation had no effect and never will, for the given reason. */
+    /** Records that an operation failed for the given reason. It had no effect and never will. */
     public void fail(int operation, String why, long at) {
         complete(operation, Outcome.FAIL, null, why, at);
     }
 
-    /** Appends an unknown outcome, with its reason: the operation may have taken effect or not. This retires its process. */
+    /**
+     * Records that an operation's outcome is unknown for the given reason, and retires its process. The operation may or may not have taken
+     * effect.
+     */
     public void info(int operation, String why, long at) {
         complete(operation, Outcome.INFO, null, why, at);
     }
 
     /**
-     * Declares that a process is the same client as a retired one and continues its session. Otherwise a session ends with an unknown
-     * outcome, as in Jepsen.
+     * Declares that a process belongs to the same client as a retired process and continues its session. By default, an unknown outcome
+     * ends a session, as in Jepsen.
      */
     public void continueSession(int process, int retired) {
         sessionOfProcess.put(process, sessionOf(retired));
     }
 
-    /** Returns the number of a process's session, which is that of its first process. */
+    /** Returns the session number of a process, which is the number of the session's first process. */
     public int sessionOf(int process) {
         return sessionOfProcess.getOrDefault(process, process);
     }
@@ -333,9 +339,9 @@ public final class History {
     /**
      * Appends an action of the nemesis.
      *
-     * @param f the name of the action: lower-case letters, digits and hyphens. A fault with a duration has two actions, {@code start-…}
-     *     and {@code stop-…}
-     * @param what the nodes concerned and other details, in plain words
+     * @param f the name of the action: lower-case letters, digits and hyphens. A fault with a duration has two actions, {@code start-…} and
+     *     {@code stop-…}
+     * @param what a description of the affected nodes and other details
      */
     public void fault(String f, String what, long at) {
         requireName(f);
@@ -345,9 +351,9 @@ public final class History {
     }
 
     /**
-     * Records the place at which an operation took effect, as reported by the system, which may be wrong.
+     * Records the position at which the system claims that an operation took effect. The claim may be wrong.
      *
-     * @param place a position in an order of the system, such as its log; at least 0
+     * @param place a non-negative position in an order that the system maintains, such as a log index
      */
     public void tookEffect(int operation, long place) {
         if (place < 0) {
@@ -361,7 +367,7 @@ public final class History {
         places[operation] = place;
     }
 
-    /** Returns the place at which an operation took effect, as reported by the system, or {@link #NOWHERE}. */
+    /** Returns the position at which the system claims that an operation took effect, or {@link #NOWHERE}. */
     public long placeOf(int operation) {
         return operation < places.length ? places[operation] : NOWHERE;
     }
@@ -371,12 +377,12 @@ public final class History {
         return operations.size();
     }
 
-    /** Returns an operation in its present state; throws an {@link IndexOutOfBoundsException} if there is none with this index. */
+    /** Returns the current state of an operation. Throws an {@link IndexOutOfBoundsException} if no operation has the given index. */
     public Operation get(int operation) {
         return operations.get(operation);
     }
 
-    /** Returns all operations in the order of invocation, as a live, unmodifiable view. */
+    /** Returns all operations in invocation order, as a live, unmodifiable view. */
     public List<Operation> operations() {
         return Collections.unmodifiableList(operations);
     }
@@ -397,12 +403,12 @@ public final class History {
         return Collections.unmodifiableList(faults);
     }
 
-    /** Returns the time of the latest event or fault in virtual nanoseconds; 0 if there is none. */
+    /** Returns the time of the latest event or fault in virtual nanoseconds, or 0 if there is none. */
     public long lastAt() {
         return lastAt;
     }
 
-    /** Returns all events of operations in the order in which they were appended, as a live, unmodifiable view. */
+    /** Returns all invocations and completions in the order in which they were appended, as a live, unmodifiable view. */
     public List<Event> events() {
         return new AbstractList<>() {
             @Override

@@ -8,33 +8,33 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * An operation with the interval of real time in which it took effect, if it did.
+ * An operation, together with the real-time interval in which it may have taken effect.
  *
- * <p>The ends of the interval are places: positions among the events of the history, from 0. Each event has its own place, so events at
- * the same nanosecond are ordered too.
+ * <p>The endpoints are zero-based positions in the history's sequence of events. Each event has a distinct position, so even events in the
+ * same nanosecond are ordered.
  *
  * @param operation an operation whose outcome is not FAIL
- * @param invoked the place of its invocation, at least 0
- * @param returned the place of its completion, more than {@code invoked}; {@link #NEVER} if its outcome is unknown, since it may then
- *     take effect at any later time, or never
+ * @param invoked the position of its invocation, at least 0
+ * @param returned the position of its completion, greater than {@code invoked}; {@link #NEVER} if the outcome is unknown, because the
+ *     operation may then take effect at any later time, or never
  */
 @API(status = STABLE, since = "0.1.0")
 public record Interval(Operation operation, int invoked, int returned) {
 
-    /** A place after all events. */
+    /** A position after all events. */
     public static final int NEVER = Integer.MAX_VALUE;
 
-    /** Returns whether the operation returned an answer, and so is known to have taken effect. */
+    /** Returns whether the operation returned a response, and is therefore known to have taken effect. */
     public boolean isAnswered() {
         return returned != NEVER;
     }
 
-    /** Returns whether this operation completed before the other one was invoked, so that it comes first in each linearization. */
+    /** Returns whether this operation completed before {@code other} was invoked, and therefore comes first in every linearization. */
     public boolean precedes(Interval other) {
         return returned < other.invoked;
     }
 
-    /** Returns all operations of a history that may have taken effect, in the order of invocation. */
+    /** Returns all operations in a history that may have taken effect, in invocation order. */
     public static List<Interval> of(History history) {
         int[] invoked = new int[history.size()];
         int[] returned = new int[history.size()];

@@ -8,21 +8,21 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot of one operation of a client.
+ * A snapshot of one client operation.
  *
- * @param index its position in the history, from 0 in the order of invocation
+ * @param index its zero-based position in the history, in invocation order
  * @param process the process that invoked it, which has at most one open operation
  * @param client the name of the client to which the process belongs
  * @param f the name of the operation, for example {@code read}
- * @param key the object concerned; null if the history has only one
+ * @param key the object that it acts on, or null if the history has only one object
  * @param input the input: the value to write, a {@link CompareAndSet}, or null
- * @param output the answer of an {@link Outcome#OK} operation, which may be null; null for all others
+ * @param output the response if the outcome is {@link Outcome#OK}, which may be null; null for other outcomes
  * @param intendedAt the virtual time at which the client intended to invoke it, in nanoseconds; at most {@code invokedAt}
  * @param invokedAt the virtual time of its invocation, in nanoseconds
  * @param completedAt the virtual time of its completion, in nanoseconds, or {@link #NEVER}
  * @param outcome the outcome
  * @param error the reason for a failure or an unknown outcome; null for other outcomes
- * @param workNanos the time for which the client works between its requests, in nanoseconds; it is not a time of waiting
+ * @param workNanos the time that the client spends working between its requests, in nanoseconds; it does not count as waiting time
  */
 @API(status = STABLE, since = "0.1.0")
 public record Operation(
@@ -40,23 +40,23 @@ public record Operation(
         @Nullable String error,
         long workNanos) {
 
-    /** The completion time of an operation that is open. */
+    /** The completion time of an open operation. */
     public static final long NEVER = -1;
 
     /** The outcomes of an operation. */
     @API(status = STABLE, since = "0.1.0")
     public enum Outcome {
-        /** It took effect between its invocation and its completion, and the answer is known. */
+        /** The operation took effect between its invocation and its completion, and its response is known. */
         OK,
-        /** It had no effect and never will. */
+        /** The operation had no effect and never will. */
         FAIL,
-        /** Unknown: it may have taken effect, may do so at any later time, or never. */
+        /** The outcome is unknown. The operation may have taken effect, may take effect at any later time, or may never take effect. */
         INFO,
-        /** It has not completed, so its effect is as unknown as with {@link #INFO}. */
+        /** The operation has not completed, so its effect is unknown, as with {@link #INFO}. */
         OPEN
     }
 
-    /** Creates an operation in which the client only waits for answers. */
+    /** Creates an operation in which the client does no work and only waits for responses. */
     public Operation(
             int index,
             int process,
@@ -74,21 +74,21 @@ public record Operation(
     }
 
     /**
-     * Returns the key of a part of a transaction. If the transaction itself has a key, the result is the pair of both keys, since each
-     * key of transactions is a separate set of objects.
+     * Returns the key of a micro-operation in a transaction. If the transaction itself has a key, the result is the pair of both keys,
+     * because each transaction key identifies a separate set of objects.
      *
-     * @param part a list {@code [f key value]}
+     * @param part the micro-operation, as a list {@code [f key value]}
      */
     public @Nullable Object keyOf(List<?> part) {
         return key == null ? part.get(1) : Arrays.asList(key, part.get(1));
     }
 
-    /** Returns the same operation with another answer. */
+    /** Returns a copy of this operation with the given response. */
     public Operation withOutput(@Nullable Object answer) {
         return completed(outcome, answer, error, completedAt);
     }
 
-    /** Returns the same operation under another name. */
+    /** Returns a copy of this operation with the given name. */
     public Operation withName(String name) {
         return new Operation(
                 index,

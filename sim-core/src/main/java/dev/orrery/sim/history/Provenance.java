@@ -10,7 +10,7 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The origin of a history that a simulation recorded, with everything needed to repeat its checks.
+ * The origin of a history that a simulation recorded, with everything needed to rerun its checks.
  *
  * @param workload the name of the workload
  * @param options the workload's options that differ from their defaults, as they are written in a scenario

@@ -8,15 +8,16 @@ import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /**
- * The fields of a recorded history that were read, so that a misunderstanding becomes visible. A text is empty if no field has that
- * meaning.
+ * A summary of the fields that were read from a recorded history, so that you can spot a misinterpreted field. A string is empty if no
+ * field serves that purpose.
  *
- * @param order the field that orders the events, if it is not their time
- * @param time the field with the times
- * @param unit the unit of the times, such as {@code ms} or {@code date}; empty if it is unknown, and only their order is used
- * @param process the field with the process or client
- * @param operation the field with the name of the operation
- * @param answer the field with the answers
+ * @param order the field that orders the events, if they are not ordered by time
+ * @param time the field that contains the timestamps
+ * @param unit the timestamp unit, such as {@code ms} or {@code date}; empty if it is unknown, in which case timestamps are used only for
+ *     ordering
+ * @param process the field that identifies the process or client
+ * @param operation the field that contains the operation name
+ * @param answer the field that contains the response
  * @param ignored all fields that were not used
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
@@ -25,12 +26,12 @@ public record Reading(
     /** The maximum number of ignored fields in the text. */
     private static final int MAX_NAMED = 5;
 
-    /** Keeps a copy of the list. */
+    /** Copies the list. */
     public Reading {
         ignored = List.copyOf(ignored);
     }
 
-    /** Returns the fields in one line, such as {@code time from t_ns, process from client, operation from f, answer from value}. */
+    /** Returns a one-line summary, such as {@code time from t_ns, process from client, operation from f, response from value}. */
     public String text() {
         List<String> parts = new ArrayList<>();
         if (!order.isEmpty()) {

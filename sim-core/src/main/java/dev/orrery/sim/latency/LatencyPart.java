@@ -4,7 +4,7 @@ import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 
 import org.apiguardian.api.API;
 
-/** A cause of latency. Each nanosecond of an operation belongs to exactly one part. */
+/** A cause of latency. Each nanosecond of an operation is attributed to exactly one part. */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public enum LatencyPart {
     CLIENT_QUEUE("client queue", "The request was due, but its client was busy or had no connection."),
@@ -27,7 +27,7 @@ public enum LatencyPart {
         this.description = description;
     }
 
-    /** Returns the name in summaries and reports, such as {@code CPU queue}. */
+    /** Returns the label used in summaries and reports, such as {@code CPU queue}. */
     public String label() {
         return label;
     }

@@ -1,6 +1,6 @@
 /**
- * The attribution of each operation's latency to its causes, by following the operation's critical path through the events of a run. It
- * only observes, so it changes no digest and no trace.
+ * Latency attribution, which breaks down each operation's latency by cause by following its critical path through the run's events. The
+ * analysis only observes the run, so it does not change the digest or the trace.
  */
 @NullMarked
 package dev.orrery.sim.latency;

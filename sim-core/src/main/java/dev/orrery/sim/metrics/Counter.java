@@ -4,20 +4,20 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import org.apiguardian.api.API;
 
-/** A number that only grows. */
+/** A metric whose value only increases. */
 @API(status = STABLE, since = "0.1.0")
 public final class Counter {
     private long value;
 
-    /** Adds one. */
+    /** Increments this counter by 1. */
     public void increment() {
         value++;
     }
 
     /**
-     * Adds an amount.
+     * Increments this counter by the given amount.
      *
-     * @param amount at least 0
+     * @param amount the amount to add; must not be negative
      */
     public void add(long amount) {
         if (amount < 0) {
@@ -26,7 +26,7 @@ public final class Counter {
         value += amount;
     }
 
-    /** Returns the count so far. */
+    /** Returns the current count. */
     public long value() {
         return value;
     }

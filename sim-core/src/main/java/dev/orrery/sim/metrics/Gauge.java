@@ -6,10 +6,10 @@ import java.util.Arrays;
 import org.apiguardian.api.API;
 
 /**
- * A number that changes over virtual time, with its maximum and its mean over time.
+ * A metric whose value changes over virtual time. A gauge also tracks its maximum and its time-weighted mean.
  *
- * <p>The series keeps at most {@value #CAPACITY} points: when it is full, every second point is dropped, and then only half as many changes
- * are kept. The maximum and the mean stay exact.
+ * <p>The time series holds at most {@value #CAPACITY} points. When it is full, every second point is dropped and the sampling rate is
+ * halved. The maximum and the mean remain exact.
  */
 @API(status = STABLE, since = "0.1.0")
 public final class Gauge {
@@ -30,7 +30,7 @@ public final class Gauge {
     /**
      * Sets a new value.
      *
-     * @param at virtual time in nanoseconds, not before the last change
+     * @param at the virtual time in nanoseconds; must not be before the last change
      */
     public void set(long value, long at) {
         area += (double) this.value * (at - since);
@@ -60,20 +60,20 @@ public final class Gauge {
         values[points++] = value;
     }
 
-    /** Returns the present value. */
+    /** Returns the current value. */
     public long value() {
         return value;
     }
 
-    /** Returns the highest value so far, at least 0. */
+    /** Returns the maximum value so far, which is at least 0. */
     public long highest() {
         return highest;
     }
 
     /**
-     * Returns the mean over virtual time from 0 to {@code at}. It is for reports only, and affects no decision.
+     * Returns the time-weighted mean from virtual time 0 to {@code at}. It is used only in reports and affects no decision.
      *
-     * @param at virtual time in nanoseconds, not before the last change
+     * @param at the virtual time in nanoseconds; must not be before the last change
      */
     public double mean(long at) {
         return at == 0 ? value : (area + (double) value * (at - since)) / at;
@@ -89,7 +89,7 @@ public final class Gauge {
         return times[point];
     }
 
-    /** Returns the value from a point on. */
+    /** Returns the value that applies from the given point onwards. */
     public long valueOf(int point) {
         return values[point];
     }

@@ -11,8 +11,8 @@ import org.apiguardian.api.API;
 /**
  * The metrics of one run.
  *
- * <p>A metric has a name and a label, such as {@code messages} and {@code AppendEntries}. The label is empty for a metric of the whole run.
- * Keep a returned metric: a lookup costs a search, counting does not.
+ * <p>A metric has a name and a label, such as {@code messages} and {@code AppendEntries}. The label is empty if the metric applies to the
+ * whole run. Keep a reference to a metric that you update often, because each lookup requires a search.
  */
 @API(status = STABLE, since = "0.1.0")
 public final class Metrics {
@@ -23,19 +23,19 @@ public final class Metrics {
     private final SortedMap<Key, Gauge> gauges = new TreeMap<>();
     private final SortedMap<Key, Histogram> histograms = new TreeMap<>();
 
-    /** Returns the counter with a name and a label; a new one begins at 0. */
+    /** Returns the counter with the given name and label. A new counter starts at 0. */
     public Counter counter(String name, String label) {
         return counters.computeIfAbsent(new Key(name, label), key -> new Counter());
     }
 
-    /** Returns the gauge with a name and a label; a new one begins at 0. */
+    /** Returns the gauge with the given name and label. A new gauge starts at 0. */
     public Gauge gauge(String name, String label) {
         return gauges.computeIfAbsent(new Key(name, label), key -> new Gauge());
     }
 
     /**
-     * Returns the histogram with a name and a label. Use {@link #record} to add nanoseconds. It needs memory only for the recorded range, a
-     * few kilobytes.
+     * Returns the histogram with the given name and label. Use {@link #record} to add durations in nanoseconds. A histogram uses memory
+     * only for the recorded range, which takes a few kilobytes.
      */
     public Histogram histogram(String name, String label) {
         return histograms.computeIfAbsent(new Key(name, label), key -> new PackedHistogram(HIGHEST_NANOS, 3));
@@ -44,7 +44,7 @@ public final class Metrics {
     /**
      * Records a duration.
      *
-     * @param nanos duration in nanoseconds, at least 0; more than an hour counts as an hour
+     * @param nanos the duration in nanoseconds, at least 0; durations longer than one hour are recorded as one hour
      */
     public static void record(Histogram histogram, long nanos) {
         histogram.recordValue(Math.min(nanos, HIGHEST_NANOS));
@@ -68,8 +68,8 @@ public final class Metrics {
     /**
      * The key of a metric.
      *
-     * @param name name of the quantity
-     * @param label the node, kind of message or other subject; empty for the whole run
+     * @param name the name of the metric
+     * @param label the node, message type or other subject; empty for the whole run
      */
     @API(status = STABLE, since = "0.1.0")
     public record Key(String name, String label) implements Comparable<Key> {

@@ -5,7 +5,7 @@ import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 import org.apiguardian.api.API;
 
 /**
- * Counts of what a node has done since it was added, across restarts. They show whether a fault had an effect on the node.
+ * Counts of a node's activity since it was added, across restarts. They show whether a fault affected the node.
  *
  * @param delayedEvents messages, timers and disk completions that had to wait for a paused or busy process, or for its CPU
  * @param delayedDiskOperations disk operations that a slow or stalled disk delayed

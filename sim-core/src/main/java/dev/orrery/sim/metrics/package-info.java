@@ -1,6 +1,6 @@
 /**
- * The metrics of a run: counters, gauges over virtual time, and latency histograms, each with a name and a label, and with bounded memory.
- * Histograms are Gil Tene's HdrHistogram.
+ * The metrics of a run: counters, gauges over virtual time, and latency histograms. Each metric has a name and a label, and uses bounded
+ * memory. Histograms use Gil Tene's HdrHistogram.
  */
 @NullMarked
 package dev.orrery.sim.metrics;

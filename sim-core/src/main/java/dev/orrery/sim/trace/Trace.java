@@ -12,7 +12,7 @@ import java.util.List;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** The trace of a run: its latest events, each of which can be returned as a line of the file or as a description. */
+/** The trace of a run. It keeps the latest events in memory, and can format each event as a trace file line or as a description. */
 @API(status = STABLE, since = "0.1.0")
 public final class Trace {
     private final TraceLog log;
@@ -30,15 +30,16 @@ public final class Trace {
         log.joined(node);
     }
 
-    /** Writes the whole trace as {@link #streamTo(TraceHeader, OutputStream, TraceExecutor)} does, between the events of the run. */
+    /** Streams the whole trace like {@link #streamTo(TraceHeader, OutputStream, TraceExecutor)}, writing between the events of the run. */
     public void streamTo(TraceHeader header, OutputStream out) {
         streamTo(header, out, TraceExecutor.direct());
     }
 
     /**
-     * Writes the whole trace during the run, beginning with the header, without more memory. {@link #endStream} ends it.
+     * Streams the whole trace during the run, starting with the header, without using additional memory. Call {@link #endStream} to finish
+     * the trace.
      *
-     * @param writing runs the parts of the writing
+     * @param writing the executor that runs the write tasks
      * @throws IllegalStateException if events were already removed from memory
      */
     public void streamTo(TraceHeader header, OutputStream out, TraceExecutor writing) {
@@ -52,13 +53,13 @@ public final class Trace {
     }
 
     /**
-     * Ends the trace begun by {@link #streamTo}.
+     * Finishes the trace that {@link #streamTo} started.
      *
-     * @param at virtual nanoseconds
-     * @param events number of events in the digest
-     * @param digest digest of the run
+     * @param at the end time, in virtual nanoseconds
+     * @param events the number of events in the digest
+     * @param digest the run's digest
      * @return the hash of all bytes before the last line
-     * @throws IllegalStateException if there is none
+     * @throws IllegalStateException if the trace is not being streamed
      */
     public long endStream(long at, long events, long digest) {
         if (stream == null) {
@@ -69,11 +70,11 @@ public final class Trace {
     }
 
     /**
-     * Writes the events in memory: the whole trace, or a notice about removed events followed by the latest ones.
+     * Writes the events that are in memory. If older events were discarded, a notice about them precedes the remaining events.
      *
-     * @param at virtual nanoseconds
-     * @param events number of events in the digest
-     * @param digest digest of the run
+     * @param at the end time, in virtual nanoseconds
+     * @param events the number of events in the digest
+     * @param digest the run's digest
      * @return the hash of all bytes before the last line
      */
     public long write(TraceHeader header, OutputStream out, long at, long events, long digest) {
@@ -84,12 +85,12 @@ public final class Trace {
         return writer.end(log, at, events, digest);
     }
 
-    /** Returns the id of the oldest event in memory; greater than {@link #last} if there is none. */
+    /** Returns the ID of the oldest event in memory, or a value greater than {@link #last} if there is none. */
     public long first() {
         return log.first();
     }
 
-    /** Returns the id of the latest event; 0 if there is none. */
+    /** Returns the ID of the latest event, or 0 if there is none. */
     public long last() {
         return log.next() - 1;
     }
@@ -109,12 +110,12 @@ public final class Trace {
         return log.time(requireHeld(id));
     }
 
-    /** Returns the id of the event that caused an event in memory; 0 if there is none. */
+    /** Returns the ID of the event that caused an event in memory, or 0 if there is none. */
     public long cause(long id) {
         return log.cause(requireHeld(id));
     }
 
-    /** Returns the name of the node to which an event in memory belongs; empty if it belongs to none. */
+    /** Returns the name of the node to which an event in memory belongs, or an empty string if there is none. */
     public String node(long id) {
         Object object = log.object(requireHeld(id));
         if (object instanceof Operation operation) {
@@ -123,12 +124,12 @@ public final class Trace {
         return log.node(id) == TraceLog.NO_NODE ? "" : log.nodeAt(log.node(id)).name();
     }
 
-    /** Returns the index in the history of the operation of an event in memory; -1 if it has none. */
+    /** Returns the history index of the operation to which an event in memory refers, or -1 if there is none. */
     public int operation(long id) {
         return log.object(requireHeld(id)) instanceof Operation operation ? operation.index() : -1;
     }
 
-    /** Returns the id of the {@code send} event of the message that an event is about; 0 if it is about none. */
+    /** Returns the ID of the {@code send} event for the message to which an event refers, or 0 if it does not refer to a message. */
     public long message(long id) {
         return switch (log.kind(requireHeld(id))) {
             case SEND -> id;
@@ -137,34 +138,34 @@ public final class Trace {
         };
     }
 
-    /** Returns the receiver of a message for a {@code send} event in memory, the sender for its arrival; else empty. */
+    /** Returns the receiver if an event in memory is a {@code send}, the sender if it is a message arrival, and otherwise an empty string. */
     public String peer(long id) {
         int peer = log.peer(requireHeld(id));
         return peer == TraceLog.NO_NODE ? "" : log.nodeAt(peer).name();
     }
 
-    /** Returns the message sent by an event in memory; null if it sends none. */
+    /** Returns the message sent by an event in memory, or null if there is none. */
     public @Nullable Message sent(long id) {
         return log.object(requireHeld(id)) instanceof Message message ? message : null;
     }
 
-    /** Returns the kind of the message sent by an event in memory; empty if it sends none. */
+    /** Returns the type of the message sent by an event in memory, or an empty string if there is none. */
     public String sends(long id) {
         Message message = sent(id);
         return message == null ? "" : SelfDescribingMessage.kindOf(message);
     }
 
-    /** Returns whether an event in memory is a line that an ordinary program has printed. */
+    /** Returns whether an event in memory is a line of output from an unmodified application. */
     public boolean isOutput(long id) {
         return log.object(requireHeld(id)) instanceof TraceRecorder.Note note && note.isOutput();
     }
 
-    /** Returns whether an event in memory is a change of role. */
+    /** Returns whether an event in memory is a role change. */
     public boolean isRole(long id) {
         return log.object(requireHeld(id)) instanceof TraceRecorder.Role;
     }
 
-    /** Returns an event in memory as a line of the file, without the end of line. */
+    /** Formats an event in memory as a trace file line, without the line terminator. */
     public String line(long id) {
         JsonText text = new JsonText();
         lines.write(log, requireHeld(id), text);
@@ -176,7 +177,7 @@ public final class Trace {
         return words.of(requireHeld(id));
     }
 
-    /** Returns descriptions of the latest events, in order, up to a number of them. */
+    /** Returns descriptions of up to {@code count} of the latest events, oldest first. */
     public List<String> lastWords(int count) {
         List<String> last = new ArrayList<>();
         for (long id = Math.max(log.first(), log.next() - count); id < log.next(); id++) {

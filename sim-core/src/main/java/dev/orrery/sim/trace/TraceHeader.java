@@ -9,15 +9,15 @@ import java.util.Map;
 import org.apiguardian.api.API;
 
 /**
- * The first line of a trace, with all that is needed to repeat the run.
+ * The first line of a trace, which contains everything needed to reproduce the run.
  *
- * @param orrery version of the program, such as {@code 0.1.0+g1a2b3c4}
- * @param scenario name of the scenario
- * @param scenarioSha256 SHA-256 of the scenario's text, in hexadecimal
- * @param seed seed of the run
- * @param nodes names of the initial nodes, by index
- * @param settings further settings by name: strings, whole numbers, booleans, and lists of these
- * @param source complete text of the scenario
+ * @param orrery the Orrery version, such as {@code 0.1.0+g1a2b3c4}
+ * @param scenario the name of the scenario
+ * @param scenarioSha256 the SHA-256 hash of the scenario's text, in hexadecimal
+ * @param seed the run's seed
+ * @param nodes the names of the initial nodes, by index
+ * @param settings additional settings by name: strings, integers, booleans, and lists of these
+ * @param source the complete text of the scenario
  */
 @API(status = STABLE, since = "0.1.0")
 public record TraceHeader(

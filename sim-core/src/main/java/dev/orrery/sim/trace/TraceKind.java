@@ -4,7 +4,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import org.apiguardian.api.API;
 
-/** The kinds of events in a trace, each with its word in the file. */
+/** The kinds of events in a trace. Each kind has a name that identifies it in the trace file. */
 @API(status = STABLE, since = "0.1.0")
 public enum TraceKind {
     /** A message is sent. */
@@ -15,25 +15,25 @@ public enum TraceKind {
     DROP(2, "drop"),
     /** The network duplicates a message. */
     DUP(3, "dup"),
-    /** A timer was set. */
+    /** A timer is set. */
     TIMER_SET(4, "timer.set"),
     /** A timer fires. */
     TIMER_FIRE(5, "timer.fire"),
-    /** An incarnation ends. */
+    /** A process incarnation ends. */
     CRASH(6, "crash"),
-    /** A node boots again. */
+    /** A node restarts. */
     RESTART(7, "restart"),
-    /** A process reports its role, or a number of its state. */
+    /** A process reports its role or a numeric state value. */
     STATE(8, "state"),
     /** A client invokes an operation. */
     INVOKE(9, "op.invoke"),
     /** An operation has succeeded. */
     OK(10, "op.ok"),
-    /** An operation has failed and certainly has no effect. */
+    /** An operation has failed and definitely had no effect. */
     FAIL(11, "op.fail"),
     /** The result of an operation is unknown. */
     INFO(12, "op.info"),
-    /** A fault begins. */
+    /** A fault starts. */
     FAULT(13, "fault"),
     /** A fault ends. */
     HEAL(14, "heal"),
@@ -41,7 +41,7 @@ public enum TraceKind {
     VIOLATION(15, "violation"),
     /** A process reports an event. */
     NOTE(16, "note"),
-    /** The state that a process shows has changed. */
+    /** The state that a process exposes has changed. */
     SHOWS(17, "shows"),
     /** The run has ended. */
     END(18, "end");
@@ -56,7 +56,7 @@ public enum TraceKind {
         this.word = word;
     }
 
-    /** Returns the word in the file. */
+    /** Returns the name of this kind in the trace file. */
     public String word() {
         return word;
     }

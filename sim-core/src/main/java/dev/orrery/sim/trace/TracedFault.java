@@ -9,17 +9,18 @@ import org.apiguardian.api.API;
 /**
  * A fault in a trace.
  *
- * @param id unique in its run, such as {@code f1}
+ * @param id an ID that is unique within the run, such as {@code f1}
  * @param op its kind in the scenario language, such as {@code partition}
- * @param what description for people
- * @param nodes nodes that it hits
- * @param groups groups of a partition; empty for other faults
- * @param until virtual time of its end in nanoseconds: that of its beginning if it is over at once, and {@link #OPEN} if the end is unknown
+ * @param what a human-readable description
+ * @param nodes the affected nodes
+ * @param groups the groups of a partition; empty for other faults
+ * @param until the end time in virtual nanoseconds; equal to the start time for an instantaneous fault, or {@link #OPEN} if the end is
+ *     unknown
  */
 @API(status = STABLE, since = "0.1.0")
 public record TracedFault(
         String id, String op, String what, List<NodeId> nodes, List<List<NodeId>> groups, long until) {
-    /** The end of a fault whose duration is unknown. */
+    /** The end time of a fault whose duration is unknown. */
     public static final long OPEN = -1;
 
     public TracedFault {

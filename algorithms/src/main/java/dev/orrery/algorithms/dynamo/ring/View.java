@@ -8,11 +8,11 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * A view of the membership. The administrator changes the membership explicitly, one change at a time (DeCandia et al., §4.8.1), so there is one
- * view per epoch, and gossip only has to spread them.
+ * A view of the cluster membership. An administrator changes the membership explicitly, one change at a time (DeCandia et al., §4.8.1), so
+ * there is one view per epoch and gossip only has to spread the views.
  *
- * @param epoch from 1
- * @param members in order of their nodes
+ * @param epoch the epoch number, starting at 1
+ * @param members the members, ordered by node
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public record View(long epoch, List<Member> members) {
@@ -22,15 +22,15 @@ public record View(long epoch, List<Member> members) {
     }
 
     /**
-     * A member.
+     * A member of the cluster.
      *
-     * @param node its node
-     * @param disk the number of its disk, from 1; increased each time the disk is lost
+     * @param node the member's node
+     * @param disk the disk number, which starts at 1 and increases each time the disk is lost
      */
     @API(status = STABLE, since = "0.1.0")
     public record Member(NodeId node, int disk) {}
 
-    /** Returns the number of a member's disk, or 0 if the node is not a member. */
+    /** Returns a member's disk number, or 0 if the node is not a member. */
     public int diskOf(NodeId node) {
         for (Member member : members) {
             if (member.node().equals(node)) {

@@ -21,7 +21,8 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A system that is a lock. The last of its nodes is the protected resource, the others run the algorithm, so it needs at least two nodes.
+ * The base class for distributed lock systems. The last node is the protected resource and the other nodes run the lock algorithm, so at
+ * least two nodes are required.
  */
 @API(status = STABLE, since = "0.1.0")
 public abstract class LockProvider implements SystemProvider {
@@ -60,24 +61,27 @@ public abstract class LockProvider implements SystemProvider {
             new EventType("disk-failed", "", "A read or sync failed; the node retries."),
             new EventType("log-damaged", "", "A node halts permanently because synced records are missing."));
 
-    /** Returns the options of the algorithm, beside those of all locks. */
+    /** Returns the options that the algorithm adds to the common lock options. */
     protected abstract List<Option<?>> ownOptions();
 
-    /** Returns the events of its servers, beside those of all locks. */
+    /** Returns the events that the servers report in addition to the common lock events. */
     protected abstract List<EventType> ownEvents();
 
-    /** Returns the roles of its servers, beside {@code resource}. */
+    /** Returns the server roles other than {@code resource}. */
     protected abstract List<String> ownRoles();
 
     /** Creates the algorithm for one run. */
     protected abstract LockAlgorithm algorithm(List<NodeId> servers, Options options, long retryNanos, LockRules rules);
 
-    /** Returns why a number of servers, without the resource, cannot run with these options; null if it can, as by default. */
+    /**
+     * Validates the options and the number of servers, excluding the resource. Returns an error message, or null if they are valid, which
+     * is the default.
+     */
     protected @Nullable String ownObjection(int locking, Options options) {
         return null;
     }
 
-    /** Leases are safe only within a small drift of the clocks. */
+    /** Excludes clock drift from the tolerated faults, because leases are safe only if the drift is small. */
     @Override
     public boolean tolerates(String fault, Options options) {
         return SystemProvider.super.tolerates(fault, options) && !fault.equals("clock-drift");

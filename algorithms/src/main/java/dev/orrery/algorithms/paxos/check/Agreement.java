@@ -16,9 +16,9 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Only a single value is chosen, and a process never learns that a value has been chosen unless it actually has been (§2.1). A
- * value is chosen once a majority of acceptors has accepted the same proposal, even if at different times and even if some have
- * accepted another one since.
+ * The agreement invariant of Paxos: only a single value is chosen, and a process never learns that a value has been chosen unless it
+ * actually has been (§2.1). A value is chosen once a majority of acceptors has accepted the same proposal, even if they did so at different
+ * times or have since accepted another proposal.
  */
 @API(status = STABLE, since = "0.1.0")
 public final class Agreement extends PaxosInvariant {

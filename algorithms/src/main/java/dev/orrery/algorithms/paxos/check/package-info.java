@@ -1,6 +1,6 @@
 /**
- * The properties of Paxos as invariants: the paper's requirements of consensus (Paxos Made Simple §2.1) and of its acceptors.
- * They expose their own state in fingerprints, so that they can be used in an exhaustive search of all states.
+ * Invariants for Paxos: the safety requirements for consensus (Paxos Made Simple §2.1) and the paper's requirements for acceptors. The
+ * invariants include their own state in fingerprints, so they can be used for exhaustive model checking.
  */
 @NullMarked
 package dev.orrery.algorithms.paxos.check;

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** Election Safety: at most one leader can be elected in a given term (Fig. 3; §5.2). */
+/** Raft's Election Safety property: at most one leader can be elected in a given term (Fig. 3; §5.2). */
 @API(status = STABLE, since = "0.1.0")
 public final class ElectionSafety extends RaftInvariant<ElectionSafety.Memory> {
     private final Map<Long, NodeId> leaderOfTerm = new TreeMap<>();
@@ -20,12 +20,12 @@ public final class ElectionSafety extends RaftInvariant<ElectionSafety.Memory> {
         long ledTerm;
     }
 
-    /** Creates the check of one run. */
+    /** Creates the invariant for one run. */
     public ElectionSafety() {
         super("election-safety", RaftChanges.ROLE, Memory::new);
     }
 
-    /** Keeps the term that the server has led. */
+    /** Does nothing, so that the term in which the server was leader is remembered after a crash. */
     @Override
     public void crashed(NodeId node) {}
 

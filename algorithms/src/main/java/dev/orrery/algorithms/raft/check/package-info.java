@@ -1,7 +1,7 @@
 /**
- * The properties that Raft guarantees at all times, named as in Figure 3 of its paper, and some more: those that elections
- * depend on, the monotonicity of terms and commit indices, and the safety of leases. Each check looks only at a server's new
- * state since its last look, so that all of them can run after every event.
+ * Invariants for Raft. They cover the properties that Raft guarantees at all times, named as in Figure 3 of the paper, as well as the
+ * properties that elections depend on, the monotonicity of terms and commit indices, and lease safety. Each invariant examines only the
+ * state that has changed since its last check, so all of them can run after every event.
  */
 @NullMarked
 package dev.orrery.algorithms.raft.check;

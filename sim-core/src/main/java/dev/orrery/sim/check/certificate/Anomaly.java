@@ -4,7 +4,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import org.apiguardian.api.API;
 
-/** The kinds of violations that an {@link Explanation} can name. */
+/** The kinds of violations that an {@link Explanation} can report. */
 @API(status = STABLE, since = "0.1.0")
 public enum Anomaly {
     STALE_READ("stale-read", "A read returned a value that had been overwritten before the read started."),
@@ -38,12 +38,12 @@ public enum Anomaly {
         this.description = description;
     }
 
-    /** The name in results, in lower case with hyphens. */
+    /** Returns the name used in results, in lower case with hyphens. */
     public String code() {
         return code;
     }
 
-    /** The violation in one sentence. */
+    /** Returns a one-sentence description of the violation. */
     public String description() {
         return description;
     }

@@ -8,18 +8,18 @@ import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 
 /**
- * Proof that a history is not linearizable: a few operations that are illegal by themselves, and what is wrong with every
- * order of them. Operations are identified by their index in the history.
+ * A proof that a history is not linearizable. It consists of a few operations that are illegal on their own, and the reason why every order
+ * of them fails. Operations are identified by their index in the history.
  *
  * @param anomaly the kind of violation
- * @param sentence the violation in one plain sentence
- * @param object the object concerned, in words, such as {@code key 3}; empty if the history has only one object
- * @param operations the minimal illegal operations, in the order of invocation; legal if any one of them is left out
- *     together with those that depend on it
- * @param pending those of them that had not been answered when the violation occurred; a later answer does not matter
+ * @param sentence a one-sentence description of the violation
+ * @param object the name of the affected object, such as {@code key 3}; empty if the history has only one object
+ * @param operations a minimal illegal set of operations, in invocation order; removing any operation, together with the operations that
+ *     depend on it, makes the set legal
+ * @param pending the operations in that set that had no response yet when the violation occurred; a later response does not matter
  * @param illegalOperation the operation that no legal order can include: the operations that returned before it have a legal order
- * @param prefix the longest legal order found of the operations before {@code illegalOperation}
- * @param state the state that {@code prefix} leads to, in words
+ * @param prefix the longest legal order that was found for the operations before {@code illegalOperation}
+ * @param state a description of the state after {@code prefix}
  * @param attempts the prefixes of an order that no operation can extend
  */
 @API(status = STABLE, since = "0.1.0")
@@ -47,7 +47,7 @@ public record Explanation(
     }
 
     /**
-     * Converts the explanation to a history in which the operations have other indices.
+     * Returns this explanation for a history in which the operations have different indices.
      *
      * @param index maps the old index of an operation to the new one
      */
@@ -91,10 +91,10 @@ public record Explanation(
     /**
      * A legal prefix of an order that no operation can extend.
      *
-     * @param order the operations of the prefix
-     * @param states the state after each of them, in words
-     * @param state the last state, in words; the initial one if the prefix is empty
-     * @param refusals the operations that real time allows next, each with the reason why it is illegal
+     * @param order the operations in the prefix
+     * @param states a description of the state after each operation
+     * @param state a description of the last state, or of the initial state if the prefix is empty
+     * @param refusals the operations that could come next in real-time order, each with the reason why it is illegal
      */
     @API(status = STABLE, since = "0.1.0")
     public record Attempt(List<Integer> order, List<String> states, String state, List<Refusal> refusals) {
@@ -110,7 +110,7 @@ public record Explanation(
      * An operation that cannot come next.
      *
      * @param operation its index in the history
-     * @param why the reason, as a predicate of the operation: {@code should have answered 3, not 2}
+     * @param why the reason, phrased to follow the operation's name, such as {@code should have returned 3, not 2}
      */
     @API(status = STABLE, since = "0.1.0")
     public record Refusal(int operation, String why) {}

@@ -36,15 +36,16 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks whether a history is linearizable, object by object.
+ * A linearizability checker that examines each object in a history separately.
  *
- * <p>An operation that failed never took effect. One whose outcome is unknown, or that is still open, may have taken effect at any
- * time after its invocation, or never. Events at the same nanosecond keep the order in which the history recorded them.
+ * <p>A failed operation never took effect. An operation that is still open or has an unknown outcome may have taken effect at any time
+ * after its invocation, or never. Events in the same nanosecond keep the order in which they were recorded.
  *
- * <p>For each object, the order given by a {@link Witness} decides if it explains every answer; else a {@link FastPath} if one
- * applies; else a search. That takes exponential time in the worst case, so it has a budget of steps, each about one query to the
- * model, and of memory. A search that exceeds it is inconclusive. The searches take turns with growing shares of the budget, so
- * that a hard object does not hide a violation of another one. No clock is read, so the verdict is the same on every machine.
+ * <p>For each object, the checker first tests whether the order from a {@link Witness} explains every response. If not, it uses a
+ * {@link FastPath} if one applies, and otherwise searches for a legal order. The search takes exponential time in the worst case, so it has
+ * a budget for memory and for steps (a step is roughly one query to the model). A search that exceeds the budget is inconclusive. The
+ * searches take turns, with a growing portion of the budget, so that one hard object cannot hide a violation in another. The checker never
+ * reads a clock, so the verdict is the same on every machine.
  */
 @API(status = STABLE, since = "0.1.0")
 public final class LinearizabilityCheck implements HistoryCheck {
@@ -77,8 +78,7 @@ public final class LinearizabilityCheck implements HistoryCheck {
     /**
      * Creates a check with the default memory budget.
      *
-     * @param stepBudget steps for the whole history, all objects together; at least 1, or an {@link
-     *     IllegalArgumentException}
+     * @param stepBudget the maximum number of steps for all objects together; a value below 1 causes an {@link IllegalArgumentException}
      */
     public LinearizabilityCheck(Model<?> model, long stepBudget) {
         this(model, stepBudget, DEFAULT_MEMORY);
@@ -87,16 +87,15 @@ public final class LinearizabilityCheck implements HistoryCheck {
     /**
      * Creates a check.
      *
-     * @param stepBudget steps for the whole history, all objects together; at least 1, or an {@link
-     *     IllegalArgumentException}
-     * @param memoryBudget the approximate number of bytes that the searches may take; at least 1, or an {@link
-     *     IllegalArgumentException}
+     * @param stepBudget the maximum number of steps for all objects together; a value below 1 causes an {@link IllegalArgumentException}
+     * @param memoryBudget the approximate memory limit for the searches, in bytes; a value below 1 causes an
+     *     {@link IllegalArgumentException}
      */
     public LinearizabilityCheck(Model<?> model, long stepBudget, long memoryBudget) {
         this(model, new SearchBudget(stepBudget, memoryBudget, "", ""));
     }
 
-    /** Creates a check with a budget for the whole history, all objects together. */
+    /** Creates a check with one budget that all objects in the history share. */
     public LinearizabilityCheck(Model<?> model, SearchBudget budget) {
         this(model, budget, false);
     }
@@ -108,8 +107,8 @@ public final class LinearizabilityCheck implements HistoryCheck {
     }
 
     /**
-     * Returns a check whose result for a legal history names the operations that answered numbers which the model ignores. In a run, other
-     * checks may judge these, such as fencing tokens.
+     * Returns a check whose passing result lists the operations that returned numbers that the model ignores, such as fencing tokens. In a
+     * run, other checks may verify these numbers.
      */
     public LinearizabilityCheck namingIgnoredAnswers() {
         return new LinearizabilityCheck(model, budget, true);

@@ -7,18 +7,19 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A number, initially 0: {@code add} of a whole number, {@code increment}, {@code decrement}, and {@code read}, or Redis' {@code incr},
- * {@code decr} and {@code get}. An increment or a decrement may have an amount, by default 1.
+ * A model of a counter that starts at 0. It supports {@code add} with an integer, {@code increment}, {@code decrement} and {@code read}, as
+ * well as Redis's {@code incr}, {@code decr} and {@code get}. An increment or decrement takes an optional amount, which defaults to 1.
  *
- * <p>A number answered by an increment or a decrement without an argument is the count after it, as of {@code INCR} and
- * {@code incrementAndGet}, or in all operations the one before it, as of {@code getAndIncrement}: see {@link #otherConvention}. After
- * an argument the answer is ignored, since recorded histories repeat the argument there.
+ * <p>If an increment or decrement without an argument returns a number, that number is the new count, as with {@code INCR} and
+ * {@code incrementAndGet}. Alternatively, all such operations return the previous count, as with {@code getAndIncrement} (see
+ * {@link #otherConvention}). If there is an argument, the response is ignored, because recorded histories repeat the argument in the
+ * response.
  */
 @API(status = STABLE, since = "0.2.0")
 public final class CounterModel implements BundledModel<Long> {
     private final boolean answersCountBefore;
 
-    /** Creates a counter whose increments answer the count after them. */
+    /** Creates a counter whose increments return the new count. */
     public CounterModel() {
         this(false);
     }
@@ -39,7 +40,7 @@ public final class CounterModel implements BundledModel<Long> {
         return !answers || isNumber(operation.output(), answersCountBefore ? count : after) ? (Long) after : null;
     }
 
-    /** The amount that an operation adds to the count; 0 for a read. */
+    /** Returns the amount that an operation adds to the count, which is 0 for a read. */
     public long change(Operation operation) {
         return switch (operation.f()) {
             case "add" -> OperationReader.number(operation, 0);
@@ -54,7 +55,7 @@ public final class CounterModel implements BundledModel<Long> {
         return operation.input() instanceof Number amount ? amount.longValue() : 1;
     }
 
-    /** Whether this operation changes the count and answered it. */
+    /** Returns whether the operation is an update that returned the count. */
     public boolean answersCount(Operation operation) {
         return !isReadOnly(operation)
                 && operation.input() == null
@@ -62,12 +63,12 @@ public final class CounterModel implements BundledModel<Long> {
                 && operation.output() instanceof Number;
     }
 
-    /** Whether increments answer the count before them. */
+    /** Returns whether increments return the previous count. */
     public boolean answersCountBefore() {
         return answersCountBefore;
     }
 
-    /** The counter whose increments answer the count before them, or else after them. */
+    /** Returns a counter with the opposite convention for whether increments return the previous or the new count. */
     @Override
     public Model<Long> otherConvention() {
         return new CounterModel(!answersCountBefore);

@@ -9,8 +9,8 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server without a state: {@code echo} of a message is answered with the same message, or with a map that has it under {@code echo}, as
- * in Maelstrom.
+ * A model of a stateless echo server. An {@code echo} operation returns its message unchanged or, as in Maelstrom, in a map under the key
+ * {@code echo}.
  */
 @API(status = STABLE, since = "0.2.0")
 public final class EchoModel implements BundledModel<String> {

@@ -8,10 +8,10 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sequential specification of an object, such as a register or a queue: a deterministic state machine that says how the
- * object behaves when operations come one at a time.
+ * The sequential specification of an object, such as a register or a queue. A model is a deterministic state machine that defines how the
+ * object behaves when operations run one at a time.
  *
- * <p>A model needs only {@link #initial} and {@link #step}. A register of numbers, initially 0:
+ * <p>You only need to implement {@link #initial} and {@link #step}. For example, this is a numeric register that starts at 0:
  *
  * <pre>{@code
  * final class NumberRegister implements Model<Long> {
@@ -29,36 +29,35 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>The other methods are hints that make a search faster. Their defaults are always correct.
+ * <p>The other methods are hints that speed up the search. Their defaults are always correct.
  *
- * <p>States are immutable values, compared with {@code equals} and {@code hashCode}. An operation whose outcome is FAIL never
- * took effect and is not passed to a model. One that was refused because of the state, such as a compare-and-set that found
- * another value, is OK with the answer {@code false}. Every method throws an {@link IllegalArgumentException} for an
- * operation that the model does not support.
+ * <p>States are immutable values that are compared with {@code equals} and {@code hashCode}. An operation whose outcome is FAIL never took
+ * effect and is not passed to the model. An operation that was rejected because of the state, such as a compare-and-set that found a
+ * different value, is OK and returns {@code false}. Every method throws an {@link IllegalArgumentException} for an unsupported operation.
  *
- * @param <S> the type of its states
+ * @param <S> the state type
  */
 @API(status = STABLE, since = "0.1.0")
 public interface Model<S> {
 
-    /** The state before any operation. */
+    /** Returns the initial state. */
     S initial();
 
     /**
-     * The state after an operation, or null if the operation is illegal in this state.
+     * Returns the state after an operation, or null if the operation is illegal in the given state.
      *
-     * <p>An operation whose outcome is OK is illegal if the object would have given another answer. One whose outcome is
-     * unknown takes effect whatever its answer would be, and is illegal if it would block, as on a lock that is held.
+     * <p>An operation whose outcome is OK is illegal if the object would have returned a different response. An operation with an unknown
+     * outcome takes effect regardless of its response, and is illegal if it would block, for example on a held lock.
      *
-     * <p>The result depends on the state, {@link Operation#f}, {@link Operation#input}, {@link Operation#output}, and
-     * whether the outcome is OK; also on {@link Operation#client} if the model {@link #knowsClients}; on nothing else.
+     * <p>The result must depend only on the state, {@link Operation#f}, {@link Operation#input}, {@link Operation#output}, and whether the
+     * outcome is OK. If {@link #knowsClients} returns true, it may also depend on {@link Operation#client}.
      */
     @Nullable
     S step(S state, Operation operation);
 
     /**
-     * The object that an operation acts on, by default its key. The history of each object is checked on its own, starting
-     * from {@link #initial}.
+     * Returns the object that an operation acts on, which by default is its key. Each object's history is checked separately, starting from
+     * {@link #initial}.
      *
      * @return a value with {@code equals} and {@code hashCode}, or null if there is only one object
      */
@@ -66,45 +65,45 @@ public interface Model<S> {
         return operation.key();
     }
 
-    /** Whether the client of an operation matters, as with a lock that only its owner can release. */
+    /** Returns whether it matters which client invoked an operation, as with a lock that only its owner can release. */
     default boolean knowsClients() {
         return false;
     }
 
-    /** Whether this operation never changes the state, such as a read. */
+    /** Returns whether the operation never changes the state, like a read. */
     default boolean isReadOnly(Operation operation) {
         return onlyLooks(operation);
     }
 
-    /** Whether the answer of this read-only operation determines the whole state. If in doubt, false. */
+    /** Returns whether the response to a read-only operation determines the whole state. If in doubt, return false. */
     default boolean determinesState(Operation operation) {
         return tellsAll(operation);
     }
 
-    /** Whether this operation is legal in every state and always leads to the same one, such as a write. */
+    /** Returns whether the operation is legal in every state and always leads to the same state, like a write. */
     default boolean overwrites(Operation operation) {
         return false;
     }
 
     /**
-     * Whether this operation is legal in every state, so that its response reveals nothing, such as a write or an append. A history of
-     * such operations alone does not exercise a check. By default those that {@link #overwrites overwrite} the state.
+     * Returns whether the operation is legal in every state, like a write or an append, so that its response reveals nothing. A history
+     * with only such operations does not exercise a check. The default is the result of {@link #overwrites}.
      */
     default boolean isAlwaysLegal(Operation operation) {
         return overwrites(operation);
     }
 
     /**
-     * Whether two consecutive operations can be exchanged in any state: either both orders are legal and lead to the same
-     * state, or neither is legal. Symmetric.
+     * Returns whether two consecutive operations can be swapped in any state: either both orders are legal and lead to the same state, or
+     * neither is legal. This relation is symmetric.
      */
     default boolean commute(Operation one, Operation other) {
         return false;
     }
 
     /**
-     * This model with what a history tells about its operations, such as the files of descriptors, so that more of them {@link #commute}. By
-     * default the model itself. Explanations use it to leave out operations that do not matter.
+     * Returns a model that uses information from the history, such as which file a descriptor refers to, so that more operations
+     * {@link #commute}. Explanations use it to omit irrelevant operations. The default returns this model.
      *
      * @param history all operations on the object
      */
@@ -113,33 +112,37 @@ public interface Model<S> {
     }
 
     /**
-     * Whether this operation is legal in this state or can still become legal without an operation that {@link #overwrites
-     * overwrites} the state. A search stops where it cannot, for example at the read of a list that has grown in another way.
+     * Returns whether the operation is legal in the given state, or can still become legal without an operation that
+     * {@link #overwrites overwrites} the state. If not, the search abandons this path, for example when a list has diverged from what a
+     * read returned.
      */
     default boolean canBecomeLegal(S state, Operation operation) {
         return mayYetMeet(state, operation);
     }
 
     /**
-     * The same object with the other convention for answers that systems follow, such as an increment that answers the count before
-     * it; null, the default, if there is only one. A history is legal if one convention explains all of it.
+     * Returns a model of the same object with the alternative response convention, such as an increment that returns the previous count.
+     * The default is null, which means that there is only one convention. A history is legal if one convention explains all of it.
      */
     default @Nullable Model<S> otherConvention() {
         return null;
     }
 
-    /** The right answer to an operation in this state, in words, for explanations; null, the default, if the model does not tell it. */
+    /**
+     * Describes the correct response to an operation in the given state, for use in explanations. The default is null, which means that the
+     * model does not provide a description.
+     */
     default @Nullable String expectedAnswer(S state, Operation operation) {
         return null;
     }
 
-    /** The state in plain words. */
+    /** Returns a human-readable description of a state. */
     default String describe(S state) {
         return state.toString();
     }
 
     /**
-     * The former name of {@link #isReadOnly}.
+     * Serves as the former name of {@link #isReadOnly}.
      *
      * @deprecated implement and call {@link #isReadOnly}
      */
@@ -149,7 +152,7 @@ public interface Model<S> {
     }
 
     /**
-     * The former name of {@link #determinesState}.
+     * Serves as the former name of {@link #determinesState}.
      *
      * @deprecated implement and call {@link #determinesState}
      */
@@ -159,7 +162,7 @@ public interface Model<S> {
     }
 
     /**
-     * The former name of {@link #canBecomeLegal}.
+     * Serves as the former name of {@link #canBecomeLegal}.
      *
      * @deprecated implement and call {@link #canBecomeLegal}
      */

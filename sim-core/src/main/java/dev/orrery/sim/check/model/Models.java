@@ -16,7 +16,7 @@ import java.util.ServiceLoader;
 import java.util.TreeMap;
 import org.apiguardian.api.API;
 
-/** All models by name: the built-in ones, and those that a {@link ModelProvider} adds or replaces. */
+/** A registry of models by name. It contains the built-in models and any models that a {@link ModelProvider} adds or replaces. */
 @API(status = STABLE, since = "0.1.0")
 public final class Models {
 
@@ -66,7 +66,7 @@ public final class Models {
         byName.put(name, new Entry(name, description, model));
     }
 
-    /** The model of this name; an {@link IllegalArgumentException} that lists all names if there is none. */
+    /** Returns the model with the given name. If there is none, throws an {@link IllegalArgumentException} that lists all names. */
     public Model<?> named(String name) {
         ModelProvider provider = byName.get(name);
         if (provider == null) {
@@ -76,17 +76,17 @@ public final class Models {
         return provider.model();
     }
 
-    /** The names of all models, in alphabetical order. */
+    /** Returns the names of all models, in alphabetical order. */
     public List<String> names() {
         return new ArrayList<>(byName.keySet());
     }
 
-    /** Whether a {@link ModelProvider} on the class path added or replaced the model of this name. */
+    /** Returns whether a {@link ModelProvider} on the class path added or replaced the model with the given name. */
     public boolean isProvided(String name) {
         return byName.containsKey(name) && !(byName.get(name) instanceof Entry);
     }
 
-    /** All models, in the order of their names. */
+    /** Returns all models, sorted by name. */
     public List<ModelProvider> all() {
         return new ArrayList<>(byName.values());
     }

@@ -9,9 +9,9 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set: {@code add}, also called {@code broadcast}, and {@code remove} of an element, {@code contains} of an element, answered
- * true or false, and {@code read}, answered with all elements in any order, or null for none. An add or a remove may be
- * answered with true if it changed the set and false if it did not; any other answer is ignored.
+ * A model of a set. The operations {@code add} (also called {@code broadcast}), {@code remove} and {@code contains} each take an element.
+ * {@code contains} returns true or false, and {@code read} returns all elements in any order, or null for an empty set. An add or remove
+ * may return true if it changed the set and false if it did not. Any other response to an add or remove is ignored.
  */
 @API(status = STABLE, since = "0.2.0")
 public final class SetModel implements BundledModel<PersistentBag> {

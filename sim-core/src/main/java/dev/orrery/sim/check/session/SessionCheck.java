@@ -18,12 +18,12 @@ import java.util.Set;
 import org.apiguardian.api.API;
 
 /**
- * Checks a session guarantee. A session is a process of the history; it ends with an operation of unknown outcome. The package
- * documentation lists the assumptions made where the order of versions is not known.
+ * A check of a session guarantee. A session corresponds to a process in the history, and ends when an operation has an unknown outcome. The
+ * package documentation lists the assumptions that apply when the version order is unknown.
  *
- * <p>It supports histories of registers, with single operations or transactions, and of transactions on lists. A key is ignored if
- * one value was written to it twice, if nil was written, or if two reads of a list contradict each other. The result is then
- * inconclusive, unless another key shows a violation.
+ * <p>The check supports register histories, with single operations or transactions, and histories of transactions on lists. A key is
+ * ignored if the same value was written to it twice, if nil was written, or if two reads of a list contradict each other. The result is
+ * then inconclusive, unless another key shows a violation.
  */
 @API(status = STABLE, since = "0.1.0")
 public final class SessionCheck implements HistoryCheck {
@@ -33,7 +33,7 @@ public final class SessionCheck implements HistoryCheck {
         this.guarantee = guarantee;
     }
 
-    /** Creates the check of a guarantee. */
+    /** Creates a check for the given guarantee. */
     public static SessionCheck of(SessionGuarantee guarantee) {
         return new SessionCheck(guarantee);
     }
@@ -48,7 +48,7 @@ public final class SessionCheck implements HistoryCheck {
         return check(history, history::placeOf);
     }
 
-    /** Checks with the order of a register's versions according to the system, where that explains the reads. */
+    /** Checks a history, using the version order that the system reports for a register if that order explains the reads. */
     @Override
     public CheckResult check(History history, Witness witness) {
         int answered = history.count(Outcome.OK);

@@ -14,15 +14,15 @@ import org.apiguardian.api.API;
  */
 @API(status = STABLE, since = "0.1.0")
 public enum SessionGuarantee {
-    /** Reads see the last write of the session, or a newer one. */
+    /** Reads see the session's last write, or a newer write. */
     READ_YOUR_WRITES(
             "read-your-writes", "A client that reads a key after writing it sees its own last write or a later one."),
-    /** Reads never return an older version than before. */
+    /** A read never returns an older version than an earlier read did. */
     MONOTONIC_READS("monotonic-reads", "A client that reads a key twice never sees an older version the second time."),
-    /** Writes take effect in the order in which the session wrote. */
+    /** Writes take effect in the order in which the session issued them. */
     MONOTONIC_WRITES(
             "monotonic-writes", "A client's writes to a key take effect in the order in which it issued them."),
-    /** Writes come after the versions that the session had read. */
+    /** Writes are ordered after the versions that the session has read. */
     WRITES_FOLLOW_READS(
             "writes-follow-reads",
             "A client's write to a key is ordered after the versions of that key that it has read."),
@@ -40,7 +40,7 @@ public enum SessionGuarantee {
         this.description = description;
     }
 
-    /** The guarantee of that name, in upper or lower case; empty if there is none. */
+    /** Returns the guarantee with the given name, ignoring case, or empty if there is none. */
     public static Optional<SessionGuarantee> named(String name) {
         String lowerCase = name.toLowerCase(Locale.ROOT);
         return Arrays.stream(values())
@@ -48,17 +48,17 @@ public enum SessionGuarantee {
                 .findFirst();
     }
 
-    /** The names of all guarantees. */
+    /** Returns the names of all guarantees. */
     public static List<String> names() {
         return Arrays.stream(values()).map(SessionGuarantee::text).toList();
     }
 
-    /** The name in the literature, in lower case with hyphens. */
+    /** Returns the name used in the literature, in lower case with hyphens. */
     public String text() {
         return text;
     }
 
-    /** The guarantee in a sentence. */
+    /** Returns a short description of the guarantee. */
     public String description() {
         return description;
     }

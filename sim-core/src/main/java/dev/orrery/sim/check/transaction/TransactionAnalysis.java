@@ -16,12 +16,13 @@ import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /**
- * All anomalies of the transactions in a history, independent of the isolation level to be checked.
+ * All transaction anomalies in a history, regardless of the isolation level being checked.
  *
- * @param findings the first few occurrences of each anomaly, the worst anomaly first
- * @param counts the number of occurrences of each anomaly; for cycles, the number of strongly connected components with one
+ * @param findings the first few occurrences of each anomaly, most severe first
+ * @param counts the number of occurrences of each anomaly; for cycles, the number of strongly connected components that contain such a
+ *     cycle
  * @param doubts the reasons why anomalies may have been missed
- * @param undecided the anomalies that the search could neither show nor exclude within its budget
+ * @param undecided the anomalies that the search could neither confirm nor rule out within its budget
  * @param strongest the strongest ordering that the history records
  */
 @API(status = STABLE, since = "0.1.0")
@@ -38,7 +39,7 @@ public record TransactionAnalysis(
     }
 
     /**
-     * Finds all anomalies of a history.
+     * Finds all anomalies in a history.
      *
      * @throws MalformedTransaction if an operation does not fit the model
      */
@@ -59,19 +60,19 @@ public record TransactionAnalysis(
                 strongest == Ordering.REAL_TIME && !history.isTimed() ? Ordering.SESSION : strongest);
     }
 
-    /** Returns the findings that refute a level, the worst first; empty if there is none. */
+    /** Returns the findings that refute the given level, most severe first. The list is empty if there are none. */
     public List<Finding> against(IsolationLevel level) {
         return findings.stream()
                 .filter(finding -> finding.anomaly().refutes(level))
                 .toList();
     }
 
-    /** Returns whether the search found out if the level is violated. */
+    /** Returns whether the search determined if the given level is violated. */
     public boolean isDecided(IsolationLevel level) {
         return undecided.stream().noneMatch(anomaly -> anomaly.refutes(level));
     }
 
-    /** Returns the strongest levels that were decided and not refuted; empty if even the weakest one is refuted. */
+    /** Returns the strongest levels that were decided and not refuted. The list is empty if even the weakest level is refuted. */
     public List<IsolationLevel> strongestLevels() {
         return IsolationLevel.strongest(IsolationLevel.all().stream()
                 .filter(level -> strongest.implies(level.ordering()) && isDecided(level))
@@ -87,7 +88,7 @@ public record TransactionAnalysis(
                 .toList());
     }
 
-    /** Returns the anomalies with their counts, such as {@code G1a, 3 lost-update}; {@code nothing} if there is none. */
+    /** Returns the anomalies with their counts, such as {@code G1a, 3 lost-update}, or {@code nothing} if there are none. */
     public String countsInWords() {
         if (counts.isEmpty()) {
             return "nothing";

@@ -23,12 +23,12 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks whether the transactions of a history satisfy an isolation level.
+ * A check that the transactions in a history satisfy an isolation level.
  *
- * <p>The time grows linearly with the length of the history, unless the order in which registers were written has to be searched for.
- * A violation is explained by its worst anomaly, step by step, with the counts of all anomalies and the strongest levels that were not
- * refuted. The result is inconclusive if the history does not fit the model, is ambiguous because a value was written twice, or does
- * not record the order that the level requires, and no violation was found all the same.
+ * <p>The running time is linear in the length of the history, unless the check has to search for the order in which registers were written.
+ * For a violation, the result explains the most severe anomaly step by step, counts all anomalies, and lists the strongest levels that were
+ * not refuted. If no violation is found, the result is inconclusive when the history does not fit the model, is ambiguous because a value
+ * was written twice, or does not record the order that the level requires.
  */
 @API(status = STABLE, since = "0.1.0")
 public final class TransactionCheck implements HistoryCheck {
@@ -45,22 +45,22 @@ public final class TransactionCheck implements HistoryCheck {
         this.budget = budget;
     }
 
-    /** Creates a check of a level for histories of a model. */
+    /** Creates a check for the given data model and isolation level. */
     public static TransactionCheck of(TransactionModel model, IsolationLevel level) {
         return new TransactionCheck(model, level, SearchBudget.of(SearchLimits.DEFAULT.steps()));
     }
 
-    /** Creates a check of a level that detects the model from the history. */
+    /** Creates a check for the given isolation level. The data model is detected from the history. */
     public static TransactionCheck of(IsolationLevel level) {
         return new TransactionCheck(null, level, SearchBudget.of(SearchLimits.DEFAULT.steps()));
     }
 
-    /** Returns the same check with this budget for the search for the order of versions, if the history does not show it. */
+    /** Returns a copy of this check with the given search budget. The search is needed if the history does not reveal the version order. */
     public TransactionCheck within(SearchBudget searchBudget) {
         return new TransactionCheck(model, level, searchBudget);
     }
 
-    /** Returns the name of the level. */
+    /** Returns the name of the isolation level. */
     @Override
     public String name() {
         return level.name();

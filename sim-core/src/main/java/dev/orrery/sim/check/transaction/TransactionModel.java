@@ -43,7 +43,7 @@ public enum TransactionModel {
             return RegisterTransactions.findAnomaliesAndLongForks(TransactionLog.of(history), limits);
         }
     },
-    /** Bank accounts: transfers between them, and reads of all accounts at once. */
+    /** Bank accounts, with transfers between accounts and reads of all balances in one transaction. */
     BANK("bank") {
         @Override
         Findings findAnomalies(History history, SearchLimits limits) throws MalformedTransaction {
@@ -71,7 +71,7 @@ public enum TransactionModel {
         this.text = text;
     }
 
-    /** Detects the model of a history: lists if it has any, a bank if balances are read, otherwise registers. */
+    /** Detects the data model of a history from its operations, such as list appends or balance reads. The default is {@link #RW_REGISTER}. */
     public static TransactionModel of(History history) {
         TransactionModel model = RW_REGISTER;
         for (Operation operation : history.operations()) {
@@ -116,7 +116,7 @@ public enum TransactionModel {
         return text;
     }
 
-    /** Returns the strongest order of transactions that its histories can show; sums of balances and pairs show none. */
+    /** Returns the strongest transaction ordering that histories of this model can reveal. The bank and pair models reveal no ordering. */
     public Ordering strongestOrdering() {
         return this == BANK || this == PREDICATE || this == WRITE_SKEW ? Ordering.NONE : Ordering.REAL_TIME;
     }

@@ -20,8 +20,9 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * At each instance only a single value is chosen, and a server never learns that a value has been chosen unless it actually has
- * been (§2.1). A value is chosen once a phase-2 quorum has accepted the same proposal, even if at different times.
+ * The agreement invariant of Multi-Paxos: only a single value is chosen in each instance, and a server never learns that a value has been
+ * chosen unless it actually has been (§2.1). A value is chosen once a phase-2 quorum has accepted the same proposal, even if at different
+ * times.
  */
 @API(status = STABLE, since = "0.1.0")
 public final class Agreement extends AnnouncementInvariant {

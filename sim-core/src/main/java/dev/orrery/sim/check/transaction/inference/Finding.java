@@ -10,8 +10,8 @@ import org.apiguardian.api.API;
  * An occurrence of an anomaly in a history.
  *
  * @param anomaly the kind of anomaly
- * @param message the evidence, in plain words
- * @param operations the indices of the operations involved, the most suspicious one first
+ * @param message a human-readable description of the evidence
+ * @param operations the indices of the operations involved, most suspicious first
  */
 @API(status = STABLE, since = "0.1.0")
 public record Finding(Anomaly anomaly, String message, List<Integer> operations) {

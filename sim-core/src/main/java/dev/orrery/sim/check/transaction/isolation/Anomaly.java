@@ -14,12 +14,12 @@ import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
- * Anomalies of transactions, the worst first. The names are those of Elle (Kingsbury and Alvaro, Elle: Inferring Isolation Anomalies
- * from Experimental Observations, VLDB 2020), which follow Adya where he has one.
+ * The kinds of transaction anomalies, most severe first. The names come from Elle (Kingsbury and Alvaro, Elle: Inferring Isolation
+ * Anomalies from Experimental Observations, VLDB 2020), which uses Adya's names where they exist.
  *
- * <p>A cycle is classified by its dependencies: {@code ww} (write dependency: a transaction wrote the next version of a key),
- * {@code wr} (read dependency: it read a version) and {@code rw} (anti-dependency: it replaced a version that the other one had read).
- * If the cycle needs the order of a session or of real time, its name ends with {@code -process} or {@code -realtime}.
+ * <p>A cycle is classified by its dependencies: {@code ww} (write dependency: a transaction wrote the next version of a key), {@code wr}
+ * (read dependency: it read a version) and {@code rw} (anti-dependency: it replaced a version that the other transaction had read). If the
+ * cycle depends on session order or real-time order, its name ends with {@code -process} or {@code -realtime}.
  */
 @API(status = STABLE, since = "0.1.0")
 public enum Anomaly {
@@ -27,71 +27,71 @@ public enum Anomaly {
     GARBAGE_READ("garbage-read", READ_UNCOMMITTED),
     /** A list contains an element more often than it was appended. */
     DUPLICATE_ELEMENTS("duplicate-elements", READ_UNCOMMITTED),
-    /** Dirty write: a cycle of {@code ww} alone. */
+    /** Dirty write: a cycle of only {@code ww} dependencies. */
     G0("G0", Ordering.NONE, READ_UNCOMMITTED),
     /** No order of a list's elements agrees with all reads of it. */
     INCOMPATIBLE_ORDER("incompatible-order", READ_COMMITTED),
-    /** Aborted read: a read returned a value of a transaction that failed. */
+    /** Aborted read: a read returned a value written by a failed transaction. */
     G1A("G1a", READ_COMMITTED),
-    /** A committed write is based on one that failed. */
+    /** A committed write is based on a failed write. */
     DIRTY_UPDATE("dirty-update", READ_COMMITTED),
-    /** Intermediate read: a read returned a value that its transaction later overwrote. */
+    /** Intermediate read: a read returned a value that the writing transaction later overwrote. */
     G1B("G1b", READ_COMMITTED),
     /** A transaction read a value before it wrote that value itself. */
     FUTURE_READ("future-read", READ_COMMITTED),
-    /** Circular information flow: a cycle of {@code ww} and {@code wr}, with at least one {@code wr}. */
+    /** Circular information flow: a cycle of {@code ww} and {@code wr} dependencies, with at least one {@code wr}. */
     G1C("G1c", Ordering.NONE, READ_COMMITTED),
-    /** A transaction contradicts itself: it missed its own write, or read two values of a key that it did not write. */
+    /** A transaction contradicts itself: it missed its own write, or read two different values for a key that it did not write. */
     INTERNAL("internal", SNAPSHOT_ISOLATION, REPEATABLE_READ),
     /** Two transactions read the same version of a key, and both replaced it. */
     LOST_UPDATE("lost-update", SNAPSHOT_ISOLATION, REPEATABLE_READ),
     /** Two transactions each observed a write that the other one missed. */
     LONG_FORK("long-fork", SNAPSHOT_ISOLATION, REPEATABLE_READ),
-    /** A read of all accounts returned a wrong sum. */
+    /** A read of all accounts returned the wrong total. */
     WRONG_TOTAL("wrong-total", SNAPSHOT_ISOLATION, REPEATABLE_READ),
     /** A read of all accounts missed some accounts, or returned unknown ones. */
     WRONG_ACCOUNTS("wrong-accounts", SNAPSHOT_ISOLATION, REPEATABLE_READ),
-    /** An account was overdrawn, although no transfer overdraws one. */
+    /** An account was overdrawn, although no transfer overdraws an account. */
     NEGATIVE_BALANCE("negative-balance", SNAPSHOT_ISOLATION, REPEATABLE_READ),
-    /** The balances that were read have the right sum, but no order of the transfers explains them. */
+    /** The balances that were read have the correct total, but no order of the transfers explains them. */
     WRONG_BALANCES("wrong-balances", SNAPSHOT_ISOLATION, REPEATABLE_READ),
-    /** Read skew: a cycle with exactly one {@code rw}. */
+    /** Read skew: a cycle with exactly one {@code rw} dependency. */
     G_SINGLE("G-single-item", Ordering.NONE, SNAPSHOT_ISOLATION, REPEATABLE_READ),
-    /** A cycle with several {@code rw}, no two of them adjacent: snapshot isolation forbids it. */
+    /** A cycle with several {@code rw} dependencies, no two of which are adjacent. Snapshot isolation forbids it. */
     G_NONADJACENT("G-nonadjacent-item", Ordering.NONE, SNAPSHOT_ISOLATION, REPEATABLE_READ),
-    /** Write skew and similar anomalies: a cycle with several {@code rw}, two of them adjacent. */
+    /** Write skew and similar anomalies: a cycle with several {@code rw} dependencies, two of which are adjacent. */
     G2_ITEM("G2-item", Ordering.NONE, REPEATABLE_READ),
-    /** Read skew of a predicate read: it missed a row that another transaction had inserted. */
+    /** Predicate read skew: a predicate read missed a row that another transaction had inserted. */
     G_SINGLE_PREDICATE("G-single", Ordering.NONE, SNAPSHOT_ISOLATION),
-    /** Phantoms: two transactions each inserted a row that a predicate read of the other one missed. */
+    /** Phantoms: two transactions each inserted a row that the other's predicate read missed. */
     G2("G2", Ordering.NONE, SERIALIZABLE),
-    /** {@link #G0} that needs the order of a session. */
+    /** A {@link #G0} cycle that depends on session order. */
     G0_PROCESS("G0", Ordering.SESSION, READ_UNCOMMITTED),
-    /** {@link #G1C} that needs the order of a session. */
+    /** A {@link #G1C} cycle that depends on session order. */
     G1C_PROCESS("G1c", Ordering.SESSION, READ_COMMITTED),
-    /** {@link #G_SINGLE} that needs the order of a session. */
+    /** A {@link #G_SINGLE} cycle that depends on session order. */
     G_SINGLE_PROCESS("G-single-item", Ordering.SESSION, SNAPSHOT_ISOLATION, REPEATABLE_READ),
-    /** {@link #G_NONADJACENT} that needs the order of a session. */
+    /** A {@link #G_NONADJACENT} cycle that depends on session order. */
     G_NONADJACENT_PROCESS("G-nonadjacent-item", Ordering.SESSION, SNAPSHOT_ISOLATION, REPEATABLE_READ),
-    /** {@link #G2_ITEM} that needs the order of a session. */
+    /** A {@link #G2_ITEM} cycle that depends on session order. */
     G2_ITEM_PROCESS("G2-item", Ordering.SESSION, REPEATABLE_READ),
-    /** {@link #G_SINGLE_PREDICATE} that needs the order of a session. */
+    /** A {@link #G_SINGLE_PREDICATE} cycle that depends on session order. */
     G_SINGLE_PREDICATE_PROCESS("G-single", Ordering.SESSION, SNAPSHOT_ISOLATION),
-    /** {@link #G2} that needs the order of a session. */
+    /** A {@link #G2} cycle that depends on session order. */
     G2_PROCESS("G2", Ordering.SESSION, SERIALIZABLE),
-    /** {@link #G0} that needs real time. */
+    /** A {@link #G0} cycle that depends on real-time order. */
     G0_REALTIME("G0", Ordering.REAL_TIME, READ_UNCOMMITTED),
-    /** {@link #G1C} that needs real time. */
+    /** A {@link #G1C} cycle that depends on real-time order. */
     G1C_REALTIME("G1c", Ordering.REAL_TIME, READ_COMMITTED),
-    /** {@link #G_SINGLE} that needs real time. */
+    /** A {@link #G_SINGLE} cycle that depends on real-time order. */
     G_SINGLE_REALTIME("G-single-item", Ordering.REAL_TIME, SNAPSHOT_ISOLATION, REPEATABLE_READ),
-    /** {@link #G_NONADJACENT} that needs real time. */
+    /** A {@link #G_NONADJACENT} cycle that depends on real-time order. */
     G_NONADJACENT_REALTIME("G-nonadjacent-item", Ordering.REAL_TIME, SNAPSHOT_ISOLATION, REPEATABLE_READ),
-    /** {@link #G2_ITEM} that needs real time. */
+    /** A {@link #G2_ITEM} cycle that depends on real-time order. */
     G2_ITEM_REALTIME("G2-item", Ordering.REAL_TIME, REPEATABLE_READ),
-    /** {@link #G_SINGLE_PREDICATE} that needs real time. */
+    /** A {@link #G_SINGLE_PREDICATE} cycle that depends on real-time order. */
     G_SINGLE_PREDICATE_REALTIME("G-single", Ordering.REAL_TIME, SNAPSHOT_ISOLATION),
-    /** {@link #G2} that needs real time. */
+    /** A {@link #G2} cycle that depends on real-time order. */
     G2_REALTIME("G2", Ordering.REAL_TIME, SERIALIZABLE);
 
     private final String base;
@@ -120,7 +120,7 @@ public enum Anomaly {
         this.otherWeakest = otherWeakest;
     }
 
-    /** Finds an anomaly by its name; case and the part {@code -item} do not matter. */
+    /** Finds an anomaly by name, ignoring case. The {@code -item} part of the name is optional. */
     public static Optional<Anomaly> named(String name) {
         String lowerCase = name.toLowerCase(Locale.ROOT);
         return Arrays.stream(values())
@@ -131,12 +131,12 @@ public enum Anomaly {
                 .findFirst();
     }
 
-    /** Returns Elle's name. */
+    /** Returns the name that Elle uses. */
     public String text() {
         return text;
     }
 
-    /** Returns the common name, such as {@code read skew}; empty if {@link #text} says it already. */
+    /** Returns the common name, such as {@code read skew}, or an empty string if {@link #text} is already descriptive. */
     public String commonName() {
         return switch (base) {
             case "G0" -> "dirty write";
@@ -152,7 +152,7 @@ public enum Anomaly {
         };
     }
 
-    /** Returns what happened, in one or two sentences. */
+    /** Describes the anomaly in one or two sentences. */
     public String description() {
         String what = switch (base) {
             case "garbage-read" -> "A read returned a value that was never written.";
@@ -200,7 +200,7 @@ public enum Anomaly {
                 };
     }
 
-    /** Returns the name of this anomaly if it needs a key that a predicate read did not find. */
+    /** Returns the corresponding anomaly for a cycle that depends on a key that a predicate read did not find. */
     public Anomaly ofPredicate() {
         if (weakest != SNAPSHOT_ISOLATION && weakest != REPEATABLE_READ) {
             return this;
@@ -219,7 +219,7 @@ public enum Anomaly {
                 && (level.isolation().implies(weakest) || level.isolation().implies(otherWeakest));
     }
 
-    /** Returns the levels that a history with this anomaly violates, weaker ones first. */
+    /** Returns the levels that a history with this anomaly violates, weaker levels first. */
     public List<IsolationLevel> refuted() {
         return IsolationLevel.all().stream().filter(this::refutes).toList();
     }

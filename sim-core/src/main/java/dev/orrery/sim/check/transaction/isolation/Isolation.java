@@ -10,13 +10,13 @@ import org.apiguardian.api.API;
  */
 @API(status = STABLE, since = "0.1.0")
 public enum Isolation {
-    /** PL-1: no cycle of write dependencies alone. */
+    /** PL-1: no cycle consists only of write dependencies. */
     READ_UNCOMMITTED("read-uncommitted", 0b00001),
     /** PL-2: no aborted or intermediate reads, and no circular information flow. */
     READ_COMMITTED("read-committed", 0b00011),
     /**
-     * PL-SI, generalized: each transaction reads a snapshot, possibly an old one, and of two overlapping transactions that write the
-     * same key one aborts.
+     * Generalized PL-SI: each transaction reads from a snapshot, which may be stale. If two overlapping transactions write the same key,
+     * one of them aborts.
      */
     SNAPSHOT_ISOLATION("snapshot-isolation", 0b00111),
     /** PL-2.99: serializable for operations on single objects, but not for predicates. */
@@ -37,7 +37,7 @@ public enum Isolation {
         return text;
     }
 
-    /** Returns whether each history that satisfies this one satisfies the other one too; each implies itself. */
+    /** Returns whether every history that satisfies this degree of isolation also satisfies {@code other}. Every degree implies itself. */
     public boolean implies(Isolation other) {
         return (implied & other.implied) == other.implied;
     }

@@ -15,8 +15,8 @@ import org.apiguardian.api.API;
 /**
  * An isolation level that a store may guarantee: a degree of isolation, together with an order that transactions must respect.
  *
- * <p>The names are those of the literature and of Elle: {@code serializable}, {@code strong-session-serializable},
- * {@code strict-serializable}, {@code strong-snapshot-isolation} and so on, or Adya's, such as {@code PL-2.99}.
+ * <p>The names follow the literature and Elle, for example {@code serializable}, {@code strong-session-serializable},
+ * {@code strict-serializable} and {@code strong-snapshot-isolation}. Adya's names, such as {@code PL-2.99}, are also accepted.
  *
  * @param isolation the degree of isolation
  * @param ordering the order that transactions must respect
@@ -28,24 +28,24 @@ public record IsolationLevel(Isolation isolation, Ordering ordering) {
     private static final List<IsolationLevel> ALL = combinations();
     private static final Map<String, IsolationLevel> BY_NAME = byName();
 
-    /** Returns all levels, weaker ones before those that imply them. */
+    /** Returns all levels. Each level comes before the stronger levels that imply it. */
     public static List<IsolationLevel> all() {
         return ALL;
     }
 
-    /** Finds a level by its name or an alias, in upper or lower case; empty if there is none. */
+    /** Returns the level with the given name or alias, ignoring case, or empty if there is none. */
     public static Optional<IsolationLevel> named(String name) {
         return Optional.ofNullable(BY_NAME.get(name.toLowerCase(Locale.ROOT)));
     }
 
-    /** Returns the levels that no other one of them implies. */
+    /** Returns the levels in the collection that no other level in it implies. */
     public static List<IsolationLevel> strongest(Collection<IsolationLevel> levels) {
         return levels.stream()
                 .filter(level -> levels.stream().noneMatch(other -> !other.equals(level) && other.implies(level)))
                 .toList();
     }
 
-    /** Returns the name that results use. */
+    /** Returns the name used in results. */
     public String name() {
         return switch (ordering) {
             case NONE -> isolation.text();
@@ -54,12 +54,12 @@ public record IsolationLevel(Isolation isolation, Ordering ordering) {
         };
     }
 
-    /** Returns whether each history that satisfies this level satisfies the other one too; each implies itself. */
+    /** Returns whether every history that satisfies this level also satisfies {@code other}. Every level implies itself. */
     public boolean implies(IsolationLevel other) {
         return isolation.implies(other.isolation) && ordering.implies(other.ordering);
     }
 
-    /** Returns the guarantee of this level in plain words. */
+    /** Describes what this level guarantees. */
     public String description() {
         String what = switch (isolation) {
             case READ_UNCOMMITTED ->

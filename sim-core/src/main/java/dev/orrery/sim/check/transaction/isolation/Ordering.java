@@ -9,9 +9,9 @@ import org.apiguardian.api.API;
 public enum Ordering {
     /** No additional order. */
     NONE("", 0),
-    /** Transactions of one session take effect in the order of their invocations. */
+    /** Transactions in the same session take effect in invocation order. */
     SESSION("-process", 1),
-    /** A transaction takes effect before those that were invoked after it completed; this includes the order of sessions. */
+    /** A transaction takes effect before any transaction that was invoked after it completed. This includes session order. */
     REAL_TIME("-realtime", 2);
 
     private final String suffix;
@@ -22,12 +22,12 @@ public enum Ordering {
         this.strength = strength;
     }
 
-    /** Returns the end of the names of anomalies that violate this order. */
+    /** Returns the name suffix for anomalies that violate this ordering. */
     public String suffix() {
         return suffix;
     }
 
-    /** Returns whether this order includes the other one. */
+    /** Returns whether this ordering includes {@code other}. */
     public boolean implies(Ordering other) {
         return strength >= other.strength;
     }

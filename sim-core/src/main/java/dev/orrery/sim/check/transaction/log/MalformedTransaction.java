@@ -10,8 +10,10 @@ public final class MalformedTransaction extends Exception {
     private static final long serialVersionUID = 1;
 
     /**
+     * Creates an exception for the given operation.
+     *
      * @param operation the index of the operation in its history
-     * @param what the difference from the expected form; continues the sentence "operation N ..."
+     * @param what how the operation differs from the expected form, phrased to follow "operation N"
      */
     public MalformedTransaction(int operation, String what) {
         super("operation " + operation + " " + what);

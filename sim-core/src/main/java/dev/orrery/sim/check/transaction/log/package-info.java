@@ -1,6 +1,4 @@
-/**
- * The micro-operations of the transactions in a history, read from the form that the workloads of Jepsen and Elle use.
- */
+/** The micro-operations of the transactions in a history, parsed from the format that Jepsen and Elle workloads use. */
 @NullMarked
 package dev.orrery.sim.check.transaction.log;
 
