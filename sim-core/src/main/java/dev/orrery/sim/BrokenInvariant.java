@@ -7,13 +7,13 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * An invariant that threw an exception and was not checked again. It counts as a {@link Violation} too, since it read the states of the
- * nodes: either these are impossible, or the invariant has a bug.
+ * A record of an invariant that threw an exception and was not checked again. This also counts as a {@link Violation}, because either the
+ * nodes are in an impossible state or the invariant has a bug.
  *
- * @param invariant its name
+ * @param invariant the invariant's name
  * @param thrown the exception
  * @param at virtual time in nanoseconds
- * @param event ordinal of the event in the run, from 1, as the digest counts them
+ * @param event the event's position in the run, starting at 1, as counted by the digest
  */
 @API(status = STABLE, since = "0.1.0")
 public record BrokenInvariant(String invariant, Throwable thrown, long at, long event) {
@@ -24,7 +24,7 @@ public record BrokenInvariant(String invariant, Throwable thrown, long at, long 
                 + "; either the servers are in an impossible state, or the check has a bug";
     }
 
-    /** Returns an exception and its origin: the first stack frame that is not in the JDK. */
+    /** Describes an exception and its origin, which is the first stack frame outside the JDK. */
     public static String describe(Throwable thrown) {
         for (StackTraceElement place : frames(thrown)) {
             if (!place.getClassName().startsWith("java.")
@@ -35,7 +35,7 @@ public record BrokenInvariant(String invariant, Throwable thrown, long at, long 
         return thrown.toString();
     }
 
-    /** Returns the stack frames of an exception without those of lambdas' classes, which Java shows only in the program's jar. */
+    /** Returns an exception's stack frames, excluding the frames of lambda classes, which Java shows only in the program's JAR. */
     public static List<StackTraceElement> frames(Throwable thrown) {
         return Stream.of(thrown.getStackTrace())
                 .filter(frame -> !frame.getClassName().contains("$$Lambda"))

@@ -5,12 +5,15 @@ import static org.apiguardian.api.API.Status.STABLE;
 import dev.orrery.sim.node.NodeId;
 import org.apiguardian.api.API;
 
-/** A listener for crash points: the moments at which a crash of a node does most harm. It may kill the node at once. */
+/**
+ * A listener for crash points, where a crash of a node does the most harm. It may kill the node immediately. In new code, use the new name,
+ * {@link CrashPoints}.
+ */
 @API(status = STABLE, since = "0.1.0")
 public interface Moments {
-    /** Called before a node sends a message. If it is killed now, neither this message nor later ones of the handler are sent. */
+    /** Called before a node sends a message. If the node is killed now, neither this message nor the handler's later messages are sent. */
     default void sending(NodeId node) {}
 
-    /** Called after a node has issued a write, which is not durable before it is synced. */
+    /** Called after a node has issued a write, which is not durable until it is synced. */
     default void wrote(NodeId node) {}
 }

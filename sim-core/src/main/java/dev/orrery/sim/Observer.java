@@ -7,11 +7,12 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * An observer of the roles, numbers and events that processes report, and of their ends. All times are virtual time in nanoseconds.
+ * An observer of the roles, state values and events that processes report, and of process termination. All times are in virtual
+ * nanoseconds.
  */
 @API(status = STABLE, since = "0.1.0")
 public interface Observer {
-    /** Called once, when the observer is added. It may keep the simulation to read more of its state. */
+    /** Called once, when the observer is added. The observer may keep a reference to the simulation to read its state later. */
     default void enters(Simulation simulation) {}
 
     /** Called when a node has a new role. */
@@ -21,21 +22,21 @@ public interface Observer {
     default void down(NodeId node, long at) {}
 
     /**
-     * Called when a node was restarted, paused or resumed, and when conditions of links began or ended, such as a cut. The observer reads
+     * Called when a node restarts, pauses or resumes, and when a link condition such as a partition starts or ends. The observer can read
      * the new state from the simulation.
      */
     default void conditionsChanged(long at) {}
 
-    /** Called when the run is over, after {@link dev.orrery.sim.node.Process#dispose}. Checks of the history and reports follow. */
+    /** Called when the run is over, after {@link dev.orrery.sim.node.Process#dispose}. History checks and reports run afterwards. */
     default void runEnded() {}
 
-    /** Called when a number that a node reports has changed. */
+    /** Called when a state value that a node reports has changed. */
     default void state(NodeId node, String name, long value, long at) {}
 
     /** Called when a node reports an event; {@code field} is empty if the event has no number. */
     default void note(NodeId node, String event, String field, long value, long at) {}
 
-    /** Returns an observer that notifies several others, in this order. */
+    /** Returns an observer that notifies the given observers in order. */
     static Observer all(Observer... observers) {
         return new ObserverList(List.of(observers));
     }

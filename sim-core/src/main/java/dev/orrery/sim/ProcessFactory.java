@@ -11,9 +11,9 @@ import org.apiguardian.api.API;
 @API(status = STABLE, since = "0.1.0")
 public interface ProcessFactory {
     /**
-     * Creates a process that knows only its configuration.
+     * Creates a process, which initially knows only its configuration.
      *
-     * @param host host of the incarnation that boots
+     * @param host the host of the new incarnation
      */
     Process create(Host host);
 }

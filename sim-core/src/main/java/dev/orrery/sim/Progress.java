@@ -6,8 +6,8 @@ import java.util.function.BooleanSupplier;
 import org.apiguardian.api.API;
 
 /**
- * Receives the progress of a long job, and may cancel the job. Runs, searches, sweeps, campaigns, shrinking and studies all
- * take one, and some of them an extension that also receives their intermediate results.
+ * A listener that receives progress reports from a long-running job and can cancel the job. Runs, searches, sweeps, campaigns, shrinking
+ * and studies all accept this listener. Some accept a subtype that also receives intermediate results.
  *
  * <pre>{@code
  * search.run((done, total) -> System.err.println(done + " of at most " + total + " states"));
@@ -16,26 +16,26 @@ import org.apiguardian.api.API;
 @FunctionalInterface
 @API(status = STABLE, since = "0.2.0")
 public interface Progress {
-    /** Ignores all reports, and never cancels the job. */
+    /** A listener that ignores all reports and never cancels the job. */
     Progress NONE = (done, total) -> {};
 
     /**
-     * Receives a report. Called from time to time, which has no influence on the result.
+     * Receives a progress report. This method is called periodically and does not affect the result.
      *
-     * @param done the part of the job that is done, in a unit that the job defines, such as nanoseconds or runs
-     * @param total the whole job in the same unit; for a search, the limit at which it gives up
+     * @param done the amount of completed work, in a unit that the job defines, such as nanoseconds or runs
+     * @param total the total amount of work in the same unit; for a search, the limit at which it gives up
      */
     void report(long done, long total);
 
     /**
-     * Returns whether the job should end as soon as possible, with an incomplete result. Called often, and by jobs with several
-     * threads from any of them.
+     * Returns whether the job should stop as soon as possible, with an incomplete result. This method is called frequently, and a
+     * multithreaded job may call it from any of its threads.
      */
     default boolean isCancelled() {
         return false;
     }
 
-    /** Returns a progress that passes reports on to this one, and is also cancelled when the condition holds. */
+    /** Returns a listener that forwards reports to this listener, and also cancels the job when the condition is true. */
     default Progress cancelledWhen(BooleanSupplier condition) {
         Progress reports = this;
         return new Progress() {

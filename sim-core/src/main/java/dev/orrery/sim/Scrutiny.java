@@ -5,18 +5,17 @@ import static org.apiguardian.api.API.Status.STABLE;
 import org.apiguardian.api.API;
 
 /**
- * The monitoring of a run. It changes neither the events nor the digest, only whether a run continues after a violation.
+ * The settings for checking and tracing a run. They do not change the events or the digest, only whether a run continues after a violation.
  *
  * @param keepGoing whether the run continues after the first violation of an invariant
- * @param sweepEvery number of events between two checks of the expensive part of the invariants, at least 1; the end of the run
- *     always has one more check
- * @param traceEvents number of latest events that the trace keeps in memory; 0 for no trace
- * @param portraits whether the trace records the state that processes show
- * @param paranoid whether messages are checked for changes after they were sent; a run then takes several times as long
+ * @param sweepEvery the number of events between full checks of the invariants, at least 1; a full check also runs at the end of the run
+ * @param traceEvents number of most recent events that the trace keeps in memory; 0 for no trace
+ * @param portraits whether the trace records the state that processes describe
+ * @param paranoid whether messages are checked for mutation after they are sent, which makes a run several times slower
  */
 @API(status = STABLE, since = "0.1.0")
 public record Scrutiny(boolean keepGoing, int sweepEvery, int traceEvents, boolean portraits, boolean paranoid) {
-    /** Ends at the first violation, runs expensive checks every 10,000 events, and keeps no trace. */
+    /** The default settings: stop at the first violation, run full checks every 10,000 events, and keep no trace. */
     public static final Scrutiny DEFAULT = new Scrutiny(false, 10_000, 0, false, false);
 
     /** Creates a configuration after checking its numbers. */
@@ -34,7 +33,7 @@ public record Scrutiny(boolean keepGoing, int sweepEvery, int traceEvents, boole
         return new Scrutiny(true, sweepEvery, traceEvents, portraits, paranoid);
     }
 
-    /** Returns a copy with another interval between expensive checks, in events. */
+    /** Returns a copy with another interval between full invariant checks, in events. */
     public Scrutiny sweepingEvery(int events) {
         return new Scrutiny(keepGoing, events, traceEvents, portraits, paranoid);
     }
@@ -44,27 +43,27 @@ public record Scrutiny(boolean keepGoing, int sweepEvery, int traceEvents, boole
         return new Scrutiny(keepGoing, sweepEvery, events, portraits, paranoid);
     }
 
-    /** Returns a copy whose trace, if it has one, also records the state that processes show. */
+    /** Returns a copy whose trace, if it has one, also records the state that processes describe. */
     public Scrutiny recordState() {
         return new Scrutiny(keepGoing, sweepEvery, traceEvents, true, paranoid);
     }
 
-    /** Returns a copy that detects messages changed after they were sent. */
+    /** Returns a copy that detects messages that are mutated after they are sent. */
     public Scrutiny detectMutation() {
         return new Scrutiny(keepGoing, sweepEvery, traceEvents, portraits, true);
     }
 
-    /** Calls {@link #continueAfterViolation}, under its former name. */
+    /** Calls {@link #continueAfterViolation}. This is the former name of that method. */
     public Scrutiny goingOn() {
         return continueAfterViolation();
     }
 
-    /** Calls {@link #recordState}, under its former name. */
+    /** Calls {@link #recordState}. This is the former name of that method. */
     public Scrutiny portraying() {
         return recordState();
     }
 
-    /** Calls {@link #detectMutation}, under its former name. */
+    /** Calls {@link #detectMutation}. This is the former name of that method. */
     public Scrutiny suspecting() {
         return detectMutation();
     }

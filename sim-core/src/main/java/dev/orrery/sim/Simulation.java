@@ -48,11 +48,11 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulation: nodes in a simulated world, and virtual time that jumps from event to event. All times are virtual times in
- * nanoseconds since the beginning, all durations are in nanoseconds.
+ * A deterministic discrete-event simulation of a set of nodes, in which virtual time jumps from one event to the next. All times are
+ * virtual nanoseconds since the start of the run, and all durations are in nanoseconds.
  *
- * <p>The same configuration, seed and calls give the same {@link #digest}. Only the thread that created a simulation may use it; any
- * other gets an {@link IllegalStateException}. Simulations share nothing, so each core may run one.
+ * <p>The same configuration, seed and sequence of calls produce the same {@link #digest}. Only the thread that created a simulation may use
+ * it. Calls from other threads throw {@link IllegalStateException}. Simulations share no state, so you can run one on each core.
  *
  * <pre>{@code
  * Simulation simulation = new Simulation(new Seed(42), SimulationConfig.DEFAULT);
@@ -65,23 +65,23 @@ import org.jspecify.annotations.Nullable;
 public final class Simulation {
     private final World world;
 
-    /** Creates an empty world at time 0, monitored as in {@link Scrutiny#DEFAULT}. */
+    /** Creates an empty simulation at time 0, with {@link Scrutiny#DEFAULT}. */
     public Simulation(Seed seed, SimulationConfig config) {
         this(seed, config, Scrutiny.DEFAULT);
     }
 
-    /** Creates an empty world at time 0, whose events happen in the order of time. */
+    /** Creates an empty simulation at time 0 that runs events in time order. */
     public Simulation(Seed seed, SimulationConfig config, Scrutiny scrutiny) {
         this(seed, config, scrutiny, Schedule.TIME);
     }
 
-    /** Creates an empty world at time 0. */
+    /** Creates an empty simulation at time 0 that runs events according to the given schedule. */
     public Simulation(Seed seed, SimulationConfig config, Scrutiny scrutiny, Schedule schedule) {
         world = new World(seed, config, scrutiny, schedule);
     }
 
     /**
-     * Adds a node with an exact clock and boots it at once.
+     * Adds a node with an exact clock and boots it immediately.
      *
      * @throws IllegalArgumentException if the name is taken
      */
@@ -90,7 +90,7 @@ public final class Simulation {
     }
 
     /**
-     * Adds a node and boots it at once. This is possible at any time of a run.
+     * Adds a node and boots it immediately. You can add a node at any time during a run.
      *
      * @param skewNanos offset of its wall clock in nanoseconds, positive if it is ahead
      * @param driftPpm drift of its clocks in parts per million, positive if they are fast
@@ -101,9 +101,9 @@ public final class Simulation {
     }
 
     /**
-     * Adds a node in a zone, as {@link #add(String, ProcessFactory, long, long)} does without one.
+     * Adds a node in a zone. Otherwise this is the same as {@link #add(String, ProcessFactory, long, long)}.
      *
-     * @param zone zone that determines the latency of the node's links, and that a fault can hit as a whole; null for none
+     * @param zone zone that determines the latency of the node's links, and that a fault can target as a whole; null for none
      */
     public NodeId add(String name, ProcessFactory factory, long skewNanos, long driftPpm, @Nullable String zone) {
         world.thread.check();
@@ -116,7 +116,7 @@ public final class Simulation {
     }
 
     /**
-     * Adds nodes that know each other, with exact clocks, and boots them in this order.
+     * Adds nodes that know each other, with exact clocks, and boots them in the given order.
      *
      * <pre>{@code
      * List<NodeId> servers = simulation.add(List.of("n1", "n2", "n3"), (host, all) -> new Replica(host, all));
@@ -142,8 +142,8 @@ public final class Simulation {
     }
 
     /**
-     * Schedules an action from outside, such as a fault, before the events of its time. Actions of the same time run in the order in
-     * which they were scheduled.
+     * Schedules an external action, such as a fault. The action runs before any events at the same virtual time. Actions for the same time
+     * run in the order in which they were scheduled.
      *
      * @param timeNanos virtual time in nanoseconds
      * @throws IllegalArgumentException if the time has passed
@@ -172,7 +172,7 @@ public final class Simulation {
     }
 
     /**
-     * Runs all events up to and including a time, and sets virtual time to it, unless a violation ends the run before.
+     * Runs all events up to and including the given time, and advances virtual time to it, unless a violation ends the run earlier.
      *
      * @param endNanos virtual time in nanoseconds
      * @throws SimulationException if a handler throws, or more events happen or are pending than the step budget allows
@@ -187,7 +187,7 @@ public final class Simulation {
     }
 
     /**
-     * Runs events as {@link #runUntil(long)} does, but can be interrupted. The run can then be continued.
+     * Runs events as {@link #runUntil(long)} does, but can be interrupted. You can continue an interrupted run.
      *
      * @param endNanos virtual time in nanoseconds
      * @param shouldContinue called every few thousand events; false interrupts the run
@@ -205,10 +205,10 @@ public final class Simulation {
     }
 
     /**
-     * Runs until a number of events, a time, or a violation that ends the run, whichever comes first. The next run continues from there
-     * as if this one had not ended.
+     * Runs until the given event count or time is reached, or until a violation ends the run. The next call continues as if there had been
+     * no interruption.
      *
-     * @param events number of events since the beginning, as {@link #digest} counts them
+     * @param events number of events since the start of the run, as {@link #digest} counts them
      * @param endNanos virtual time in nanoseconds
      * @throws SimulationException as {@link #runUntil(long)} does
      */
@@ -218,10 +218,10 @@ public final class Simulation {
     }
 
     /**
-     * Ends the run: notifies each running process ({@link Process#dispose}), then the observers. Nothing happens in this simulation any more, but its
-     * state can still be read. A further call does nothing.
+     * Ends the run, and notifies each running process ({@link Process#dispose}) and then the observers. No more events occur, but you can
+     * still read the simulation's state. Further calls have no effect.
      *
-     * @throws SimulationException if one of them throws
+     * @throws SimulationException if a process or an observer throws
      */
     public void end() {
         world.thread.check();
@@ -229,8 +229,8 @@ public final class Simulation {
     }
 
     /**
-     * Takes all later random choices of the network, the disks, the nodes and the clients from another seed. Scheduled events still
-     * happen. Faults that are armed keep their draws.
+     * Switches to another seed for all later random choices of the network, disks, nodes and clients. Events that are already scheduled
+     * still occur, and faults that are already armed keep their random choices.
      */
     public void reseed(Seed other) {
         world.thread.check();
@@ -253,7 +253,7 @@ public final class Simulation {
         world.lifecycle.kill(node(id), policy);
     }
 
-    /** Stops a node cleanly: its process is notified, and its disk synced. */
+    /** Stops a node cleanly: its process is notified, and its disk is synced. */
     public void stop(NodeId id) {
         world.lifecycle.stop(node(id));
     }
@@ -269,7 +269,7 @@ public final class Simulation {
         world.lifecycle.remove(node(id));
     }
 
-    /** Lets a timer of a node fire at once. Does nothing if the node is down, or if no timer with this name is set. */
+    /** Fires a node's timer immediately. Does nothing if the node is down, or if no timer with this name is set. */
     public void expire(NodeId id, String timer) {
         world.lifecycle.expire(node(id), timer);
     }
@@ -279,25 +279,26 @@ public final class Simulation {
         return world.lifecycle.timerNames(node(id));
     }
 
-    /** Returns counts of what a node has done so far. */
+    /** Returns a node's activity counters. */
     public NodeActivity activity(NodeId id) {
         return node(id).activity();
     }
 
-    /** Pauses a node: its events are held back, as by SIGSTOP or a long garbage collection. */
+    /** Pauses a node: its events are deferred, as with SIGSTOP or a long garbage collection. */
     public void pause(NodeId id) {
         world.lifecycle.pause(node(id));
         world.observers.conditionsChanged(now());
     }
 
-    /** Resumes a paused node. The events held back happen now, in order. */
+    /** Resumes a paused node. Its deferred events run now, in order. */
     public void resume(NodeId id) {
         world.lifecycle.resume(node(id));
         world.observers.conditionsChanged(now());
     }
 
     /**
-     * Cuts all links between nodes of different groups. Nodes in no group form one more. Replaces the partition of an earlier call.
+     * Partitions the network by blocking all links between nodes in different groups. Nodes that are not in any group form an additional
+     * group. This replaces the partition from any previous call.
      */
     public void partition(List<List<NodeId>> groups) {
         world.thread.check();
@@ -305,7 +306,7 @@ public final class Simulation {
         world.observers.conditionsChanged(now());
     }
 
-    /** Ends the partition begun by {@link #partition}. */
+    /** Ends the partition started by {@link #partition}. */
     public void healNetwork() {
         world.thread.check();
         world.links.heal();
@@ -313,9 +314,9 @@ public final class Simulation {
     }
 
     /**
-     * Imposes a condition on some links, until it is lifted.
+     * Imposes a condition on a set of links until it is lifted.
      *
-     * @param label name of the condition in the trace when it loses a message, such as {@code loss:f2}
+     * @param label the name that the trace shows when the condition drops a message, such as {@code loss:f2}
      */
     public Imposed impose(LinkCondition condition, LinkSet links, String label) {
         world.thread.check();
@@ -324,7 +325,7 @@ public final class Simulation {
         return imposed;
     }
 
-    /** Ends a condition begun by {@link #impose}, and releases the messages that it held. Does nothing if it has ended before. */
+    /** Ends a condition started by {@link #impose}, and releases the messages that it held. Does nothing if it has already ended. */
     public void lift(Imposed imposed) {
         world.thread.check();
         world.links.lift(imposed);
@@ -336,27 +337,27 @@ public final class Simulation {
         return node(id).isPaused();
     }
 
-    /** Returns whether messages from one node now arrive at another, apart from random losses. */
+    /** Returns whether messages from one node can currently reach another node, ignoring random loss. */
     public boolean canReach(NodeId from, NodeId to) {
         return world.network.blockAtArrival(from, to) == null;
     }
 
-    /** Returns the controls for faults of a node's disk. */
+    /** Returns the fault injection controls for a node's disk. */
     public DiskFaults diskFaults(NodeId id) {
         return node(id).disk().faults();
     }
 
     /**
-     * Returns the time in nanoseconds that a node's disk needs for all pending operations; {@link Long#MAX_VALUE} while it is stalled. After
-     * the run, other threads may call it, since checks ask for it.
+     * Returns the time in nanoseconds that a node's disk needs to complete all pending operations; {@link Long#MAX_VALUE} while it is
+     * stalled. After the run, other threads may call it, because checks need it.
      */
     public long diskBusyNanos(NodeId id) {
         return world.nodes.get(id).disk().faults().busyNanos();
     }
 
     /**
-     * Makes a node slow: each of its handlers takes some time, and later events wait in order. The effects of a handler happen at its
-     * beginning.
+     * Slows down a node, so that each handler takes the given time and later events wait in order. A handler's effects occur when it
+     * starts.
      *
      * @param handlerNanos duration of each handler; 0 for full speed, at which handlers take no time
      */
@@ -368,10 +369,10 @@ public final class Simulation {
     }
 
     /**
-     * Gives a node a CPU: from now on each message to it occupies a core for some time, and others wait in a queue. A node without one
-     * handles any number of messages in no time.
+     * Gives a node a CPU model. From now on, each incoming message occupies a core for some time while other messages wait in a queue. A
+     * node without a CPU model handles any number of messages instantly.
      *
-     * @throws IllegalArgumentException if it has one already
+     * @throws IllegalArgumentException if the node already has a CPU model
      */
     public void setCpu(NodeId id, CpuConfig config) {
         if (hasCpu(id)) {
@@ -380,13 +381,13 @@ public final class Simulation {
         world.lifecycle.setCpu(node(id), config);
     }
 
-    /** Returns whether messages take time on a node. */
+    /** Returns whether a node has a CPU model. */
     public boolean hasCpu(NodeId id) {
         return node(id).hasCpu();
     }
 
     /**
-     * Makes all work of a node's CPU take some times as long, from the next message on.
+     * Multiplies the CPU time of all of a node's work by a factor, starting with the next message.
      *
      * @param factor at least 1; 1 for full speed
      */
@@ -397,17 +398,17 @@ public final class Simulation {
         world.lifecycle.slowCpu(node(id), factor);
     }
 
-    /** Returns the use of a node's CPU until now; null if it has none. */
+    /** Returns a node's CPU usage so far, or null if it has no CPU model. */
     public @Nullable CpuUsage cpuUsage(NodeId id) {
         return node(id).cpuUsage(now());
     }
 
-    /** Returns the operations and kinds of messages in the configuration of a node's CPU of which none has arrived so far. */
+    /** Returns the operations and message types that are listed in a node's CPU configuration but have not arrived so far. */
     public Set<String> unseenKinds(NodeId id) {
         return node(id).unseenKinds();
     }
 
-    /** Reports crash points of a node and its later incarnations to a listener, until {@link #disregard}. */
+    /** Registers a listener for the crash points of a node, including its later incarnations. Remove it with {@link #disregard}. */
     public void attend(NodeId id, Moments moments) {
         node(id).attend(new CrashPointAdapter(moments));
     }
@@ -423,7 +424,7 @@ public final class Simulation {
     }
 
     /**
-     * Gives an operator's command to a node's process.
+     * Sends an operator command to a node's process.
      *
      * @return whether the process acts on it; false if the node is down or paused
      */
@@ -432,7 +433,7 @@ public final class Simulation {
     }
 
     /**
-     * Changes the drift of a node's clocks and of the timers that run on them. Changes add up, to at most 500,000 ppm either way.
+     * Changes the drift of a node's clocks and of the timers that run on them. Changes add up, to at most 500,000 ppm in either direction.
      *
      * @param morePpm parts per million that are added to the drift; positive makes the clocks faster
      */
@@ -446,7 +447,8 @@ public final class Simulation {
     }
 
     /**
-     * Starts to split the latency of each operation into its parts, which changes no event. Call this once, before the first node is added.
+     * Starts recording a latency breakdown for each operation, which does not change any event. Call this once, before you add the first
+     * node.
      *
      * @return a function from the index of an operation to the nanoseconds of each {@link dev.orrery.sim.latency.LatencyPart}, by index;
      *     its result is null unless the operation succeeded
@@ -463,16 +465,16 @@ public final class Simulation {
     }
 
     /**
-     * Checks an invariant from now on: after each event on a node it concerns, and its expensive part at the interval of the
-     * {@link Scrutiny} and at the end of a run. Call this before the first node is added, so that the invariant sees each boot.
+     * Starts checking an invariant. It is checked after each event on a node that it concerns. Its full check runs at the interval set in
+     * the {@link Scrutiny} and at the end of a run. Call this before you add the first node, so that the invariant sees every boot.
      */
     public void watch(Invariant invariant) {
         world.invariants.watch(invariant);
     }
 
     /**
-     * Ends a run early when a watch finds a violation in the history, unless the {@link Scrutiny} lets runs continue. This is not a
-     * verdict: the check to which the watch belongs gives that.
+     * Ends a run early when a watch finds a violation in the history, unless the {@link Scrutiny} lets runs continue. The verdict comes
+     * from the check that the watch belongs to, not from the watch.
      */
     public void watch(HistoryWatch watch) {
         if (!world.keepGoing) {
@@ -482,8 +484,8 @@ public final class Simulation {
     }
 
     /**
-     * Records the beginning of a fault in the trace and the history, as the cause of all that the present action does until
-     * {@link #heal}. It has no effect on the world itself.
+     * Records the start of a fault in the trace and the history. The fault is recorded as the cause of everything that the current action
+     * does, until {@link #heal}. This method does not inject the fault.
      */
     public void fault(TracedFault fault) {
         world.thread.check();
@@ -493,7 +495,7 @@ public final class Simulation {
         }
     }
 
-    /** Records the end of a lasting fault in the trace and the history. It has no effect on the world itself. */
+    /** Records the end of a lasting fault in the trace and the history. This method does not end the fault itself. */
     public void heal(TracedFault fault) {
         world.thread.check();
         world.history.fault("stop-" + fault.op(), fault.what(), now());
@@ -502,21 +504,21 @@ public final class Simulation {
         }
     }
 
-    /** Returns the history: the operations of the clients, and the faults. Its events are in the trace too. */
+    /** Returns the history: the clients' operations and the faults. These events also appear in the trace. */
     public History history() {
         return world.history;
     }
 
-    /** Returns the trace; null if the {@link Scrutiny} asks for none. */
+    /** Returns the trace, or null if the {@link Scrutiny} does not enable tracing. */
     public @Nullable Trace trace() {
         return world.recorder == null ? null : world.recorder.trace();
     }
 
     /**
-     * Writes the part of the trace that is in memory, with the run's present figures.
+     * Writes the part of the trace that is in memory, with the run's current time, event count and digest.
      *
      * @return the hash of its bytes
-     * @throws IllegalStateException if the {@link Scrutiny} asks for no trace
+     * @throws IllegalStateException if the {@link Scrutiny} does not enable tracing
      */
     public long writeTrace(TraceHeader header, OutputStream out) {
         return requireTrace().write(header, out, now(), digest().events(), digest().value());
@@ -525,26 +527,26 @@ public final class Simulation {
     /**
      * Writes the trace during the run. Call this before the first event, and {@link #endTrace} at the end.
      *
-     * @throws IllegalStateException if the {@link Scrutiny} asks for no trace, or events were already removed from memory
+     * @throws IllegalStateException if the {@link Scrutiny} does not enable tracing, or events were already removed from memory
      */
     public void streamTrace(TraceHeader header, OutputStream out) {
         streamTrace(header, out, TraceExecutor.direct());
     }
 
     /**
-     * Writes the trace during the run as {@link #streamTrace(TraceHeader, OutputStream)} does, perhaps beside the simulation.
+     * Writes the trace during the run as {@link #streamTrace(TraceHeader, OutputStream)} does, possibly in parallel with the simulation.
      *
-     * @param writing runs the parts of the writing
+     * @param writing executes the write tasks
      */
     public void streamTrace(TraceHeader header, OutputStream out, TraceExecutor writing) {
         requireTrace().streamTo(header, out, writing);
     }
 
     /**
-     * Ends the trace begun by {@link #streamTrace}.
+     * Ends the trace started by {@link #streamTrace}.
      *
      * @return the hash of its bytes
-     * @throws IllegalStateException if there is none
+     * @throws IllegalStateException if no trace is being streamed
      */
     public long endTrace() {
         return requireTrace().endStream(now(), digest().events(), digest().value());
@@ -553,7 +555,7 @@ public final class Simulation {
     /**
      * Records in the trace a violation that was found after the run.
      *
-     * @param operations indices of the operations involved, beginning with the one that shows the violation; may be empty
+     * @param operations indices of the operations involved, starting with the operation that shows the violation; may be empty
      */
     public void traceViolation(String property, String message, List<Integer> operations) {
         if (world.recorder != null && operations.isEmpty()) {
@@ -563,12 +565,15 @@ public final class Simulation {
         }
     }
 
-    /** Returns the processes that ended themselves and gave a reason, in order. */
+    /** Returns the exits of processes that gave a reason, in order. */
     public List<ProcessExit> exits() {
         return world.lifecycle.exits();
     }
 
-    /** Returns the violations so far, in order: the first one of each invariant, since later ones follow from it. */
+    /**
+     * Returns the violations so far, in order. Only the first violation of each invariant is included, because later violations follow from
+     * it.
+     */
     public List<Violation> violations() {
         return Collections.unmodifiableList(world.violations);
     }
@@ -583,7 +588,7 @@ public final class Simulation {
         return world.seed;
     }
 
-    /** Returns the seed of present random choices: that of the last {@link #reseed}, or {@link #seed} without one. */
+    /** Returns the seed currently used for random choices: the argument of the last {@link #reseed} call, or else {@link #seed}. */
     public Seed chance() {
         return world.chance;
     }
@@ -598,12 +603,12 @@ public final class Simulation {
         return node(id).isRemoved();
     }
 
-    /** Returns the zone of a node; null if it is in none. */
+    /** Returns a node's zone, or null if it is not in a zone. */
     public @Nullable String zone(NodeId id) {
         return world.network.zone(id);
     }
 
-    /** Returns the present process of a node; null while it is down. */
+    /** Returns a node's current process, or null while the node is down. */
     public @Nullable Process process(NodeId id) {
         return node(id).process();
     }
@@ -618,7 +623,7 @@ public final class Simulation {
         return world.order == null ? 0 : world.order.chains();
     }
 
-    /** Returns the virtual time in nanoseconds. */
+    /** Returns the current virtual time in nanoseconds. */
     public long now() {
         return world.loop.now();
     }
@@ -628,7 +633,7 @@ public final class Simulation {
         return world.digest;
     }
 
-    /** Returns the numbers of messages sent, delivered, lost and duplicated so far, by kind, ordered by name. */
+    /** Returns the numbers of messages sent, delivered, lost and duplicated so far, for each message type, ordered by name. */
     public List<MessageTraffic> traffic() {
         List<MessageTraffic> traffic = new ArrayList<>();
         world.router.forEachKind((kind, sent, delivered, lost, duplicated) ->
@@ -637,7 +642,7 @@ public final class Simulation {
         return traffic;
     }
 
-    /** Returns each kind of message with each role in which nodes have received it, ordered by kind and role. */
+    /** Returns each combination of a message type and a role in which nodes have received it, ordered by type and role. */
     public List<MessageReceiver> receivers() {
         List<MessageReceiver> receivers = new ArrayList<>();
         world.router.forEachReceiver((kind, role, late) -> receivers.add(new MessageReceiver(kind, role, late)));
@@ -645,13 +650,13 @@ public final class Simulation {
         return receivers;
     }
 
-    /** Returns the rare situations that processes have reached ({@link dev.orrery.sim.node.Host#sometimes}), in the order of the first time. */
+    /** Returns the coverage points that processes have reached ({@link dev.orrery.sim.node.Host#sometimes}), in order of first occurrence. */
     public List<String> reached() {
         return world.observers.reached();
     }
 
     /**
-     * Returns the number of messages of all kinds that some nodes have sent each other so far.
+     * Returns the number of messages of all types that the given nodes have sent each other so far.
      *
      * @param nodes names of the nodes
      */
@@ -660,14 +665,14 @@ public final class Simulation {
                 index -> nodes.contains(world.nodes.id(index).name()));
     }
 
-    /** Returns the deliveries of the configuration whose message has not been sent so far. */
+    /** Returns the configured deliveries whose message has not been sent so far. */
     public List<Delivery> unsentDeliveries() {
         return world.network.unsent();
     }
 
     /**
-     * Returns the fates that the network itself has drawn so far, message by message. A simulation with these in its configuration has
-     * the same run, whatever its latency, loss and duplication.
+     * Returns the random delivery outcome that the network has chosen for each message so far. A simulation that is configured with these
+     * deliveries produces the same run, regardless of its latency, loss and duplication settings.
      */
     public List<Delivery> drawnDeliveries() {
         return world.network.drawn(world.nodes::id);

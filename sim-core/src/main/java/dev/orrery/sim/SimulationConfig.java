@@ -7,7 +7,7 @@ import dev.orrery.sim.network.NetworkConfig;
 import org.apiguardian.api.API;
 
 /**
- * The configuration of a simulated world.
+ * The configuration of a simulation's network, disks and event limits.
  *
  * @param network behaviour of the links
  * @param disk behaviour of each node's disk
@@ -17,8 +17,9 @@ import org.apiguardian.api.API;
 @API(status = STABLE, since = "0.1.0")
 public record SimulationConfig(NetworkConfig network, DiskConfig disk, int stepBudget) {
     /**
-     * A reliable network, an ordinary disk, and a million events an instant. All messages take the same time, so requests that are sent
-     * together also arrive together. This hides races, such as stale reads: to find them, give the network a latency that varies.
+     * The default configuration: a reliable network, the default disk, and at most a million events per instant. All messages have the same
+     * latency, so requests that are sent together also arrive together. This hides races such as stale reads. To find them, give the
+     * network a variable latency.
      */
     public static final SimulationConfig DEFAULT =
             new SimulationConfig(NetworkConfig.DEFAULT, DiskConfig.DEFAULT, 1_000_000);

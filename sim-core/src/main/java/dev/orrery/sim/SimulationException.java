@@ -9,8 +9,8 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The end of a run that cannot continue: a handler threw an exception, or a limit on events was exceeded. The message names the seed,
- * the time and the node.
+ * An exception thrown when a run cannot continue, because a handler threw an exception or an event limit was exceeded. The message includes
+ * the seed, the time and the node.
  */
 @API(status = STABLE, since = "0.2.0")
 public final class SimulationException extends RunFailure {
@@ -23,7 +23,7 @@ public final class SimulationException extends RunFailure {
         this.what = what;
     }
 
-    /** Returns the node and its problem, without the seed, the time and the events before it. */
+    /** Returns the node and its problem, without the seed, the time and the preceding events. */
     public String what() {
         return what;
     }

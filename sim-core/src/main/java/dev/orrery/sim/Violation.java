@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A violation of an invariant.
  *
- * @param invariant its name
+ * @param invariant the invariant's name
  * @param message description of the problem
- * @param node node whose event showed it; null if a check of all nodes found it
+ * @param node the node whose event revealed the violation; null if a check of all nodes found it
  * @param at virtual time in nanoseconds
- * @param event ordinal of the event in the run, from 1, as the digest counts them
+ * @param event the event's position in the run, starting at 1, as counted by the digest
  */
 @API(status = STABLE, since = "0.1.0")
 public record Violation(

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.TestTemplate;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A test that runs scenarios from files, such as the saved cases of bugs that must not return:
+ * A test that runs scenario files, such as saved cases that you keep as regression tests:
  *
  * <pre>{@code
  * @ScenarioTest("cases")
@@ -21,11 +21,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * }
  * }</pre>
  *
- * <p>The method gives the system, unless the scenario names one on the class path. The number of servers and clients is that of the
- * scenario. The method need not run the trial.
+ * <p>The test method supplies the system, unless the scenario specifies a system on the class path. The scenario determines the number of
+ * servers and clients. The method does not need to run the trial.
  *
- * <p>Each file is a test of its own. That of a saved case passes if its bug is fixed. If a fault or a message of the case no longer
- * occurs, the case proves nothing; the test is then reported as skipped, with the reason.
+ * <p>Each file is a separate test. A saved case passes if its bug is fixed. If a fault or a message in the case no longer occurs, the case
+ * proves nothing, so the test is reported as skipped, with the reason.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -34,6 +34,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(ScenarioTestExtension.class)
 @API(status = STABLE, since = "0.2.0")
 public @interface ScenarioTest {
-    /** Returns the scenario's file, or a folder of them: a resource of the tests, or a path in the module's folder. */
+    /** Returns the scenario file, or a directory of scenario files. This is either a test resource or a path in the module's directory. */
     String value();
 }

@@ -39,7 +39,8 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a system with one seed: its servers and clients, their operations, and the faults.
+ * A builder for one simulation run with one seed. Use it to specify the servers, clients, workload and faults, and then call
+ * {@link #run(Duration)}:
  *
  * <pre>{@code
  * trial.servers(3, Store::new).clients(4, StoreClient::new)
@@ -47,16 +48,16 @@ import org.jspecify.annotations.Nullable;
  *      .faults(Nemesis.Profile.NETWORK).run(Duration.ofSeconds(20));
  * }</pre>
  *
- * <p>All but servers and clients have defaults that find bugs: clients read and write registers, messages overtake each other,
- * and faults of all kinds occur until they are healed. The checks of the workload must hold.
+ * <p>Only the servers and clients are required. The other settings have defaults that are chosen to find bugs: clients read and write
+ * registers, messages are reordered, and faults of all kinds occur until the heal. The workload's checks must pass.
  *
- * <p>A trial is a scenario. Each of its keys can be {@link #set}, several together as {@link #yaml}, and {@link #toYaml} writes
- * the whole scenario.
+ * <p>A trial is a scenario. You can set any scenario key with {@link #set}, set several keys with {@link #yaml}, and export the whole
+ * scenario with {@link #toYaml}.
  */
 @API(status = STABLE, since = "0.2.0")
 public final class Trial {
 
-    /** Creates the process of a server, for each of its boots. */
+    /** A factory that creates a server's process each time the server boots. */
     @FunctionalInterface
     @API(status = STABLE, since = "0.2.0")
     public interface ServerFactory {
@@ -68,7 +69,7 @@ public final class Trial {
         Process create(Host host, List<NodeId> servers);
     }
 
-    /** Creates the client library of a client, for each of its boots. */
+    /** A factory that creates a client library each time a client boots. */
     @FunctionalInterface
     @API(status = STABLE, since = "0.2.0")
     public interface ClientFactory {
@@ -103,7 +104,7 @@ public final class Trial {
     /**
      * Creates a trial outside of a {@link SimulationTest}.
      *
-     * @param name name of the scenario, in lower case with hyphens
+     * @param name the scenario name, in lower case with hyphens
      */
     public static Trial of(String name, Seed seed) {
         return new Trial(name, name, seed, RunOptions.DEFAULT);
@@ -120,15 +121,15 @@ public final class Trial {
         return setCount("system.nodes", count);
     }
 
-    /** Sets servers that do not know each other. */
+    /** Sets the servers, using a factory that does not need the list of servers. */
     public Trial servers(int count, ProcessFactory factory) {
         return servers(count, (host, servers) -> factory.create(host));
     }
 
     /**
-     * Adds a server with a name of its own, such as a service or a database that it needs.
+     * Adds a named server, such as a service or the database that the service uses.
      *
-     * @param name its host name, such as {@code shop}
+     * @param name the server's host name, such as {@code shop}
      */
     public Trial program(String name, ServerFactory factory) {
         system.programs.put(name, factory);
@@ -150,12 +151,12 @@ public final class Trial {
         return scenario.isComplete() ? this : set(key, Integer.toString(count));
     }
 
-    /** Sets a system on the class path in place of servers and clients, such as {@code raft-kv}. */
+    /** Selects a system on the class path, such as {@code raft-kv}, instead of setting servers and clients. */
     public Trial system(String name) {
         return set("system.name", name);
     }
 
-    /** Sets a system in place of servers and clients. */
+    /** Sets the system under test from a provider, instead of setting servers and clients. */
     public Trial system(SystemProvider provider) {
         catalog = catalog.with(provider);
         return system(provider.name());
@@ -168,41 +169,41 @@ public final class Trial {
     }
 
     /**
-     * Declares an event that the servers report, so that faults, goals and thresholds can name it.
+     * Declares an event that the servers report, so that faults, goals and thresholds can refer to it.
      *
-     * @param field name of its number, such as {@code term}; empty if it has none
+     * @param field the name of the event's numeric field, such as {@code term}; empty if it has none
      */
     public Trial event(String event, String field) {
         system.events.add(new SystemProvider.EventType(event, field, "Reported by the servers."));
         return this;
     }
 
-    /** Sets a workload on the class path. By default this is {@code register}. */
+    /** Selects a workload on the class path. The default is {@code register}. */
     public Trial workload(String workload) {
         return set("workload.name", workload);
     }
 
-    /** Sets a workload. */
+    /** Sets the workload from a provider. */
     public Trial workload(WorkloadProvider provider) {
         catalog = catalog.with(provider);
         return workload(provider.name());
     }
 
     /**
-     * Sets a workload of the test, whose history must be linearizable.
+     * Sets a custom workload, whose history must be linearizable with respect to a model.
      *
      * <pre>{@code
      * trial.workload((client, ordinal, random) -> new Invocation("increment", "visits", null), new CounterModel())
      * }</pre>
      *
-     * @param workload the operations of the clients; one object serves a run, unless it has no state
-     * @param model the results that are correct
+     * @param workload generates the clients' operations; use a separate instance for each run unless it is stateless
+     * @param model defines which results are correct
      */
     public Trial workload(Workload workload, Model<?> model) {
         return workload(() -> workload, model);
     }
 
-    /** Sets a workload with state, as {@link #workload(Workload, Model)} does one without. */
+    /** Sets a stateful custom workload from a factory. Otherwise this is the same as {@link #workload(Workload, Model)}. */
     public Trial workload(Supplier<? extends Workload> factory, Model<?> model) {
         return workload(new TrialWorkload(
                 config -> factory.get(),
@@ -213,20 +214,22 @@ public final class Trial {
     }
 
     /**
-     * Lets clients {@code add} distinct numbers, such as those of orders, and {@code read} lists of them. At the end, each number must be in every list
-     * exactly once; if its add was not answered, it may also be in none.
+     * Sets a workload that checks exactly-once processing. Clients {@code add} distinct numbers, such as order IDs, and {@code read} lists
+     * of them. At the end, each number must appear exactly once in every list. If its {@code add} got no response, the number may instead
+     * be absent from all lists.
      *
-     * @param lists keys of the reads, such as {@code orders} and {@code payments}; the answer is a list
+     * @param lists the keys to read, such as {@code orders} and {@code payments}; each read returns a list
      */
     public Trial exactlyOnce(String... lists) {
         return workload(ExactlyOnce.workload(List.of(lists)));
     }
 
     /**
-     * Lets clients {@code add} distinct numbers until the faults end, and {@code read} each copy repeatedly in the last five seconds, after a minute
-     * without faults and load. All reads must have the same answer. The run lasts 85 s, unless {@link #run(Duration)} gives another length.
+     * Sets a workload that checks that replicas converge. Clients {@code add} distinct numbers until the faults end. After a minute without
+     * faults or load, they {@code read} each replica repeatedly during the last five seconds. All reads must return the same result. The
+     * run lasts 85 s, unless you pass another duration to {@link #run(Duration)}.
      *
-     * @param copies keys of the reads, such as {@code shop} and {@code search-index}
+     * @param copies the keys to read, one per replica, such as {@code shop} and {@code search-index}
      */
     public Trial quietAndEqual(String... copies) {
         if (copies.length == 0) {
@@ -237,12 +240,12 @@ public final class Trial {
         return scenario.isComplete() ? this : set("duration", "85s");
     }
 
-    /** Sets the only operation of the clients. */
+    /** Sets the only operation that clients invoke. */
     public Trial mix(String operation, int weight) {
         return mix(Map.of(operation, weight));
     }
 
-    /** Sets the operations of the clients and their weights. */
+    /** Sets the operations that clients invoke, and their relative weights. */
     public Trial mix(String one, int weight, String other, int otherWeight) {
         Map<String, Integer> weights = new LinkedHashMap<>();
         weights.put(one, weight);
@@ -250,7 +253,7 @@ public final class Trial {
         return mix(weights);
     }
 
-    /** Sets the operations of the clients and their weights. */
+    /** Sets the operations that clients invoke, and their relative weights. */
     public Trial mix(String one, int weight, String second, int secondWeight, String third, int thirdWeight) {
         Map<String, Integer> weights = new LinkedHashMap<>();
         weights.put(one, weight);
@@ -259,30 +262,30 @@ public final class Trial {
         return mix(weights);
     }
 
-    /** Sets the operations of the clients and their weights. */
+    /** Sets the operations that clients invoke, and their relative weights. */
     public Trial mix(Map<String, Integer> weights) {
         List<String> parts = new ArrayList<>();
         weights.forEach((operation, weight) -> parts.add(operation + ": " + weight));
         return set("workload.mix", "{" + String.join(", ", parts) + "}");
     }
 
-    /** Sets the number of operations per second of all clients together. By default it is 100. */
+    /** Sets the total rate of all clients, in operations per second. The default is 100. */
     public Trial rate(int perSecond) {
         return set("workload.rate", perSecond + "/s");
     }
 
-    /** Sets the latency of messages, which is drawn between two bounds. By default most take 1 to 10 ms. */
+    /** Sets the range from which each message's latency is chosen at random. By default, most messages take 1 to 10 ms. */
     public Trial latency(Duration min, Duration max) {
         return set("network.latency", text(min) + ".." + text(max));
     }
 
-    /** Sets the kinds of random faults. By default these are all but changes of the membership. */
+    /** Sets the kinds of random faults to inject. The default is all kinds except membership changes. */
     public Trial faults(Nemesis.Profile profile) {
         return set("nemesis", profile.name().toLowerCase(Locale.ROOT));
     }
 
     /**
-     * Sets planned faults in place of random ones.
+     * Sets planned faults instead of random ones.
      *
      * @param yaml a list as in the scenario language, such as {@code [{kill: {restart-after: 1s}, every: 5s}]}
      */
@@ -290,26 +293,26 @@ public final class Trial {
         return set("faults", yaml);
     }
 
-    /** Removes all faults. */
+    /** Disables fault injection. */
     public Trial withoutFaults() {
         return set("nemesis", "off");
     }
 
     /**
-     * Draws a variation of the trial for each seed: other faults, load and network. A trial that passes all its seeds may still fail in one of
-     * these.
+     * Varies the faults, the load and the network at random for each seed. These variations can find failures in a trial that otherwise
+     * passes with all its seeds.
      */
     public Trial hunt() {
         return set("hunt", "true");
     }
 
-    /** Adds a check, which the scenario can name. */
+    /** Adds a check that the scenario can refer to by name. */
     public Trial check(Check check) {
         system.checks.add(check);
         return this;
     }
 
-    /** Adds a property of the servers that must hold after each event. */
+    /** Adds an invariant, a property of the servers that must hold after each event. */
     public Trial invariant(Supplier<? extends Invariant> factory) {
         return check(new Check.OnNodes(factory.get().name(), "An invariant defined by the test.", factory::get));
     }
@@ -318,39 +321,36 @@ public final class Trial {
      * Sets any key of the scenario language.
      *
      * @param key path of the key, such as {@code network.loss} or {@code workload.keys.count}
-     * @param yaml its value, such as {@code 1%} or {@code [{between: [a, b], latency: 30ms}]}
+     * @param yaml the value in YAML, such as {@code 1%} or {@code [{between: [a, b], latency: 30ms}]}
      */
     public Trial set(String key, String yaml) {
         scenario.set(key, yaml);
         return this;
     }
 
-    /** Sets several keys of the scenario language: lines that each begin with a top-level key, such as {@code faults}. */
+    /** Sets several scenario keys from a YAML fragment that consists of top-level keys, such as {@code faults}. */
     public Trial yaml(String keys) {
         scenario.yaml(keys);
         return this;
     }
 
-    /** Changes the finished scenario, for settings that exist as Java objects. */
+    /** Adds a function that modifies the scenario after it is built. Use this for settings that you have as Java objects. */
     public Trial edit(UnaryOperator<Scenario> change) {
         edits.add(change);
         return this;
     }
 
-    /**
-     * Returns the scenario as a file. It runs from the command line if its system is on the class path, and in a test with {@link
-     * ScenarioTest}.
-     */
+    /** Returns the scenario as YAML. You can run it in a {@link ScenarioTest}, or from the command line if its system is on the class path. */
     public String toYaml() {
         return subject().text();
     }
 
     /**
-     * Runs the system, and checks the run.
+     * Runs the simulation and checks the result.
      *
-     * @param length virtual time
+     * @param length the duration of the run in virtual time
      * @return the run, for further assertions
-     * @throws AssertionError if a check fails or cannot decide
+     * @throws AssertionError if a check fails or is inconclusive
      * @throws IllegalArgumentException if the scenario is not valid
      */
     public FinishedRun run(Duration length) {
@@ -358,7 +358,7 @@ public final class Trial {
         return run();
     }
 
-    /** Runs the system, as {@link #run(Duration)} does, for the duration of the scenario. */
+    /** Runs the simulation for the scenario's duration. Otherwise this is the same as {@link #run(Duration)}. */
     public FinishedRun run() {
         Subject subject = subject();
         FinishedRun run = Runs.run(subject, seed, options);
@@ -409,8 +409,8 @@ public final class Trial {
     }
 
     /**
-     * Uses a complete scenario, such as one written by {@link #toYaml}, without the defaults of a trial. Call this first: the
-     * numbers of servers and clients are then those of the scenario.
+     * Uses a complete scenario, such as the output of {@link #toYaml}, instead of the trial's defaults. Call this method first, so that the
+     * scenario determines the number of servers and clients.
      */
     public Trial scenario(String yaml) {
         scenario.base(yaml);

@@ -1,6 +1,6 @@
 /**
- * Tests of distributed systems with JUnit. A test method builds a {@link dev.orrery.junit.Trial}, and {@link
- * dev.orrery.junit.SimulationTest} runs it with many seeds, as FoundationDB and madsim do with theirs:
+ * JUnit support for deterministic simulation testing of distributed systems. A test method builds a {@link dev.orrery.junit.Trial}, and
+ * {@link dev.orrery.junit.SimulationTest} runs it with many seeds, in the style of FoundationDB and madsim:
  *
  * <pre>{@code
  * @SimulationTest(seeds = 200)
@@ -9,7 +9,7 @@
  * }
  * }</pre>
  *
- * <p>A trial is a scenario whose system is given by the test, so it has all keys of the scenario language.
+ * <p>A trial is a scenario whose system is supplied by the test, so it supports every key of the scenario language.
  */
 @NullMarked
 package dev.orrery.junit;

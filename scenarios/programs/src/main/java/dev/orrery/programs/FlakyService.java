@@ -23,15 +23,17 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP service that fails as real ones do, for tests of the programs that call it.
+ * An HTTP service with realistic failures, for testing the programs that call it.
  *
  * <pre>{@code
  * trial.program("payment", Program.server((self, all) -> FlakyService.serve(8080, 10))::create)
  * }</pre>
  *
- * <p>It keeps the body of each {@code POST}, and answers a {@code GET} with all of them, as an array. Of two requests with the same {@code
- * Idempotency-Key}, it keeps one. A request that fails is refused with status 503, or takes effect and is answered only after {@value #SLOW_MILLIS} ms, or
- * takes effect and loses its answer with the connection. What it keeps survives power cuts.
+ * <p>The service stores the body of each {@code POST}, and responds to a {@code GET} with an array of all stored bodies. If two requests
+ * have the same {@code Idempotency-Key}, only one body is stored. Stored data survives power loss.
+ *
+ * <p>A request can fail in three ways: it is rejected with status 503, it takes effect but the response is delayed by {@value #SLOW_MILLIS}
+ * ms, or it takes effect but the connection closes without a response.
  */
 @OutsideTheClockwork("It is a program itself, and in a simulation its random numbers come from the seed.")
 @API(status = STABLE, since = "0.2.0")
@@ -52,7 +54,7 @@ public final class FlakyService {
     private static final List<Failure> FAILURES = List.of(Failure.UNAVAILABLE, Failure.SLOW, Failure.LOST_ANSWER);
 
     /**
-     * Begins to serve, and returns.
+     * Starts the service in the background and returns.
      *
      * @param failurePercent percentage of the {@code POST} requests that fail, each in a random way
      */

@@ -9,20 +9,22 @@ import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /**
- * The machine on which a program runs. It is the same wherever the test runs, unless the test sets something else:
+ * The settings of the simulated machine on which a program runs. The defaults are the same wherever the test runs, and you can override
+ * them:
  *
  * <pre>{@code
  * Program.server(main).on(MachineSettings.DEFAULT.processors(1).environment("PORT", "7000"))
  * }</pre>
  *
- * @param processors number of processors, 4 by default, by which programs and the JDK size their pools
- * @param memoryBytes memory of the virtual machine, 4 GiB by default
- * @param locale language and country, {@code en_US} by default
- * @param timeZone time zone, UTC by default
- * @param user name of the user, {@code root} by default
- * @param hostName name that the machine knows itself by; empty, as by default, for the name of its node
- * @param environment environment variables in addition to {@code HOME}, {@code HOSTNAME}, {@code LANG}, {@code PATH}, {@code PWD} and {@code USER}
- * @param properties system properties in addition to those of the test's process, which a program cannot change
+ * @param processors the number of processors, which programs and the JDK use to size their pools; 4 by default
+ * @param memoryBytes the JVM's memory in bytes; 4 GiB by default
+ * @param locale the locale; {@code en_US} by default
+ * @param timeZone the time zone; UTC by default
+ * @param user the user name; {@code root} by default
+ * @param hostName the machine's own host name; if empty (the default), the node name is used
+ * @param environment extra environment variables, besides {@code HOME}, {@code HOSTNAME}, {@code LANG}, {@code PATH}, {@code PWD} and
+ *     {@code USER}
+ * @param properties system properties in addition to the test JVM's properties, which a program cannot change
  */
 @API(status = STABLE, since = "0.2.0")
 public record MachineSettings(
@@ -34,11 +36,11 @@ public record MachineSettings(
         String hostName,
         Map<String, String> environment,
         Map<String, String> properties) {
-    /** A machine with the defaults. */
+    /** The default settings. */
     public static final MachineSettings DEFAULT =
             new MachineSettings(4, 4L << 30, Locale.US, ZoneId.of("UTC"), "root", "", Map.of(), Map.of());
 
-    /** Creates the settings of a machine. */
+    /** Creates machine settings. */
     public MachineSettings {
         if (processors < 1) {
             throw new IllegalArgumentException("processors must be at least 1, but is " + processors);
@@ -56,44 +58,44 @@ public record MachineSettings(
         return changed;
     }
 
-    /** Returns these settings with another number of processors. */
+    /** Returns a copy with the given number of processors. */
     public MachineSettings processors(int number) {
         return new MachineSettings(number, memoryBytes, locale, timeZone, user, hostName, environment, properties);
     }
 
-    /** Returns these settings with another size of the memory. */
+    /** Returns a copy with the given memory size in bytes. */
     public MachineSettings memoryBytes(long bytes) {
         return new MachineSettings(processors, bytes, locale, timeZone, user, hostName, environment, properties);
     }
 
-    /** Returns these settings with another language and country. */
+    /** Returns a copy with the given locale. */
     public MachineSettings locale(Locale other) {
         return new MachineSettings(processors, memoryBytes, other, timeZone, user, hostName, environment, properties);
     }
 
-    /** Returns these settings with another time zone, such as {@code Europe/Berlin}. */
+    /** Returns a copy with the given time zone, such as {@code Europe/Berlin}. */
     public MachineSettings timeZone(String id) {
         return new MachineSettings(
                 processors, memoryBytes, locale, ZoneId.of(id), user, hostName, environment, properties);
     }
 
-    /** Returns these settings with another user. */
+    /** Returns a copy with the given user name. */
     public MachineSettings user(String name) {
         return new MachineSettings(processors, memoryBytes, locale, timeZone, name, hostName, environment, properties);
     }
 
-    /** Returns these settings with another name of the host. Other nodes know it by the name of its node. */
+    /** Returns a copy with the given host name. Other nodes still address the machine by its node name. */
     public MachineSettings hostName(String name) {
         return new MachineSettings(processors, memoryBytes, locale, timeZone, user, name, environment, properties);
     }
 
-    /** Returns these settings with an environment variable. */
+    /** Returns a copy with the given environment variable set. */
     public MachineSettings environment(String name, String value) {
         return new MachineSettings(
                 processors, memoryBytes, locale, timeZone, user, hostName, with(environment, name, value), properties);
     }
 
-    /** Returns these settings with a system property, as the option {@code -D} of {@code java} sets it. */
+    /** Returns a copy with the given system property set, as with {@code java -D}. */
     public MachineSettings property(String name, String value) {
         return new MachineSettings(
                 processors, memoryBytes, locale, timeZone, user, hostName, environment, with(properties, name, value));

@@ -10,8 +10,8 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An invariant that no program prints a stack trace, except for allowed exceptions. It finds mistakes that a server survives, such as a {@code
- * NullPointerException} after which it begins again.
+ * An invariant that fails if a program prints the stack trace of an exception that you have not allowed. It finds bugs that a server
+ * survives, such as a {@code NullPointerException} after which the server restarts.
  *
  * <pre>{@code
  * trial.invariant(() -> new PrintedExceptions("java.net.", "EOFException"))
@@ -25,7 +25,7 @@ public final class PrintedExceptions implements Invariant {
     /**
      * Creates the check for one run.
      *
-     * @param allowed parts of the first lines of the allowed stack traces, such as {@code java.net.ConnectException}
+     * @param allowed substrings to match against the first line of a stack trace, such as {@code java.net.ConnectException}
      */
     public PrintedExceptions(String... allowed) {
         this.allowed = List.of(allowed);

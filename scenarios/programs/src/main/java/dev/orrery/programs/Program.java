@@ -21,15 +21,15 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An ordinary Java program as a server of a simulation.
+ * An unmodified Java application that runs as a server in a simulation.
  *
  * <pre>{@code
  * trial.servers(3, Program.server((self, servers) -> KvServer.main("7000", self))::create)
  *      .clients(4, Program.client(KvClient::new)::create)
  * }</pre>
  *
- * <p>Each boot of a node runs it from its beginning, with static fields of its own. If all of its threads but daemons end, or it calls {@code
- * System.exit}, it is started again after a second.
+ * <p>Each time a node boots, the program starts from scratch with its own static fields. If all its non-daemon threads end, or if it calls
+ * {@code System.exit}, the program is restarted after one second.
  */
 @API(status = STABLE, since = "0.2.0")
 public final class Program {
@@ -63,7 +63,7 @@ public final class Program {
     @API(status = STABLE, since = "0.2.0")
     public interface Main extends Serializable {
         /**
-         * Runs the server. It may return while other threads go on.
+         * Runs the server. This method may return while other threads keep running.
          *
          * @param self host name of this server, such as {@code n1}
          * @param servers host names of all servers
@@ -71,31 +71,31 @@ public final class Program {
         void run(String self, List<String> servers) throws Exception;
     }
 
-    /** Returns a program that runs a main method: a lambda expression that captures only strings and numbers. */
+    /** Returns a program that runs the given main method, which must be a lambda expression that captures only strings and numbers. */
     public static Program server(Main main) {
         ProgramAgent.load();
         return new Program(main, false, MachineSettings.DEFAULT, Map.of());
     }
 
     /**
-     * Lets the threads of the program also change between any two accesses to fields, which finds races inside of a node. Without this, a thread
-     * runs until it waits. It makes runs slower.
+     * Returns a copy that can also switch threads between any two field accesses. This finds race conditions within a node, but makes runs
+     * slower. By default, a thread runs until it blocks.
      */
     public Program interleaved() {
         return new Program(main, true, machine, roles);
     }
 
-    /** Lets the program run on another machine than one with the defaults. */
+    /** Returns a copy that runs with the given machine settings instead of the defaults. */
     public Program on(MachineSettings other) {
         return new Program(main, isFine, other, roles);
     }
 
     /**
-     * Reads the role of a server from a line that it prints, so that faults can target it: {@code role("leader", "LEADING")}. The trial has to
-     * declare the role, too.
+     * Returns a copy that detects a server's role from its output, so that faults can target the role. For example, use
+     * {@code role("leader", "LEADING")}. The trial must also declare the role.
      *
      * @param role name of the role, such as {@code leader}
-     * @param printed a part of the line that the program prints when it takes this role
+     * @param printed a substring of the line that the program prints when it takes this role
      */
     public Program role(String role, String printed) {
         Map<String, String> more = new TreeMap<>(roles);
@@ -103,7 +103,7 @@ public final class Program {
         return new Program(main, isFine, machine, more);
     }
 
-    /** Returns clients that call ordinary, blocking code. */
+    /** Returns clients that run ordinary blocking code. */
     public static ProgramClients client(ProgramClients.Factory factory) {
         ProgramAgent.load();
         return new ProgramClients(factory, MachineSettings.DEFAULT);

@@ -17,7 +17,7 @@ import java.util.List;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** Clients with ordinary, blocking code. Each operation is a call on a thread of its node. */
+/** Clients that run ordinary blocking code. Each operation is a method call on a thread of the client's node. */
 @API(status = STABLE, since = "0.2.0")
 public final class ProgramClients {
     private final Factory factory;
@@ -28,18 +28,18 @@ public final class ProgramClients {
         this.settings = settings;
     }
 
-    /** Lets the clients run on other machines than those with the defaults. */
+    /** Returns a copy whose clients run with the given machine settings instead of the defaults. */
     public ProgramClients on(MachineSettings other) {
         return new ProgramClients(factory, other);
     }
 
-    /** Code that executes the operations of a client, one after the other. */
+    /** The code that executes a client's operations, one at a time. */
     @FunctionalInterface
     @API(status = STABLE, since = "0.2.0")
     public interface Calls {
         /**
-         * Executes an operation. A {@link ConnectException} says that it certainly had no effect; after any other exception, and after the
-         * timeout, this is unknown. Then the next operation gets a new object.
+         * Executes an operation. Throwing a {@link ConnectException} means that the operation definitely had no effect. After any other
+         * exception, or a timeout, the outcome is unknown. In all these cases, the next operation uses a new {@code Calls} instance.
          *
          * @param f name of the operation, such as {@code write}
          * @param key key of the object, or null if there is only one
@@ -50,12 +50,12 @@ public final class ProgramClients {
         Object call(String f, @Nullable Object key, @Nullable Object value) throws Exception;
     }
 
-    /** Creates the code of a client, on one of its threads. */
+    /** A factory for a client's {@link Calls}. It is called on one of the client's threads. */
     @FunctionalInterface
     @API(status = STABLE, since = "0.2.0")
     public interface Factory extends Serializable {
         /**
-         * Creates the code, and may connect to a server.
+         * Creates the client code. This method may connect to a server.
          *
          * @param servers host names of all servers
          */

@@ -1,8 +1,8 @@
 /**
- * Runs ordinary Java programs in a simulation: servers and clients with threads, locks, clocks and sockets, written without a simulator in mind.
- * They live in virtual time, are killed and cut off like any other node, and a seed repeats every interleaving of their threads.
+ * Support for running unmodified Java applications in a simulation: servers and clients that use threads, locks, clocks and sockets. They
+ * run in virtual time and can be killed and partitioned like any other node. A seed reproduces the exact interleaving of their threads.
  *
- * <p>A virtual machine that runs them needs {@linkplain dev.orrery.programs.rewrite.ProgramAgent an agent}, and JDK 21 or later. It is for tests
+ * <p>Running them requires JDK 21 or later and {@linkplain dev.orrery.programs.rewrite.ProgramAgent a Java agent}. Use such a JVM for tests
  * only.
  */
 @NullMarked

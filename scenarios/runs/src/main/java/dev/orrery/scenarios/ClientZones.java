@@ -12,14 +12,14 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The zones in which the clients are.
+ * The assignment of clients to zones.
  *
- * @param names the zones; empty if the clients are in none
- * @param counts the number of clients in each of these zones, in the order of the clients; empty if the zones take turns
+ * @param names the zones; empty if the clients are not in any zone
+ * @param counts the number of clients in each zone, in client order; empty to assign clients round-robin
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public record ClientZones(List<String> names, List<Integer> counts) {
-    /** Clients in no zone: they have the same latency to all servers, and no fault of a zone concerns them. */
+    /** No zones. Clients have the same latency to all servers, and zone faults do not affect them. */
     public static final ClientZones NONE = new ClientZones(List.of(), List.of());
 
     /** Copies the lists. */
@@ -29,9 +29,9 @@ public record ClientZones(List<String> names, List<Integer> counts) {
     }
 
     /**
-     * Returns the zone of a client; null if it is in none.
+     * Returns a client's zone, or null if it is not in a zone.
      *
-     * @param client the number of the client, from 0
+     * @param client the zero-based client index
      */
     public @Nullable String zoneOf(int client) {
         if (counts.isEmpty()) {
@@ -47,7 +47,7 @@ public record ClientZones(List<String> names, List<Integer> counts) {
         return null;
     }
 
-    /** Returns the zones that have a meaning in a scenario: those of servers, of distances, and of faults. */
+    /** Returns the zones that a scenario's servers, network distances and faults refer to. */
     public static Set<String> used(SystemSpec system, NetworkConfig network, List<PlannedFault> faults) {
         Set<String> used = new LinkedHashSet<>();
         system.nodes().stream().map(SystemSpec.Node::zone).forEach(used::add);
@@ -57,12 +57,12 @@ public record ClientZones(List<String> names, List<Integer> counts) {
         return used;
     }
 
-    /** Returns the sum of the counts; 0 if the zones take turns. */
+    /** Returns the sum of the counts, or 0 if clients are assigned round-robin. */
     public long total() {
         return counts.stream().mapToLong(Integer::longValue).sum();
     }
 
-    /** Returns the zones of another number of clients, with the same share of them in each zone. */
+    /** Returns a copy scaled to the given number of clients, with the same fraction of clients in each zone. */
     public ClientZones withClients(int clients) {
         List<Integer> scaled = new ArrayList<>();
         long before = 0;

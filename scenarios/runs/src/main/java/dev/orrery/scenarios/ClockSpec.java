@@ -5,8 +5,7 @@ import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 import org.apiguardian.api.API;
 
 /**
- * The errors of the clocks of servers and clients from the beginning. Skew and drift are drawn for each node, uniformly
- * between the bounds.
+ * The initial clock errors of servers and clients. Each node's skew and drift are chosen uniformly at random within these bounds.
  *
  * @param skew the maximum offset of the wall clock, ahead or behind, in nanoseconds, at least 0
  * @param driftPpm the maximum drift in parts per million (microseconds per second), from 0 to 500,000

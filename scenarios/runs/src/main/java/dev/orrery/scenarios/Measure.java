@@ -17,12 +17,14 @@ import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 
 /**
- * The measures of a run, which thresholds limit and comparisons compare. Latencies are those of answered operations, from the intended
- * time of the request, and the times that others have waited in vain; for a threshold, as soon as they exceed the limit.
+ * The metrics of a run that you can use in thresholds and comparisons.
+ *
+ * <p>Latency is measured from the intended time of the request. It covers successful operations, and also the time that other operations
+ * waited without success. A threshold counts such a wait as soon as it exceeds the limit.
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public enum Measure {
-    /** Any percentile: p and at least two digits, of which those after the second are decimals. So p999 is 99.9 %. */
+    /** A latency percentile, written as p and at least two digits. Digits after the second are decimals, so p999 is 99.9%. */
     PERCENTILE(
             "p99",
             Unit.NANOSECONDS,
@@ -118,10 +120,10 @@ public enum Measure {
             0,
             "For a system with a hash ring: the percentage of stored replicas that got a new owner, summed over all membership changes."),
     EVENT("leader-changed", Unit.COUNT, 0, "The number of times that the system reported this event."),
-    /** This measure is compared only. */
+    /** The percentage of failed runs. This metric is available only in comparisons. */
     FAILED_RUNS("failed runs", Unit.PERCENT, -1, "The percentage of runs that failed a check or missed a threshold.");
 
-    /** The units of measures. */
+    /** The unit of a metric. */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public enum Unit {
         /** A duration in nanoseconds. */
@@ -145,7 +147,7 @@ public enum Measure {
             this.pattern = pattern;
         }
 
-        /** Returns the unit of a measured value as a text. */
+        /** Returns the unit of a formatted value. */
         public static Unit of(String value) {
             if (Character.isDigit(value.charAt(value.length() - 1))) {
                 return COUNT;
@@ -165,14 +167,14 @@ public enum Measure {
                     : new BigDecimal(value.substring(0, value.length() - suffix.length()));
         }
 
-        /** Returns a measured value as a text. */
+        /** Formats a measured value as a string. */
         public String text(BigDecimal value) {
             return this == NANOSECONDS
                     ? Durations.format(value.longValueExact())
                     : value.stripTrailingZeros().toPlainString() + suffix;
         }
 
-        /** Returns what follows a number; empty for durations, whose unit depends on their length. */
+        /** Returns the suffix that follows a number. It is empty for durations, whose unit depends on their magnitude. */
         public String suffix() {
             return suffix;
         }
@@ -182,7 +184,7 @@ public enum Measure {
             return example;
         }
 
-        /** Returns the regular expression of a limit. */
+        /** Returns the regular expression that a limit must match. */
         public String pattern() {
             return pattern;
         }
@@ -193,7 +195,7 @@ public enum Measure {
 
     private static final Pattern PERCENTILES = Pattern.compile("p[0-9]{2,9}");
 
-    /** The measures that thresholds can limit, besides the events of systems. */
+    /** The metrics that thresholds can limit, in addition to the events that systems report. */
     public static final List<Measure> LIMITED = Arrays.stream(values())
             .filter(measure -> measure.compareTo(EVENT) < 0)
             .toList();
@@ -212,7 +214,7 @@ public enum Measure {
         this.description = description;
     }
 
-    /** Returns the measure with a name such as {@code read-latency.p95}; empty if there is none, or if it is an event. */
+    /** Returns the metric with the given name, such as {@code read-latency.p95}. The result is empty for unknown names and for events. */
     public static Optional<Measure> named(String name) {
         int latency = name.indexOf(LATENCY);
         String word = latency < 0 ? name : name.substring(latency + LATENCY.length());
@@ -223,22 +225,22 @@ public enum Measure {
                 .findFirst();
     }
 
-    /** Returns the name in scenarios. */
+    /** Returns the name used in scenarios. */
     public String word() {
         return word;
     }
 
-    /** Returns the whole name in scenarios, for a latency that of all operations. */
+    /** Returns the full name used in scenarios. For a latency, this is the name that covers all operations. */
     public String example() {
         return isLatency() ? Threshold.ALL_OPERATIONS + LATENCY + word : word;
     }
 
-    /** Returns the description for references. */
+    /** Returns the description for the reference documentation. */
     public String description() {
         return description;
     }
 
-    /** Returns 1 if a difference between two values is an improvement, -1 if it is a deterioration, and otherwise 0. */
+    /** Returns 1 if a difference between two values is an improvement, -1 if it is a regression, and otherwise 0. */
     public int judge(double difference) {
         return (int) Math.signum(difference) * direction;
     }
@@ -248,7 +250,7 @@ public enum Measure {
         return unit;
     }
 
-    /** Returns whether this is a latency, which can be measured for each kind of operation. */
+    /** Returns whether this is a latency, which can be measured for each operation type. */
     public boolean isLatency() {
         return this == PERCENTILE || this == MAX || this == MEAN;
     }
@@ -283,7 +285,7 @@ public enum Measure {
         return value.map(BigDecimal::valueOf);
     }
 
-    /** Returns the value of this metric for a ring; empty if there was no such load, or if this is no balance metric. */
+    /** Returns the value of this metric for a ring; empty if there was no such load, or if this is not a balance metric. */
     public Optional<BigDecimal> of(LoadBalance balance) {
         return switch (this) {
             case OWNERSHIP_BALANCE -> balance.peak(Load.OWNERSHIP).map(Peak::ratio);

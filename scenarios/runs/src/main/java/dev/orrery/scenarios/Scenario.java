@@ -14,26 +14,27 @@ import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
- * A scenario: all properties of a run except the seed. Scenario, seed and version determine the run.
+ * A description of a run: its system, workload, faults and checks. The scenario, the seed and the Orrery version together determine the
+ * run.
  *
  * @param name the name, in lower case with hyphens
  * @param description the purpose of the scenario; may be empty
- * @param system the system on the servers
- * @param seed the default seed; empty to draw one for each run
- * @param duration the virtual time of a run in nanoseconds, more than 0
- * @param warmUp the virtual time in nanoseconds from which on latencies, outages and thresholds are measured
- * @param schedule the order of events; after a heal, events always happen in the order of time
+ * @param system the system that the servers run
+ * @param seed the default seed; empty to choose a random seed for each run
+ * @param duration the duration of a run in virtual nanoseconds, greater than 0
+ * @param warmUp the virtual time in nanoseconds after which latencies, outages and thresholds are measured
+ * @param schedule the order of events; after a heal, events always happen in time order
  * @param network the properties of links
- * @param clock the errors of clocks
+ * @param clock the clock skew and drift
  * @param disk the speed and size of disks
- * @param cpu the capacity of each server; empty if messages take no time
+ * @param cpu the CPU model of each server; empty if messages take no time
  * @param workload the operations of the clients
  * @param faults the faults, with the nemesis and the heal
  * @param checks the properties to check
  * @param goals events of the system that must occur in at least one run of a sweep
  * @param thresholds the limits for measured values, such as latencies
  * @param expectedFailure the check that must fail, for a known bug; empty if all checks must pass
- * @param hunt whether each run draws a variation of this scenario from its seed
+ * @param hunt whether each run uses a random variation of this scenario, derived from its seed
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public record Scenario(
@@ -59,7 +60,7 @@ public record Scenario(
     /** The maximum duration of a run: 30 days of virtual time, in nanoseconds. */
     public static final long MAX_DURATION = 30L * 24 * 3_600_000_000_000L;
 
-    /** Keeps copies of the lists. */
+    /** Copies the lists. */
     public Scenario {
         checks = List.copyOf(checks);
         goals = List.copyOf(goals);
@@ -101,7 +102,10 @@ public record Scenario(
         return with(network, clock, other, cpu);
     }
 
-    /** Returns this scenario with another capacity of servers; empty if messages take no time, so that no server has cores. */
+    /**
+     * Returns this scenario with another CPU model. If the model is empty, messages take no CPU time and the servers' core counts are
+     * cleared.
+     */
     public Scenario withCpu(Optional<CpuConfig> other) {
         Scenario changed = with(network, clock, disk, other);
         return other.isPresent() ? changed : changed.withSystem(system.withoutCores());
@@ -130,7 +134,7 @@ public record Scenario(
                 hunt);
     }
 
-    /** Returns this scenario with another choice whether each run draws a variation of it. */
+    /** Returns this scenario with hunting enabled or disabled. In a hunt, each run uses a random variation of the scenario. */
     public Scenario withHunt(boolean vary) {
         return new Scenario(
                 name,
@@ -163,7 +167,7 @@ public record Scenario(
         return with(system, nanos, schedule, faults);
     }
 
-    /** Returns this scenario with another order of events. */
+    /** Returns this scenario with another event schedule. */
     public Scenario withSchedule(Schedule other) {
         return with(system, duration, other, faults);
     }

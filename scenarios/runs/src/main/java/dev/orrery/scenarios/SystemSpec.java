@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  * The system under test, and its servers.
  *
  * @param provider creates the cluster
- * @param nodes the servers at the beginning of a run, from 1 to {@value #MAX_NODES}
+ * @param nodes the initial servers, from 1 to {@value #MAX_NODES}
  * @param options values for the provider's options
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public record SystemSpec(SystemProvider provider, List<Node> nodes, Options options) {
 
-    /** The maximum number of servers at the beginning of a run. */
+    /** The maximum number of initial servers. */
     public static final int MAX_NODES = 10_000;
 
     /** Keeps a copy of the list. */
@@ -45,21 +45,21 @@ public record SystemSpec(SystemProvider provider, List<Node> nodes, Options opti
      *
      * @param name the name, unique in the scenario
      * @param zone the zone of the server; null if it has none
-     * @param weight the share of the data that it gets, as a multiple of that of a server with weight 1
-     * @param cores the number of its cores; 0 for that of the scenario's {@code cpu}
+     * @param weight the amount of data that the server gets, relative to a server with weight 1
+     * @param cores the number of cores; 0 to use the scenario's {@code cpu} setting
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Node(String name, @Nullable String zone, int weight, int cores) {
         /** The maximum weight. */
         public static final int MAX_WEIGHT = 100;
 
-        /** Creates an ordinary server, with weight 1. */
+        /** Creates a server with weight 1 and the default number of cores. */
         public Node(String name, @Nullable String zone) {
             this(name, zone, 1, 0);
         }
     }
 
-    /** Returns the path of the servers' program, as the systems {@code wasm} and {@code script} have it; empty for any other system. */
+    /** Returns the path of the program that the servers run in the {@code wasm} and {@code script} systems. It is empty for other systems. */
     public Optional<String> program() {
         return provider.options().stream()
                 .filter(option -> option.name().equals("program")

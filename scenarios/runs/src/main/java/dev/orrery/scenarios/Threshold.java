@@ -8,15 +8,15 @@ import java.math.BigDecimal;
 import org.apiguardian.api.API;
 
 /**
- * A limit for a measured value of a run, such as {@code op-latency.p99 < 500ms}.
+ * A limit on a metric of a run, such as {@code op-latency.p99 < 500ms}.
  *
- * @param name the name of the measured value, as in the scenario
- * @param measure the kind of value
+ * @param name the metric name, as written in the scenario
+ * @param measure the kind of metric
  * @param f for a latency: the operation, {@link #ALL_OPERATIONS} or {@link #STABLE}
  * @param comparison the required relation of the measured value to the limit
- * @param limit the limit, in the unit of the measure
- * @param limitText the limit, as in the scenario
- * @param part the operations and the time that are measured
+ * @param limit the limit, in the metric's unit
+ * @param limitText the limit, as written in the scenario
+ * @param part the clients and the time range to measure
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public record Threshold(
@@ -25,15 +25,15 @@ public record Threshold(
     /** The name for the latency of all operations together. */
     public static final String ALL_OPERATIONS = "op";
 
-    /** The name for the time until an element of a set is in every read. */
+    /** The name for the time until an element of a set appears in every read. */
     public static final String STABLE = "stable";
 
     /**
-     * A part of a run.
+     * The part of a run that a threshold measures.
      *
      * @param zone the zone of the clients; empty for all clients
-     * @param from the virtual time of its beginning in nanoseconds; negative for the end of the warm-up
-     * @param until the virtual time of its end in nanoseconds; {@link Long#MAX_VALUE} for the end of the run
+     * @param from the start time in virtual nanoseconds; negative for the end of the warm-up
+     * @param until the end time in virtual nanoseconds; {@link Long#MAX_VALUE} for the end of the run
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Part(String zone, long from, long until) {
@@ -49,18 +49,18 @@ public record Threshold(
         }
     }
 
-    /** Returns the name in results: that of the measured value, with the part of the run if it is not the whole. */
+    /** Returns the label used in results: the metric name, followed by the measured part unless that is the whole run. */
     public String label() {
         return name + part;
     }
 
-    /** Returns the share of operations that a percentile names, from 0 to 1: 0.95 for {@code op-latency.p95}. */
+    /** Returns the percentile as a fraction from 0 to 1, for example 0.95 for {@code op-latency.p95}. */
     public BigDecimal quantile() {
         String digits = name.substring(name.lastIndexOf(".p") + 2);
         return new BigDecimal("0." + digits);
     }
 
-    /** Returns whether a measured value, in the unit of the measure, is within the limit. */
+    /** Returns whether a measured value, in the metric's unit, is within the limit. */
     public boolean holds(BigDecimal measured) {
         int order = measured.compareTo(limit);
         return switch (comparison) {
@@ -73,12 +73,12 @@ public record Threshold(
         };
     }
 
-    /** Returns whether greater values than the limit are violations, and smaller ones are not. */
+    /** Returns whether this is an upper limit, which only larger values violate. */
     public boolean isUpperLimit() {
         return comparison == Comparison.LESS || comparison == Comparison.AT_MOST;
     }
 
-    /** Returns comparison and limit as in the scenario, such as {@code < 500ms}. */
+    /** Returns the comparison and the limit as written in the scenario, such as {@code < 500ms}. */
     public String bound() {
         return comparison.sign() + " " + limitText;
     }

@@ -17,18 +17,18 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * The operations of the clients.
+ * A scenario's workload: the operations that clients invoke, and when they invoke them.
  *
  * @param provider creates the workload
  * @param load the number of clients, and the times of their requests
- * @param only the operations to execute, by client and number, while all others are skipped; empty to execute all
- * @param timeout the time after which a client gives up an operation, in nanoseconds, more than 0
+ * @param only the operations to execute, identified by client and number; empty to execute all
+ * @param timeout the time after which a client gives up on an operation, in nanoseconds, greater than 0
  * @param keys the distribution of operations over keys
  * @param mix the frequencies of the operations
  * @param options values for the provider's options
  * @param zones the zones of the clients
- * @param driver the clients' driver: retries, timeouts and the choice of servers
- * @param planned operations at given times, in addition to those of the load
+ * @param driver the client driver settings: retries, timeouts and load balancing
+ * @param planned operations to invoke at fixed times, in addition to the load
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public record WorkloadSpec(
@@ -43,14 +43,14 @@ public record WorkloadSpec(
         DriverConfig driver,
         List<PlannedOperation> planned) {
 
-    /** Keeps copies of the lists, and the zones of the existing clients only. */
+    /** Copies the lists, and drops the zones that have no clients. */
     public WorkloadSpec {
         only = List.copyOf(only);
         planned = List.copyOf(planned);
         zones = zones.first(load.clients());
     }
 
-    /** Creates a workload of clients that are in no zone, with the system's own driver. */
+    /** Creates a workload whose clients are not in any zone and use the system's own driver. */
     public WorkloadSpec(
             WorkloadProvider provider,
             Load load,
@@ -72,12 +72,12 @@ public record WorkloadSpec(
         return new WorkloadSpec(provider, load, other, timeout, keys, mix, options, zones, driver, planned);
     }
 
-    /** Returns this workload with another distribution over keys. */
+    /** Returns this workload with another key distribution. */
     public WorkloadSpec withKeys(Keys other) {
         return new WorkloadSpec(provider, load, only, timeout, other, mix, options, zones, driver, planned);
     }
 
-    /** Returns this workload with other frequencies of operations. */
+    /** Returns this workload with another operation mix. */
     public WorkloadSpec withMix(OperationMix other) {
         return new WorkloadSpec(provider, load, only, timeout, keys, other, options, zones, driver, planned);
     }
@@ -117,8 +117,8 @@ public record WorkloadSpec(
      * @param count the number of keys, at least 1
      * @param kind the kind of distribution
      * @param hot the number of hot keys, for {@link Kind#HOTSPOT} only
-     * @param hotShare the share of operations on hot keys, for {@link Kind#HOTSPOT} only
-     * @param names the keys themselves, which replace the kind of distribution; empty if the keys are numbers
+     * @param hotShare the fraction of operations on hot keys, for {@link Kind#HOTSPOT} only
+     * @param names explicit key names, which override {@code kind}; empty if the keys are numbers
      * @param requests the relative number of requests for each name
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
@@ -139,7 +139,7 @@ public record WorkloadSpec(
             return new Keys(names.size(), Kind.UNIFORM, 1, Probability.percent(80), names, requests);
         }
 
-        /** Returns the distribution over the first keys only. */
+        /** Returns this distribution restricted to the given number of keys, starting with the first key. */
         public Keys first(int fewer) {
             return names.isEmpty()
                     ? new Keys(fewer, kind, hot, hotShare)
@@ -155,11 +155,11 @@ public record WorkloadSpec(
             ZIPFIAN,
             /** Like zipfian, with the latest keys as the most frequent. */
             LATEST,
-            /** A given share of operations goes to a set of hot keys. */
+            /** A given fraction of operations goes to a set of hot keys. */
             HOTSPOT
         }
 
-        /** Returns the distribution to draw from. */
+        /** Returns the distribution to sample keys from. */
         public KeyDistribution distribution() {
             if (!names.isEmpty()) {
                 return KeyDistribution.named(names, requests);

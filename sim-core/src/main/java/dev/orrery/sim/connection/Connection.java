@@ -11,10 +11,11 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One end of a connection. Messages arrive once and in the order in which they were sent, or the connection breaks.
+ * One end of a TCP-like connection. Messages arrive exactly once and in the order in which they were sent, or the connection breaks.
  *
- * <p>Unacknowledged segments are sent again after 200 ms, and each time after twice as long. After eight times the connection breaks. It also
- * breaks when a segment reaches a later incarnation of the peer. So, as with TCP, the death of a peer is noticed only by sending.
+ * <p>Unacknowledged segments are resent after 200 ms, and the delay doubles each time. The connection breaks after eight resends, or when a
+ * segment reaches a later incarnation of the peer. As with TCP, a process therefore detects that its peer has crashed only when it sends
+ * data.
  */
 @API(status = STABLE, since = "0.2.0")
 public final class Connection {
@@ -53,19 +54,19 @@ public final class Connection {
         this.resend = connections.host.timer("resend", this::resend);
     }
 
-    /** The receiver of what arrives on a connection. */
+    /** A listener for a connection's messages and state changes. */
     @FunctionalInterface
     @API(status = STABLE, since = "0.2.0")
     public interface Listener {
-        /** Called for each message of the peer, in order. */
+        /** Called for each message from the peer, in order. */
         void received(Message message);
 
-        /** Called when the peer will send no more messages. This end may still send some. */
+        /** Called when the peer will send no more messages. This end may still send messages. */
         default void ended() {}
 
         /**
-         * Called when the connection is broken: the peer has died, has reset it, or cannot be reached. Some of the latest messages may not have
-         * arrived.
+         * Called when the connection breaks because the peer has crashed, has reset it, or is unreachable. Some of the most recent messages
+         * may not have arrived.
          */
         default void broken() {}
     }
@@ -91,7 +92,7 @@ public final class Connection {
         enqueue(Segment.Type.DATA, message);
     }
 
-    /** Tells the peer that no more messages follow. The peer may still send some. */
+    /** Closes the sending side and notifies the peer that no more messages follow. The peer may still send messages. */
     public void end() {
         if (!ended) {
             ended = true;
@@ -99,7 +100,7 @@ public final class Connection {
         }
     }
 
-    /** Breaks the connection at once. The peer is notified, the listener of this end is not. */
+    /** Breaks the connection immediately. The peer is notified, but this end's listener is not. */
     public void reset() {
         if (!over) {
             close();

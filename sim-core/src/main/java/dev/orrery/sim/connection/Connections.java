@@ -13,10 +13,10 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All connections of one process, which passes the messages that it receives to {@link #receive}.
+ * The connections of one process. The process must pass each incoming message to {@link #receive}.
  *
  * <pre>{@code
- * Connections connections = new Connections(host, connection -> message -> connection.send(answer(message)));
+ * Connections connections = new Connections(host, connection -> message -> connection.send(responseTo(message)));
  *
  * public void receive(NodeId from, Message message) {
  *     connections.receive(from, message);
@@ -44,7 +44,7 @@ public final class Connections {
         this.latest = host.random().next();
     }
 
-    /** Opens a connection to another process. Messages can be sent at once, and leave when it is open. */
+    /** Opens a connection to another process. You can send messages immediately, and they are transmitted once the connection is open. */
     public Connection connect(NodeId peer, Listener listener) {
         Connection connection = add(peer, 0);
         connection.open(listener);
@@ -90,7 +90,7 @@ public final class Connections {
         return segment.type() == Segment.Type.OPEN ? add(from, segment.sender()) : null;
     }
 
-    /** Handles the refusal of a message by a link; returns whether it belonged to a connection, which is then broken. */
+    /** Handles a message that a link rejected. Returns whether the message belonged to a connection, in which case that connection breaks. */
     public boolean refused(Message message) {
         if (!(message instanceof Segment segment)) {
             return false;

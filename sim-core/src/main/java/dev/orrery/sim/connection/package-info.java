@@ -1,10 +1,10 @@
 /**
- * Connections between processes: reliable, ordered streams of messages, for programs that expect TCP. They are made of ordinary messages, so
- * that all faults of the simulated network apply to them.
+ * Connections between processes: reliable, ordered streams of messages, for programs that expect TCP. They are built on ordinary messages,
+ * so all faults of the simulated network apply to them.
  *
- * <p>The protocol has the parts of TCP (RFC 9293) that programs can observe: both ends name a connection, so that old segments never belong to a
- * new one; segments are numbered, acknowledged and sent again; a segment for an unknown connection is answered by a reset. There is no flow
- * control.
+ * <p>The protocol implements the parts of TCP (RFC 9293) that programs can observe. Both ends assign an ID to a connection, so old segments
+ * are never attributed to a new connection. Segments are numbered, acknowledged and resent. A segment for an unknown connection triggers a
+ * reset. There is no flow control.
  */
 @NullMarked
 package dev.orrery.sim.connection;

@@ -9,14 +9,15 @@ import java.util.Map;
 import org.apiguardian.api.API;
 
 /**
- * The capacity of a server.
+ * The CPU model of a server, which limits how fast it handles messages.
  *
  * @param cores number of messages handled at the same time, from 1 to {@value #MAX_CORES}
  * @param serviceTime time for which a message occupies a core, in nanoseconds
- * @param perKilobyteNanos additional time for each full 1,024 bytes that are received, sent, or read from the server's state; at least 0
- * @param kinds service times that replace {@code serviceTime}, each for a client's operation, such as {@code read}, or for a kind of
- *     messages, such as {@code AppendEntries}; the operation has precedence
- * @param queue maximum number of messages that wait for a core, at least 1; a message that finds the queue full is lost
+ * @param perKilobyteNanos additional nanoseconds for each full 1,024 bytes that are received, sent, or read from the server's state; at
+ *     least 0
+ * @param kinds service times that override {@code serviceTime} for a client operation, such as {@code read}, or for a message type, such as
+ *     {@code AppendEntries}; the operation takes precedence
+ * @param queue maximum number of messages that wait for a core, at least 1; further messages are dropped
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public record CpuConfig(
@@ -39,12 +40,12 @@ public record CpuConfig(
         kinds = Collections.unmodifiableMap(new LinkedHashMap<>(kinds));
     }
 
-    /** Returns the same capacity with another number of cores. */
+    /** Returns a copy with the given number of cores. */
     public CpuConfig withCores(int other) {
         return new CpuConfig(other, serviceTime, perKilobyteNanos, kinds, queue);
     }
 
-    /** Returns the time in nanoseconds for the full kilobytes among some bytes. */
+    /** Returns the CPU time in nanoseconds for the given number of bytes, counting only full kilobytes. */
     public long transferNanos(long bytes) {
         return (bytes >> 10) * perKilobyteNanos;
     }

@@ -6,9 +6,10 @@ import java.util.Arrays;
 import org.apiguardian.api.API;
 
 /**
- * The use of a server's CPU over virtual time, for reports.
+ * A server's CPU usage over virtual time, for reports.
  *
- * <p>It is recorded in at most {@value #MAX_WINDOWS} windows of equal length. When a run outgrows them, each two become one.
+ * <p>It is recorded in at most {@value #MAX_WINDOWS} windows of equal length. When a run outgrows them, adjacent windows are merged in
+ * pairs.
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public final class CpuUsage {
@@ -30,13 +31,13 @@ public final class CpuUsage {
     private long handled;
     private long lost;
 
-    /** Creates the usage of a CPU that has done nothing yet. */
+    /** Creates an empty usage record. */
     public CpuUsage(int cores) {
         this.cores = cores;
     }
 
     /**
-     * Records a change.
+     * Records a change in the number of busy cores or queued messages.
      *
      * @param busyCores number of busy cores from now on
      * @param queue number of waiting messages from now on
@@ -60,7 +61,7 @@ public final class CpuUsage {
         lost++;
     }
 
-    /** Records that nothing has changed until now. Call this at the end of a run, before reading the figures. */
+    /** Records that nothing has changed until now. Call this at the end of a run, before reading the measurements. */
     public void advance(long now) {
         while (now / windowNanos >= MAX_WINDOWS) {
             mergeWindows();
@@ -92,7 +93,7 @@ public final class CpuUsage {
         return cores;
     }
 
-    /** Returns the number of windows until now, the last of them perhaps incomplete. */
+    /** Returns the number of windows so far. The last window may be incomplete. */
     public int windows() {
         return (int) Math.min(MAX_WINDOWS, (since + windowNanos - 1) / windowNanos);
     }
@@ -102,22 +103,22 @@ public final class CpuUsage {
         return windowNanos;
     }
 
-    /** Returns the time in nanoseconds that all cores together were busy in a window. */
+    /** Returns the busy time in a window in nanoseconds, summed over all cores. */
     public long busyNanos(int window) {
         return busyNanos[window];
     }
 
-    /** Returns the time in nanoseconds that all cores together were busy until now. */
+    /** Returns the busy time so far in nanoseconds, summed over all cores. */
     public long busyNanos() {
         return Arrays.stream(busyNanos).sum();
     }
 
-    /** Returns the highest number of messages that waited for a core in a window. */
+    /** Returns the maximum number of messages that waited for a core in a window. */
     public int longestQueue(int window) {
         return longestQueues[window];
     }
 
-    /** Returns the highest number of messages that ever waited for a core. */
+    /** Returns the maximum number of messages that ever waited for a core. */
     public int longestQueue() {
         return Arrays.stream(longestQueues).max().orElse(0);
     }

@@ -4,7 +4,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import org.apiguardian.api.API;
 
-/** The effect of a crash on a disk. Durable data survives all but {@link #WIPE}. */
+/** The effect of a crash on a disk. Durable data survives every policy except {@link #WIPE}. */
 @API(status = STABLE, since = "0.1.0")
 public enum CrashPolicy {
     /**
@@ -16,8 +16,9 @@ public enum CrashPolicy {
      * The machine loses power: each unsynced write is independently kept, lost or torn, with equal probabilities.
      *
      * <p>A torn write keeps a random prefix, which is neither empty nor complete; a write of one byte is lost instead. A kept write after a
-     * lost one leaves a hole that reads as zeros, or as the old data. An unsynced truncation is kept or lost. The file system has a
-     * journal for changes of names (creation, rename, delete): each is kept or lost, and after a lost one all later ones are lost.
+     * lost write leaves a hole that reads as zeros, or as the old data. An unsynced truncation is kept or lost. The file system has a
+     * journal for directory changes (creation, rename, delete): each change is kept or lost, and once a change is lost, all later changes
+     * are lost too.
      */
     LOSE_UNSYNCED,
     /** The disk is replaced by an empty one. */

@@ -7,11 +7,11 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The disk of a node, with named files of bytes.
+ * A node's disk, which stores named files of bytes.
  *
- * <p>Each operation returns at once and completes later with its callback, in the same incarnation; after a crash there is no callback.
- * Operations on one disk take effect in the order in which they were issued: a read sees all earlier writes. A completed write is only in
- * the cache: {@link #sync} makes it durable.
+ * <p>Operations are asynchronous. Each returns immediately and later invokes its callback in the same incarnation. No callbacks run after a
+ * crash. Operations on one disk take effect in the order in which they were issued, so a read sees all earlier writes. A completed write is
+ * only in the cache until {@link #sync} makes it durable.
  */
 @API(status = STABLE, since = "0.1.0")
 public interface Disk {
@@ -26,17 +26,17 @@ public interface Disk {
     void write(String file, long offset, byte[] bytes, Done done);
 
     /**
-     * Writes as {@link #write} does, but takes over the array instead of copying it.
+     * Writes as {@link #write} does, but takes ownership of the array instead of copying it.
      *
-     * @param bytes must not be modified any more
+     * @param bytes must not be modified afterwards
      */
     default void give(String file, long offset, byte[] bytes, Done done) {
         write(file, offset, bytes, done);
     }
 
     /**
-     * Writes as {@link #give} does, but reports only a failure. A successful write takes the same time on the disk, without an event when
-     * it completes: cheaper for those who wait for a later {@link #sync} anyway.
+     * Writes as {@link #give} does, but reports only failure. A successful write takes the same disk time but has no completion event. This
+     * is cheaper if you wait for a later {@link #sync} anyway.
      *
      * @param failed called only if the write fails
      */
@@ -48,10 +48,10 @@ public interface Disk {
         });
     }
 
-    /** Reads up to {@code length} bytes from {@code offset}; fewer at the end of the file, none after it. */
+    /** Reads up to {@code length} bytes from {@code offset}. The result is shorter at the end of the file, and empty beyond it. */
     void read(String file, long offset, int length, Read read);
 
-    /** Makes all earlier writes to this file durable, and its name. */
+    /** Makes this file's name and all earlier writes to it durable. */
     void sync(String file, Done done);
 
     /** Truncates a file to {@code length} bytes. Does nothing to a shorter file. */
@@ -60,15 +60,16 @@ public interface Disk {
     /** Renames a file atomically, replacing a file with the new name. The change is durable after a sync of {@code to}. */
     void rename(String from, String to, Done done);
 
-    /** Deletes a file; not an error if it does not exist. The change is durable after the next sync of any file of this disk. */
+    /** Deletes a file. It is not an error if the file does not exist. The change is durable after the next sync of any file on this disk. */
     void delete(String file, Done done);
 
     /**
-     * Reserves space for a file in addition to its contents, as {@code fallocate} does, in place of an earlier reservation. So large data can be
-     * simulated by its size, without its bytes. A reservation is durable at once, and ends with the file. The default does nothing.
+     * Reserves space for a file in addition to its contents, like {@code fallocate}, and replaces any earlier reservation. Use this to
+     * simulate large data without storing its bytes. A reservation is durable immediately and is released with the file. The default
+     * implementation does nothing.
      *
      * @param bytes the reserved space in bytes, at least 0
-     * @param done called with {@link DiskError#FULL} if there is not enough space; then the earlier reservation stays
+     * @param done called with {@link DiskError#FULL} if there is not enough space, in which case the earlier reservation remains
      */
     default void reserve(String file, long bytes, Done done) {
         done.done(null);
@@ -78,9 +79,9 @@ public interface Disk {
     long length(String file);
 
     /**
-     * Returns the names of all files, as a read would see them now. Takes no time. The default cannot list them.
+     * Returns the names of all files, as a read would see them now. Takes no time. The default implementation throws an exception.
      *
-     * @throws UnsupportedOperationException if this disk does not know its names
+     * @throws UnsupportedOperationException if this disk cannot list its files
      */
     default List<String> files() {
         throw new UnsupportedOperationException("this disk does not list its files");

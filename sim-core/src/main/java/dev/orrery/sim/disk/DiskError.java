@@ -4,7 +4,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import org.apiguardian.api.API;
 
-/** The errors of disk operations, with the codes of an operating system. */
+/** The errors of disk operations, and their corresponding operating system error codes. */
 @API(status = STABLE, since = "0.1.0")
 public enum DiskError {
     /** No space is left (ENOSPC); nothing was written. */

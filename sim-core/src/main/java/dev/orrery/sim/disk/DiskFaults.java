@@ -8,8 +8,8 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The controls for faults of one disk. A condition affects the operations issued while it is on. It affects neither other disks nor the
- * random choices of other operations. Conditions continue after crashes, until {@link #heal}.
+ * The fault injection controls for one disk. A condition affects the operations that are issued while it is active. It does not affect
+ * other disks or the random choices of other operations. Conditions persist across crashes until you call {@link #heal}.
  */
 @API(status = STABLE, since = "0.1.0")
 public final class DiskFaults {
@@ -64,32 +64,33 @@ public final class DiskFaults {
         full = on;
     }
 
-    /** Sets the probability that a read fails with {@link DiskError#READ_FAILED}. The stored data is undamaged. */
+    /** Sets the probability that a read fails with {@link DiskError#READ_FAILED}. The stored data is unaffected. */
     public void readErrors(Probability chance) {
         readErrors = chance;
     }
 
     /**
-     * Sets the probability that a sync fails with {@link DiskError#SYNC_FAILED}. The cache still marks its writes as clean, so no later sync
-     * writes them. They are read until the next successful sync of the file, or a crash that loses the cache; then the old data is there,
-     * or zeros. Truncations and changes of names stay unsynced, and a later sync makes them durable. (All file systems studied by Rebello
-     * et al., ATC 2020, mark the pages as clean.)
+     * Sets the probability that a sync fails with {@link DiskError#SYNC_FAILED}. The cache still marks its writes as clean, so no later
+     * sync writes them. Reads return the written data until the next successful sync of the file, or until a crash loses the cache. After
+     * that, they return the old data or zeros. Truncations and directory changes stay unsynced, and a later sync makes them durable. (All
+     * file systems studied by Rebello et al., ATC 2020, mark the pages as clean.)
      */
     public void syncErrors(Probability chance) {
         syncErrors = chance;
     }
 
     /**
-     * Sets the probability that a sync succeeds without an effect, as on a drive that ignores flushes of its volatile cache. The data stays
-     * unsynced, and a later sync can make it durable.
+     * Sets the probability that a sync succeeds without any effect, as on a drive that ignores flushes of its volatile cache. The data
+     * stays unsynced, and a later sync can make it durable.
      */
     public void ignoreSyncs(Probability chance) {
         ignoredSyncs = chance;
     }
 
     /**
-     * Sets the probability that a write is misdirected. It is read correctly while it is unsynced. When it reaches the platter, it overwrites
-     * data at a random place of a random file, and the old data, or zeros, stay in its own place. It never extends another file.
+     * Sets the probability that a write is misdirected. The data reads correctly while it is unsynced. When it reaches durable storage, it
+     * overwrites a random position in a random file, and its intended position keeps the old data or zeros. A misdirected write never
+     * extends another file.
      */
     public void misdirect(Probability chance) {
         misdirection = chance;
@@ -98,14 +99,14 @@ public final class DiskFaults {
     /**
      * Makes the next crash that loses the cache tear the last unsynced write of at least two bytes, if there is one.
      *
-     * @return a description for people
+     * @return a human-readable description
      */
     public String tear() {
         tearing = true;
         return "the next kill tears the last unsynced write";
     }
 
-    /** Ends the effect of {@link #tear}. */
+    /** Cancels a pending {@link #tear}. */
     public void spare() {
         tearing = false;
     }
@@ -118,17 +119,17 @@ public final class DiskFaults {
         return disk.busyNanos();
     }
 
-    /** Returns the files that have synced data, in which bits can rot. */
+    /** Returns the files that have synced data, which {@link #bitRot} can corrupt. */
     public List<String> syncedFiles() {
         return disk.syncedFiles();
     }
 
     /**
-     * Flips random bits of durable data at once. A later write of the same byte hides the damage, and repairs it when it is synced.
+     * Flips random bits of durable data immediately. A later write of the same byte hides the corruption, and repairs it when it is synced.
      *
-     * @param bits number of different bits, at least 1
-     * @param file the file to damage, or null for any
-     * @return a description for people
+     * @param bits number of distinct bits to flip, at least 1
+     * @param file the file to corrupt, or null for any
+     * @return a human-readable description
      */
     public String bitRot(int bits, @Nullable String file) {
         if (bits < 1) {
@@ -138,15 +139,15 @@ public final class DiskFaults {
     }
 
     /**
-     * Deletes all data at once, cache and platter, while the process runs.
+     * Immediately deletes all data, both cached and durable, while the process keeps running.
      *
-     * @return a description for people
+     * @return a human-readable description
      */
     public String wipe() {
         return disk.wipe();
     }
 
-    /** Ends all conditions. Damaged data stays damaged. */
+    /** Ends all fault conditions. Corrupted data stays corrupted. */
     public void heal() {
         slow(100);
         full(false);

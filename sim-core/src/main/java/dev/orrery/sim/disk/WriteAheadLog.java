@@ -8,17 +8,19 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A write-ahead log on a {@link Disk}, for data that a process must not lose: append, sync, and only then acknowledge.
+ * A write-ahead log on a {@link Disk}, for data that a process must not lose. Append a record, sync, and only then acknowledge it.
  *
- * <p>Opening it reads the valid records from the start. The rest of the file is truncated if a crash explains it: a torn record, or lost
- * unsynced writes, perhaps with later ones kept after a hole of zeros. It is reported as {@link Damage} if a later record shows that the
- * missing ones had been durable, or if a changed record was written to its end; then the file stays unchanged until {@link #rewrite}. To
- * distinguish damage from a crash, each record contains the last synced sequence number at the time of its append, as in protocol-aware
- * recovery (Alagappan et al., <i>Protocol-Aware Recovery for Consensus-Based Storage</i>, FAST 2018). If the last synced records are missing
- * as a whole, or the length of one has changed together with other bits, this looks like a crash.
+ * <p>Opening the log reads the valid records from the start. The rest of the file is truncated if a crash can explain it: a torn record, or
+ * lost unsynced writes, possibly followed by a hole of zeros and later writes that survived. The rest is reported as {@link Damage} if a
+ * later record shows that the missing records were durable, or if an altered record was written completely. In that case, the file stays
+ * unchanged until you call {@link #rewrite}.
  *
- * <p>A failed append or sync loses nothing in memory: all records since the last successful sync are written again before the next one,
- * since a second sync alone would not write them (Rebello et al., ATC 2020).
+ * <p>To distinguish corruption from a crash, each record contains the last sequence number that was synced when it was appended, as in
+ * protocol-aware recovery (Alagappan et al., <i>Protocol-Aware Recovery for Consensus-Based Storage</i>, FAST 2018). Corruption still looks
+ * like a crash if the last synced records are missing entirely, or if the length of such a record changed together with other bits.
+ *
+ * <p>A failed append or sync loses nothing in memory. All records since the last successful sync are written again before the next sync,
+ * because a second sync alone would not write them (Rebello et al., ATC 2020).
  */
 @API(status = STABLE, since = "0.1.0")
 public final class WriteAheadLog {
@@ -72,19 +74,19 @@ public final class WriteAheadLog {
     @API(status = STABLE, since = "0.1.0")
     public interface Opened {
         /**
-         * The log is open, or could not be opened. After an error it can be opened again.
+         * Called when the log has been opened or could not be opened. After an error, you can try to open it again.
          *
-         * @param recovery the log and what it held; null on error
+         * @param recovery the log and its contents; null on error
          * @param error why the log could not be read, or null
          */
         void opened(@Nullable Recovery recovery, @Nullable DiskError error);
     }
 
     /**
-     * Opens the log in a file, which is created if it does not exist. The log must be the only writer of this file and of the one with
+     * Opens the log in a file, which is created if it does not exist. The log must be the only writer of this file and of the file with
      * {@code .new} appended to its name.
      *
-     * @param opened called once, later
+     * @param opened called once, asynchronously
      */
     public static void open(Disk disk, String file, Opened opened) {
         if (disk.length(successor(file)) >= 0) {
@@ -135,7 +137,7 @@ public final class WriteAheadLog {
      *
      * @param payload copied; may be empty
      * @return sequence number of the record, from 1. {@link #rewrite} starts again from 1
-     * @throws IllegalStateException if the log is damaged and has not been rewritten
+     * @throws IllegalStateException if the log is corrupted and has not been rewritten
      */
     public long append(byte[] payload) {
         return append(payload, payload.length);
@@ -144,7 +146,7 @@ public final class WriteAheadLog {
     /**
      * Appends a record as {@link #append(byte[])} does, from a buffer that the caller reuses.
      *
-     * @param buffer array that begins with the payload
+     * @param buffer array that starts with the payload
      * @param length length of the payload in bytes; may be 0
      */
     public long append(byte[] buffer, int length) {
@@ -171,10 +173,10 @@ public final class WriteAheadLog {
     }
 
     /**
-     * Makes all earlier records durable. Calls during a sync share the next one.
+     * Makes all earlier records durable. Calls made while a sync is in progress are batched into the next sync.
      *
-     * @param done called once, in the order of the calls; on error nothing is lost, and a later sync tries again
-     * @throws IllegalStateException if the log is damaged and has not been rewritten
+     * @param done called once, in the order of the calls; on error nothing is lost, and a later sync retries
+     * @throws IllegalStateException if the log is corrupted and has not been rewritten
      */
     public void sync(Disk.Done done) {
         requireWhole();
@@ -189,7 +191,7 @@ public final class WriteAheadLog {
      * contents are durable. Later records are appended to them.
      *
      * @param records payloads of the new records
-     * @param done called when they are durable; on error they stay in memory, and a later sync tries again
+     * @param done called when they are durable; on error they stay in memory, and a later sync retries
      */
     public void rewrite(List<byte[]> records, Disk.Done done) {
         damaged = false;

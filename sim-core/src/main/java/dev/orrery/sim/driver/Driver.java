@@ -20,8 +20,9 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The driver of one client: the decisions on servers, retries and delays that do not depend on the system. The client reports what it sends
- * and receives. With {@link DriverConfig#DEFAULT} all decisions are those of the system's own client, and no random numbers are drawn.
+ * A client's driver, which makes the system-independent decisions about load balancing, retries and delays. The client reports to the
+ * driver what it sends and receives. With {@link DriverConfig#DEFAULT}, the system's own client makes all decisions and the driver consumes
+ * no random numbers.
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public final class Driver {
@@ -85,7 +86,7 @@ public final class Driver {
         return new Driver(config, host, retryListener);
     }
 
-    /** Begins an operation, whose first attempt follows. */
+    /** Starts an operation. Call this before the first attempt. */
     public void begin() {
         attempts = 1;
         saved = Math.min(MAX_SAVED_RETRIES * RETRY_COST, saved + earnedPerOperation);
@@ -94,13 +95,13 @@ public final class Driver {
     /**
      * Returns the timeout of one request in nanoseconds.
      *
-     * @param own that of the system's own client
+     * @param own the timeout that the system's own client would use, in nanoseconds
      */
     public long attemptTimeout(long own) {
         return config.attemptTimeoutNanos() == 0 ? own : config.attemptTimeoutNanos();
     }
 
-    /** Returns why the present operation may not be retried; null if it may, which counts as a retry. */
+    /** Returns the reason why the current operation must not be retried. If a retry is allowed, counts it and returns null. */
     public @Nullable String refuseRetry() {
         Retry retry = config.retry();
         if (retry.maxAttempts() > 0 && attempts >= retry.maxAttempts()) {
@@ -120,7 +121,7 @@ public final class Driver {
     /**
      * Returns the delay before the retry that was just allowed, in nanoseconds.
      *
-     * @param own that of the system's own client
+     * @param own the delay that the system's own client would use, in nanoseconds
      */
     public long backoff(long own) {
         Retry retry = config.retry();
@@ -139,7 +140,7 @@ public final class Driver {
         };
     }
 
-    /** Returns the hedging of slow requests; null for none. */
+    /** Returns the hedging settings, or null if slow requests are not hedged. */
     public @Nullable Hedging hedging() {
         return config.hedging();
     }
@@ -177,8 +178,8 @@ public final class Driver {
     }
 
     /**
-     * Returns the silent server to which the client sends all requests, since it has not noticed that the connection is dead; null if there
-     * is none.
+     * Returns the unresponsive server to which the client still sends all requests because it has not detected the dead connection, or null
+     * if there is none.
      */
     public @Nullable NodeId keptTo() {
         return silent != null && now() - silentFrom < config.keepaliveNanos() ? silent : null;
@@ -221,7 +222,7 @@ public final class Driver {
         server(server).sentAt = now();
     }
 
-    /** Records an answer from a server, whatever it says. */
+    /** Records a response from a server, regardless of its content. */
     public void answered(NodeId id) {
         disconnected(id);
         if (isIdle()) {
@@ -233,14 +234,14 @@ public final class Driver {
         measured(server);
     }
 
-    /** Records that a server has refused a request, so that the client knows that its connection is gone. */
+    /** Records that a server has rejected a request, so the client knows that its connection is gone. */
     public void disconnected(NodeId server) {
         if (server.equals(silent)) {
             silent = null;
         }
     }
 
-    /** Records that a server did not answer in time. */
+    /** Records that a server did not respond in time. */
     public void timedOut(NodeId id) {
         if (isIdle()) {
             return;

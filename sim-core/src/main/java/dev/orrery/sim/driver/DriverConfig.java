@@ -7,16 +7,17 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration of the clients' driver.
+ * The configuration of the client driver: load balancing, timeouts, retries and related settings.
  *
- * @param loadBalancing the choice of the server for each operation; null for that of the system's own client
- * @param attemptTimeoutNanos timeout of one request in nanoseconds, after which it is retried; 0 for that of the system's own client
- * @param maxPoolSize maximum number of operations at once of all clients in a zone, which share connections; 0 for no limit
+ * @param loadBalancing the policy that selects a server for each operation; null to let the system's own client choose
+ * @param attemptTimeoutNanos timeout of one request in nanoseconds, after which it is retried; 0 to use the timeout of the system's own
+ *     client
+ * @param maxPoolSize maximum number of concurrent operations across all clients in a zone, which share connections; 0 for no limit
  * @param retry limits and delays of retries
- * @param hedging repetition of slow requests; null for none
- * @param circuitBreaker protection of servers that do not answer; null for none
- * @param cacheNanos time for which a client answers reads from its own memory, in nanoseconds; 0 for never
- * @param keepaliveNanos time for which a client keeps to a silent server, in nanoseconds; 0 for no longer than one request
+ * @param hedging hedging of slow requests; null for none
+ * @param circuitBreaker the circuit breaker for unresponsive servers; null for none
+ * @param cacheNanos time for which a client serves reads from its local cache, in nanoseconds; 0 to disable caching
+ * @param keepaliveNanos time for which a client keeps using an unresponsive server, in nanoseconds; 0 for no longer than one request
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public record DriverConfig(
@@ -29,15 +30,15 @@ public record DriverConfig(
         long cacheNanos,
         long keepaliveNanos) {
 
-    /** The system's own client: it retries without a limit until the operation times out. */
+    /** The default configuration, in which the system's own client retries until the operation times out. */
     public static final DriverConfig DEFAULT = new DriverConfig(null, 0, 0, Retry.UNLIMITED, null, null, 0, 0);
 
-    /** The choice of the server that an operation is sent to first. */
+    /** A policy for selecting the server that receives an operation's first attempt. */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public enum LoadBalancing {
-        /** The server that answered last: the leader, as far as the client knows. */
+        /** The server that responded last, which the client believes to be the leader. */
         LEADER,
-        /** One server, until it does not answer; gRPC's {@code pick_first}. */
+        /** The same server until it stops responding, like gRPC's {@code pick_first}. */
         STICKY,
         /** Each server in turn. */
         ROUND_ROBIN,
@@ -48,12 +49,12 @@ public record DriverConfig(
     }
 
     /**
-     * Limits and delays of retries. A redirection to the leader is not a retry.
+     * Limits and delays of retries. A redirect to the leader is not a retry.
      *
-     * @param maxAttempts maximum number of attempts for an operation, the first one included; 0 for no limit
+     * @param maxAttempts maximum number of attempts for an operation, including the first; 0 for no limit
      * @param initialBackoffNanos delay before the first retry in nanoseconds; 0 for the system's own delays
      * @param maxBackoffNanos maximum delay in nanoseconds
-     * @param backoffMultiplier factor by which each delay exceeds the one before it
+     * @param backoffMultiplier factor by which the delay grows with each retry
      * @param jitter random part of each delay
      * @param budget maximum ratio of retries to operations; null for no limit
      */
@@ -66,14 +67,14 @@ public record DriverConfig(
             Jitter jitter,
             @Nullable Probability budget) {
 
-        /** Retries without limits, at the system's own intervals. */
+        /** Unlimited retries, with the system's own delays. */
         public static final Retry UNLIMITED = new Retry(0, 0, 20_000_000_000L, 2, Jitter.FULL, null);
     }
 
     /** The random part of a delay. */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public enum Jitter {
-        /** None: clients that failed together retry together. */
+        /** No jitter, so clients that failed together retry together. */
         NONE,
         /** Half of the delay is random. */
         EQUAL,
@@ -82,18 +83,20 @@ public record DriverConfig(
     }
 
     /**
-     * Repetition of slow requests on other servers; the first answer counts (Dean and Barroso, The Tail at Scale, 2013).
+     * The settings for hedged requests. A slow request is also sent to other servers, and the first response is used (Dean and Barroso, The
+     * Tail at Scale, 2013).
      *
-     * @param delayNanos time without an answer after which another server gets the request too, in nanoseconds
-     * @param maxAttempts maximum number of servers that get it, at least 2
+     * @param delayNanos time without a response after which another server gets the request too, in nanoseconds
+     * @param maxAttempts maximum number of servers that get the request, at least 2
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Hedging(long delayNanos, int maxAttempts) {}
 
     /**
-     * Protection of servers that do not answer. A client sends nothing to a server whose breaker is open. Then a single request tests it.
+     * The circuit breaker settings for unresponsive servers. A client sends nothing to a server while its breaker is open, and then probes
+     * the server with a single request.
      *
-     * @param consecutiveFailures number of timeouts in a row that opens the breaker of a server
+     * @param consecutiveFailures number of consecutive timeouts that opens the breaker of a server
      * @param openNanos time for which it stays open, in nanoseconds
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")

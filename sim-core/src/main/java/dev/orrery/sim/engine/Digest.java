@@ -9,11 +9,11 @@ import org.apiguardian.api.API;
 
 /**
  * A rolling 64-bit hash of a run's schedule. For each event that a node handles, it covers the time, the order, the node and its
- * incarnation, the timer or the message's link, type and ordinal, the number of random values that the node has drawn, and the lines
+ * incarnation, the timer or the message's link, type and ordinal, the number of random values that the node has consumed, and the lines
  * that the node has printed. It also covers the faults applied to nodes and links.
  *
  * <p>It does not cover the contents of messages, the state of nodes and disks, or the responses that clients get. Two runs with the same
- * digest can differ in those, so compare their traces and histories too. The checkpoints show roughly where two digests diverge.
+ * digest can differ in these respects, so compare their traces and histories too. The checkpoints show roughly where two digests diverge.
  */
 @API(status = STABLE, since = "0.1.0")
 public final class Digest {
@@ -27,7 +27,7 @@ public final class Digest {
      * Adds an event to the hash.
      *
      * @param time virtual time in nanoseconds
-     * @param sequence its place in the order of scheduling
+     * @param sequence its position in scheduling order
      * @param head its kind, node and incarnation
      * @param identity a number that distinguishes it from similar events
      */
@@ -54,7 +54,7 @@ public final class Digest {
         return events;
     }
 
-    /** Returns the hash after each 65,536 events. */
+    /** Returns the hash after every 65,536 events. */
     public List<Long> checkpoints() {
         return Collections.unmodifiableList(checkpoints);
     }

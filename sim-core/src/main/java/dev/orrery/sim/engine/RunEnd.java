@@ -4,13 +4,13 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import org.apiguardian.api.API;
 
-/** The reasons for which a run ends. */
+/** The reason why a run ended. */
 @API(status = STABLE, since = "0.1.0")
 public enum RunEnd {
     /** The run has reached its end time. */
     REACHED,
-    /** The run was stopped from inside, for example by the first violation. */
+    /** The run was stopped internally, for example by the first violation. */
     STOPPED,
-    /** The run was interrupted from outside, and can be continued. */
+    /** The run was interrupted externally and can be continued. */
     INTERRUPTED
 }

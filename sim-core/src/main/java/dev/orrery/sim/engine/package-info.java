@@ -1,8 +1,8 @@
 /**
  * The event loop, its queue, and the digest of a run's schedule.
  *
- * <p>Events are ordered by (time, sequence): of two events at the same time, the one that was scheduled first comes first, so the
- * order never depends on the implementation of the queue. The queue uses primitive arrays, since its speed limits that of each run.
+ * <p>Events are ordered by (time, sequence). Events at the same time run in the order in which they were scheduled, so the order never
+ * depends on the implementation of the queue. The queue uses primitive arrays, because it limits the speed of every run.
  */
 @NullMarked
 package dev.orrery.sim.engine;

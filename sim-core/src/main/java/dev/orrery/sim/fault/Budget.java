@@ -6,17 +6,18 @@ import static org.apiguardian.api.API.Status.STABLE;
 import org.apiguardian.api.API;
 
 /**
- * The permanent damage by a nemesis that an algorithm has to survive. A fault that exceeds it is held back and reported.
+ * A limit on the permanent harm that a nemesis may cause, which the system is expected to survive. A fault that would exceed the budget is
+ * skipped and reported.
  *
- * @param wiped maximum number of servers whose disk is wiped; at least 0, by default 0, because the promises of a quorum are void once
- *     one of its members has lost its memory
- * @param damaged maximum number of servers whose durable data was changed (bit rot, misdirected writes, failed syncs), including wiped
- *     ones; -1, the default, for a minority
- * @param lost maximum number of servers that are permanently down, including damaged ones; -1, the default, for a minority
+ * @param wiped maximum number of servers whose disk is wiped; at least 0, by default 0, because a quorum's guarantees no longer hold once a
+ *     member has lost its data
+ * @param damaged maximum number of servers whose durable data was corrupted (bit rot, misdirected writes, failed syncs), including wiped
+ *     servers; -1, the default, for a minority
+ * @param lost maximum number of servers that are permanently down, including corrupted servers; -1, the default, for a minority
  */
 @API(status = STABLE, since = "0.1.0")
 public record Budget(int wiped, int damaged, int lost) {
-    /** Allows no wipe, and damage and loss of a minority. */
+    /** A budget that allows no wipes, and allows a minority of the servers to be corrupted or lost. */
     public static final Budget MINORITY = new Budget(0, -1, -1);
 
     /** Creates a budget after checking its numbers. */

@@ -9,18 +9,18 @@ import org.apiguardian.api.API;
 /**
  * A fault that happened in a run.
  *
- * @param id {@code f1}, {@code f2}, … in the order of their beginning
- * @param planned the same fault as part of a plan without random choices: with its absolute time, its drawn duration, and the names of
+ * @param id {@code f1}, {@code f2}, … in order of start time
+ * @param planned the same fault as part of a plan without random choices: with its absolute time, its sampled duration, and the names of
  *     its targets
- * @param at virtual time of its beginning, in nanoseconds
- * @param until virtual time of its end, in nanoseconds; equal to {@code at} if it was over at once, and {@link #NEVER} if it did not
- *     end during the run
- * @param nodes nodes that it hit
- * @param what description for people, such as {@code n1 is cut off from n2 and n3}
+ * @param at start time in virtual nanoseconds
+ * @param until end time in virtual nanoseconds; equal to {@code at} if it was instantaneous, and {@link #NEVER} if it did not end during
+ *     the run
+ * @param nodes the affected nodes
+ * @param what a human-readable description, such as {@code n1 is cut off from n2 and n3}
  */
 @API(status = STABLE, since = "0.1.0")
 public record ExecutedFault(String id, PlannedFault planned, long at, long until, List<NodeId> nodes, String what) {
-    /** The end of a fault that did not end. */
+    /** The end time of a fault that did not end. */
     public static final long NEVER = -1;
 
     /** Creates a record from a copy of the list. */

@@ -6,7 +6,8 @@ import dev.orrery.sim.fault.PermanentDamage.Degree;
 import org.apiguardian.api.API;
 
 /**
- * A fault: a plain record of its kind, its parameters and its target. The {@link PlannedFault} around it has the time and the duration.
+ * A fault to inject, described by its kind, its parameters and its target. The enclosing {@link PlannedFault} specifies its timing and
+ * duration.
  */
 @API(status = STABLE, since = "0.1.0")
 public sealed interface Fault permits AimedFault, NetworkFault {
@@ -19,20 +20,20 @@ public sealed interface Fault permits AimedFault, NetworkFault {
     /** Returns the kind and parameters of the fault. */
     FaultAction action();
 
-    /** Returns the target, which is resolved when the fault begins. */
+    /** Returns the target, which is resolved when the fault starts. */
     Target target();
 
     /** Returns the same fault with another target. */
     Fault aimedAt(Target target);
 
-    /** Returns whether the fault may leave a permanent damage, such as a server that never returns or a changed disk. */
+    /** Returns whether the fault may cause permanent harm, such as a server that never returns or a corrupted disk. */
     default boolean isPermanent() {
         return action().behaviour().damage() != Degree.NONE;
     }
 
     /**
-     * Returns whether the fault lasts for a time that a plan can set. Other faults are over at once, or have their own parameter for
-     * their end.
+     * Returns whether a plan can set the fault's duration. Other faults are instantaneous, or have their own parameter that determines when
+     * they end.
      */
     default boolean lasts() {
         return action().behaviour().lasts();

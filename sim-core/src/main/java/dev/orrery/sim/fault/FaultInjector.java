@@ -29,8 +29,8 @@ import org.apiguardian.api.API;
  * faults.executedPlan();
  * }</pre>
  *
- * <p>Faults are actions from outside, so they take no sequence numbers of events. The plan returned by {@link #executedPlan}, run with
- * the same seed, gives the same run.
+ * <p>Faults are external actions, so they do not consume event sequence numbers. Running the plan from {@link #executedPlan} with the same
+ * seed reproduces the run.
  */
 @API(status = STABLE, since = "0.1.0")
 public final class FaultInjector {
@@ -71,24 +71,25 @@ public final class FaultInjector {
         }
     }
 
-    /** Adds a server, which faults can hit. */
+    /** Registers a server, which faults can target. */
     public void server(NodeId node) {
         context.roster.addServer(node);
     }
 
-    /** Adds a client, which only faults that name it can hit. */
+    /** Registers a client, which is affected only by faults that target it explicitly. */
     public void client(NodeId node) {
         context.roster.addClient(node);
     }
 
-    /** Adds a service, which no fault hits, and which no partition of the servers cuts off. */
+    /** Registers a service, which faults never target and which stays reachable when the servers are partitioned. */
     public void service(NodeId node) {
         context.roster.addService(node);
     }
 
     /**
-     * Sets the source of the present electorates, for systems whose membership changes. An electorate is a group of servers that decide
-     * by majority. A nemesis spares a majority of each, and the healed core contains one. Without any group, all servers form one.
+     * Sets the source of the current electorates, for systems whose membership changes. An electorate is a group of servers that decide by
+     * majority. A nemesis spares a majority of each electorate, and the healed core contains such a majority. If there are no groups, all
+     * servers form a single electorate.
      */
     public void electorates(Supplier<List<List<NodeId>>> deciding) {
         context.deciding = deciding;
@@ -218,14 +219,14 @@ public final class FaultInjector {
         }
     }
 
-    /** Returns the faults that have begun so far, in order. */
+    /** Returns the faults that have started so far, in order. */
     public List<ExecutedFault> executed() {
         return execution.executed();
     }
 
     /**
-     * Returns the faults that have begun so far as a plan without random choices: with absolute times, the drawn durations, and without
-     * a nemesis. Targets and the healed core are given by name, unless the core is {@link Heal#ALL}.
+     * Returns the faults that have started so far as a plan without random choices: with absolute times, the sampled durations, and no
+     * nemesis. Targets and the healed core are given by name, unless the core is {@link Heal#ALL}.
      */
     public FaultPlan executedPlan() {
         Heal heal = plan.heal();
@@ -236,7 +237,7 @@ public final class FaultInjector {
     }
 
     /**
-     * Returns the planned faults that did not happen, for people: triggers that no node reported, targets that matched no node, and
+     * Returns descriptions of the planned faults that did not occur: triggers that no node reported, targets that matched no node, and
      * commands that no server acted on.
      */
     public List<String> neverFired() {
@@ -258,7 +259,7 @@ public final class FaultInjector {
      * Returns the planned faults that never fired or had no effect, in the order of the plan. A repeated fault is listed only if none of
      * its repetitions had an effect. The random faults of a nemesis are never listed.
      *
-     * @param isComplete whether the run reached its planned end; if it did not, faults that were still active or to come are omitted
+     * @param isComplete whether the run reached its planned end; if it did not, faults that were still active or not yet due are omitted
      */
     public List<IneffectiveFault> ineffective(boolean isComplete) {
         Heal heal = plan.heal();
@@ -283,14 +284,14 @@ public final class FaultInjector {
         return all;
     }
 
-    /** Returns the faults of the nemesis that were held back because the system need not survive them, for people. */
+    /** Returns descriptions of the nemesis faults that were skipped because the system is not required to survive them. */
     public List<String> heldBack() {
         return List.copyOf(execution.heldBack());
     }
 
     /**
-     * Returns whether a majority of each electorate has an undamaged disk and, after the heal, was healed. No system can be expected to keep
-     * its data and to answer without one.
+     * Returns whether a majority of each electorate has an uncorrupted disk and, after the heal, was healed. No system can be expected to
+     * keep its data and respond without such a majority.
      */
     public boolean hasSoundMajority() {
         return context.electorates().stream()
@@ -302,7 +303,7 @@ public final class FaultInjector {
         return !context.damage.isDamaged(server) && (core.isEmpty() || core.contains(server));
     }
 
-    /** Returns the servers that were healed; empty before the heal, or without one. */
+    /** Returns the servers that were healed; empty before the heal, or if there is no heal. */
     public List<NodeId> core() {
         return List.copyOf(core);
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The faults of a run.
  *
  * @param faults planned faults
- * @param nemesis generator of further, random faults, or null
+ * @param nemesis generator of additional random faults, or null
  * @param heal end of the faults, or null if they continue to the end of the run
  */
 @API(status = STABLE, since = "0.1.0")
@@ -22,7 +22,7 @@ public record FaultPlan(
     /** A plan without faults. */
     public static final FaultPlan NONE = new FaultPlan(List.of(), null, null);
 
-    /** Creates a plan after checking that no fault begins after the heal. */
+    /** Creates a plan after checking that no fault starts after the heal. */
     public FaultPlan {
         faults = List.copyOf(faults);
         for (PlannedFault planned : faults) {

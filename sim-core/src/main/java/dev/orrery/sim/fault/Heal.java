@@ -8,16 +8,17 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * The end of the faults: a core of servers is healed, and has to make progress. Faults outside the core stay until the end of the run.
+ * The end of fault injection, when a core set of servers is healed and must make progress. Faults outside the core continue until the end
+ * of the run.
  *
  * @param at virtual time in nanoseconds, at least 0
  * @param core names of the servers to heal; empty for a random quorum, the smallest majority of all servers that are not removed;
  *     {@link #ALL} for all servers present at that time
- * @param convergeWithin time in which the core has to answer, in nanoseconds, more than 0
+ * @param convergeWithin time in which the core must respond, in nanoseconds, greater than 0
  */
 @API(status = STABLE, since = "0.1.0")
 public record Heal(long at, List<String> core, long convergeWithin) {
-    /** Stands for all servers that are not removed, including those that joined during the run. No server has this name. */
+    /** A value that selects all servers that are not removed, including those that joined during the run. No server has this name. */
     public static final List<String> ALL = List.of("*");
 
     /** Creates a heal after checking its numbers. */

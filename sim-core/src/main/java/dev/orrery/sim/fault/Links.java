@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 import org.apiguardian.api.API;
 
 /**
- * The links that a fault hits: those between its targets and their peers.
+ * The links that a fault affects, which connect its targets to their peers.
  *
  * @param direction direction of the messages, seen from the target
  * @param peers nodes at the other end of the links
@@ -29,18 +29,18 @@ public record Links(Direction direction, Peers peers) {
         TO,
         /** Only messages from the target. */
         FROM,
-        /** Both. The default. */
+        /** Messages in both directions. This is the default. */
         BOTH
     }
 
     /** The nodes at the other end of the links. */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public enum Peers {
-        /** Servers. The default: links to clients are not hit, unless the target is a client. */
+        /** Servers. This is the default, so client links are unaffected unless the target is a client. */
         SERVERS,
         /** Clients. */
         CLIENTS,
-        /** Both. */
+        /** Both servers and clients. */
         ALL
     }
 

@@ -10,13 +10,13 @@ import java.util.TreeSet;
 import org.apiguardian.api.API;
 
 /**
- * A generator of random faults. From the run's seed it derives a list of timed faults with quiet windows between them.
+ * A generator of random faults. It derives a list of timed faults, separated by quiet periods, from the run's seed.
  *
  * @param profile kinds of faults; by default {@code all}
- * @param swarm whether the mixture of kinds is drawn for each run, with some kinds off and some frequent; by default true. Otherwise
- *     all kinds of the profile have the same probability
- * @param intensity average share of time with active faults; more than 0 percent, by default 30
- * @param budget permanent damage that the system under test has to survive
+ * @param swarm whether each run uses a random mix of fault kinds, with some disabled and some frequent; by default true. Otherwise all
+ *     kinds of the profile have the same probability
+ * @param intensity average percentage of time with active faults; greater than 0, by default 30
+ * @param budget the limit on permanent harm that the system under test has to survive
  */
 @API(status = STABLE, since = "0.1.0")
 public record Nemesis(Profile profile, boolean swarm, Probability intensity, Budget budget) {
@@ -28,7 +28,7 @@ public record Nemesis(Profile profile, boolean swarm, Probability intensity, Bud
         require(!intensity.isNever(), "intensity must be greater than 0%");
     }
 
-    /** Returns the names of the kinds of faults that a nemesis with a profile generates, in alphabetical order. */
+    /** Returns the names of the fault kinds that a nemesis generates with the given profile, in alphabetical order. */
     public static SortedSet<String> kinds(Profile profile) {
         SortedSet<String> kinds = new TreeSet<>();
         for (RandomFault fault : RandomFault.of(profile)) {
@@ -52,7 +52,7 @@ public record Nemesis(Profile profile, boolean swarm, Probability intensity, Bud
         CLOCKS,
         /** Network faults, including partitions. */
         NETWORK,
-        /** Membership changes and transfers of leadership. */
+        /** Membership changes and leadership transfers. */
         MEMBERSHIP,
         /** All kinds except membership changes. */
         ALL

@@ -19,47 +19,50 @@ import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** A fault that cuts links. Links that still exist have {@link LinkFault}s. */
+/** A fault that partitions the network. To degrade links that still deliver messages, use a {@link LinkFault}. */
 @API(status = STABLE, since = "0.1.0")
 public sealed interface NetworkFault extends Fault {
 
     /**
-     * A partition: some links are cut. A message in flight is lost if its link is cut when it arrives. The links of a client are cut only
-     * if it is named, or in a zone while the shape {@code zone} cuts one off.
+     * A network partition, which blocks some links. A message in flight is lost if its link is blocked when it arrives. A client's links
+     * are blocked only if the client is specified by name, or if it is in a zone and the shape is {@code zone}.
      *
-     * @param shape links that are cut; by default {@code isolate}
-     * @param target nodes around which the shape is built. {@code isolate}: the nodes that are cut off, each from all others; by default
-     *     one server. {@code halves}, {@code majority}, {@code minority-third}: the side that is cut off. {@code bridge}: the nodes
-     *     connected to both sides. {@code zone}: the zone, which is required. Without nodes, a zone, a role or the reporter, sides and
-     *     bridges are drawn. Ignored for {@code majorities-ring} and {@code groups}
-     * @param direction direction of the lost messages, seen from the nodes that are cut off (the first group): {@code to} them,
-     *     {@code from} them, or {@code both}; always {@code both} for {@code majorities-ring}
+     * @param shape the links to block; by default {@code isolate}
+     * @param target nodes around which the shape is built. {@code isolate}: the nodes to isolate, each from all others; by default one
+     *     server. {@code halves}, {@code majority}, {@code minority-third}: the isolated side. {@code bridge}: the nodes connected to both
+     *     sides. {@code zone}: the zone, which is required. Without nodes, a zone, a role or the reporter, sides and bridges are chosen at
+     *     random. Ignored for {@code majorities-ring} and {@code groups}
+     * @param direction direction of the lost messages, seen from the isolated nodes (the first group): {@code to} them, {@code from} them,
+     *     or {@code both}; always {@code both} for {@code majorities-ring}
      * @param block treatment of the messages; by default {@code drop}
-     * @param groups for the shape {@code groups} only: nodes that stay connected. A node may be in several groups. Servers in none form
-     *     one more, and clients in none keep all their links
+     * @param groups for the shape {@code groups} only: nodes that stay connected. A node may be in several groups. Servers that are not in
+     *     any group form an additional group, and clients that are not in any group keep all their links
      */
     @API(status = STABLE, since = "0.1.0")
     record Partition(Shape shape, Target target, Direction direction, Block block, List<List<String>> groups)
             implements NetworkFault, FaultAction {
 
-        /** The links that a partition cuts. */
+        /** The topology of a partition. */
         @API(status = STABLE, since = "0.1.0")
         public enum Shape {
-            /** Each target is cut off from all other nodes; by default one server. */
+            /** Each target is isolated from all other nodes; by default one server. */
             ISOLATE,
-            /** The servers are split into two halves, one of which has one more if their number is odd. */
+            /** The servers are split into two halves. If their number is odd, one half has an extra server. */
             HALVES,
-            /** A minority is cut off from the smallest majority, which has k + 1 of 2k servers, or k of 2k - 1. */
+            /** A minority is partitioned from the smallest majority, which has k + 1 of 2k servers, or k of 2k - 1. */
             MAJORITY,
-            /** Fewer than a third are cut off, (n - 1) / 3 of n servers, as many as Byzantine quorums tolerate. */
+            /** Fewer than a third of the servers are partitioned from the rest: (n - 1) / 3 of n, as many as Byzantine quorums tolerate. */
             MINORITY_THIRD,
-            /** Two halves are cut off from each other, but one server is connected to both. */
+            /** Two halves are partitioned from each other, but one server is connected to both. */
             BRIDGE,
-            /** Each server is connected to a majority, and no two of them to the same one. */
+            /** Each server is connected to a majority, and no two servers are connected to the same majority. */
             MAJORITIES_RING,
             /** The given groups. */
             GROUPS,
-            /** A zone is cut off from the others, with its clients: they reach only the servers of the zone, and no other client does. */
+            /**
+             * A zone and its clients are partitioned from the other zones. These clients reach only the zone's servers, which no other
+             * client can reach.
+             */
             ZONE
         }
 

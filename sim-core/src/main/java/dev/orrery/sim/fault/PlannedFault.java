@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * A fault with its timing and duration.
  *
  * @param fault the fault
- * @param timing time of its beginning
- * @param length duration ({@code for} in the scenario language), drawn each time; null until the heal or the end of the run. Only a
- *     fault that {@link Fault#lasts} has one
+ * @param timing when the fault starts
+ * @param length the duration ({@code for} in a scenario), sampled for each occurrence; null to last until the heal or the end of the run.
+ *     Only a fault that {@link Fault#lasts} can have a duration
  */
 @API(status = STABLE, since = "0.1.0")
 public record PlannedFault(

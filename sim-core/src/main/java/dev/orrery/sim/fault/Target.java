@@ -10,29 +10,29 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The target of a fault: a selection of nodes, and the number of them to hit. It is resolved when the fault begins; the nodes are then
- * drawn from the selection.
+ * The target of a fault: a selection of nodes, and how many of them to affect. When the fault starts, the nodes are chosen at random from
+ * the selection.
  *
- * <p>At most one of {@code nodes}, {@code zone}, {@code role} and {@code reporter} is set; with none of them, all servers are selected.
- * A client is selected by its name, or by a role that no server has, such as {@code holder}.
+ * <p>At most one of {@code nodes}, {@code zone}, {@code role} and {@code reporter} is set. If none is set, all servers are selected. A
+ * client is selected by its name, or by a role that no server has, such as {@code holder}.
  *
  * @param nodes names of nodes, such as {@code [n1, c2]}; may be empty
  * @param zone selects the servers of this zone, or null
  * @param role selects the servers that report this role, such as {@code leader}, or else the clients that do; or null
  * @param reporter selects the node whose report triggered the fault; only for a fault with {@code when}
- * @param mode number of selected nodes to hit
+ * @param mode number of selected nodes to affect
  * @param value number of nodes for {@code fixed}, or percentage for {@code fixed-percent}; 0 for other modes
  */
 @API(status = STABLE, since = "0.1.0")
 public record Target(
         List<String> nodes, @Nullable String zone, @Nullable String role, boolean reporter, Mode mode, int value) {
 
-    /** The number of selected nodes that a fault hits. */
+    /** The number of selected nodes that a fault affects. */
     @API(status = STABLE, since = "0.1.0")
     public enum Mode {
-        /** One of them, drawn at random. The default for a role, or without a selection. */
+        /** One node, chosen at random. The default for a role, or without a selection. */
         ONE,
-        /** All of them. The default for nodes and zones. */
+        /** All selected nodes. The default for nodes and zones. */
         ALL,
         /** The number given by {@code value}, or all if there are fewer. */
         FIXED,
@@ -61,27 +61,27 @@ public record Target(
         }
     }
 
-    /** Returns whether nodes, a zone, a role or the reporter are selected, and not all servers. */
+    /** Returns whether nodes, a zone, a role or the reporter are selected, as opposed to all servers. */
     public boolean selects() {
         return !nodes.isEmpty() || zone != null || role != null || reporter;
     }
 
-    /** Returns a target of one random server. */
+    /** Returns a target that selects one random server. */
     public static Target one() {
         return servers(Mode.ONE);
     }
 
-    /** Returns a target of all servers. */
+    /** Returns a target that selects all servers. */
     public static Target all() {
         return servers(Mode.ALL);
     }
 
-    /** Returns a target of servers, with a mode that needs no value. */
+    /** Returns a target that selects servers, with a mode that needs no value. */
     public static Target servers(Mode mode) {
         return new Target(List.of(), null, null, false, mode, 0);
     }
 
-    /** Returns a target of all nodes with these names. */
+    /** Returns a target that selects all nodes with these names. */
     public static Target nodes(List<String> names) {
         return new Target(names, null, null, false, Mode.ALL, 0);
     }
@@ -91,27 +91,27 @@ public record Target(
         return nodes(nodes.stream().map(NodeId::name).toList());
     }
 
-    /** Returns a target of all nodes with these names. */
+    /** Returns a target that selects all nodes with these names. */
     public static Target nodes(String... names) {
         return nodes(List.of(names));
     }
 
-    /** Returns a target of all servers in a zone. */
+    /** Returns a target that selects all servers in a zone. */
     public static Target zone(String zone) {
         return new Target(List.of(), zone, null, false, Mode.ALL, 0);
     }
 
-    /** Returns a target of one random server with a role. */
+    /** Returns a target that selects one random server with a role. */
     public static Target role(String role) {
         return new Target(List.of(), null, role, false, Mode.ONE, 0);
     }
 
-    /** Returns a target of the node whose report triggers the fault. */
+    /** Returns a target that selects the node whose report triggers the fault. */
     public static Target ofReport() {
         return new Target(List.of(), null, null, true, Mode.ALL, 0);
     }
 
-    /** Returns a short description, such as {@code one of role leader}. It is part of the keys of random choices. */
+    /** Returns a short description, such as {@code one of role leader}. It is part of the keys from which random choices are derived. */
     @Override
     public String toString() {
         String selected = !nodes.isEmpty()

@@ -10,12 +10,12 @@ import static org.apiguardian.api.API.Status.STABLE;
 import dev.orrery.sim.time.DurationRange;
 import org.apiguardian.api.API;
 
-/** The time at which a fault begins. */
+/** The time at which a fault starts. */
 @API(status = STABLE, since = "0.1.0")
 public sealed interface Timing {
 
     /**
-     * Once, at a time.
+     * A single occurrence at a fixed time.
      *
      * @param time virtual time in nanoseconds, at least 0
      */
@@ -28,10 +28,10 @@ public sealed interface Timing {
     }
 
     /**
-     * Repeatedly, until the heal or the end of the run.
+     * A periodic occurrence, until the heal or the end of the run.
      *
-     * @param period time from one beginning to the next, drawn each time from the range; more than 0
-     * @param first virtual time of the first beginning, in nanoseconds, at least 0; by default after one period
+     * @param period the time between consecutive starts, sampled from the range each time; greater than 0
+     * @param first virtual time of the first occurrence, in nanoseconds, at least 0; by default after one period
      * @param times maximum number of occurrences, at least 1; by default unlimited
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
@@ -46,16 +46,16 @@ public sealed interface Timing {
             between(1, WITHOUT_END, "the repeat count", times);
         }
 
-        /** Creates an unlimited repetition that begins after one period, the longest of its range. */
+        /** Creates a timing that repeats without limit. The first occurrence is after the longest period in the range. */
         public Every(DurationRange period) {
             this(period, period.max(), WITHOUT_END);
         }
     }
 
     /**
-     * At a report of the system.
+     * An occurrence that is triggered by a report from the system.
      *
-     * @param trigger report that begins the fault
+     * @param trigger report that starts the fault
      */
     @API(status = STABLE, since = "0.1.0")
     record When(Trigger trigger) implements Timing {

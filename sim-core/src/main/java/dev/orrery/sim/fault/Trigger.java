@@ -10,17 +10,16 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A report of the system that begins a fault.
+ * A trigger that starts a fault when the system reports an event, a role or a state value.
  *
- * <p>The fault begins at least 1 ns after the report, when the handler that reported has finished. So an executed plan with absolute
- * times gives the same run.
+ * <p>The fault starts at least 1 ns after the report, when the reporting handler has finished. This ensures that an executed plan with
+ * absolute times reproduces the run.
  *
  * @param source kind of report
- * @param name name of a note such as {@code leader-elected}, of a new role such as {@code leader}, or of a changed state such as
+ * @param name name of an event such as {@code leader-elected}, of a new role such as {@code leader}, or of a changed state such as
  *     {@code term}
- * @param condition condition on the number of the report, or null: for a note the number in its field, for a state its value; a role
- *     has no number
- * @param after delay after the report, drawn each time; by default 0s
+ * @param condition a condition on the reported number, or null; it applies to an event's field or a state's value, and a role has no number
+ * @param after delay after the report, sampled each time; by default 0s
  * @param times maximum number of occurrences, at least 1; by default 1
  */
 @API(status = STABLE, since = "0.1.0")
@@ -29,7 +28,7 @@ public record Trigger(Source source, String name, @Nullable Condition condition,
     /** The kinds of reports. */
     @API(status = STABLE, since = "0.1.0")
     public enum Source {
-        /** A note. */
+        /** A node has reported an event. */
         EVENT,
         /** A node has a new role. */
         ROLE,
@@ -49,7 +48,7 @@ public record Trigger(Source source, String name, @Nullable Condition condition,
         between(1, Long.MAX_VALUE, "the occurrence count", times);
     }
 
-    /** Returns a trigger that fires once, at the first note with a name. */
+    /** Returns a trigger that fires once, at the first event with the given name. */
     public static Trigger event(String name) {
         return new Trigger(Source.EVENT, name, null, DurationRange.exactly(0), 1);
     }
@@ -72,7 +71,7 @@ public record Trigger(Source source, String name, @Nullable Condition condition,
     /**
      * A comparison of a reported number.
      *
-     * @param field the note's field, such as {@code term}; empty for a state
+     * @param field the event's field, such as {@code term}; empty for a state
      * @param comparison operator
      * @param value number on the right of the operator
      */
@@ -96,7 +95,7 @@ public record Trigger(Source source, String name, @Nullable Condition condition,
         }
     }
 
-    /** The comparisons of two numbers. */
+    /** The operators that compare two numbers. */
     @API(status = STABLE, since = "0.1.0")
     public enum Comparison {
         /** Equal. */
@@ -118,7 +117,7 @@ public record Trigger(Source source, String name, @Nullable Condition condition,
             this.sign = sign;
         }
 
-        /** Returns the operator in scenarios, such as {@code >=}. */
+        /** Returns the operator as written in scenarios, such as {@code >=}. */
         public String sign() {
             return sign;
         }

@@ -7,18 +7,18 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fate of one message, given instead of drawn. It replaces the loss, latency and duplication of the network itself.
- * Faults, random ones and cuts, still apply to the message.
+ * An explicit delivery outcome for one message. It overrides the network's random loss, latency and duplication. Faults, including random
+ * link faults and partitions, still apply to the message.
  *
- * <p>The third {@code AppendEntries} that n1 sends to n2 takes 8 ms: {@code new Delivery("n1", "n2", "AppendEntries", 3,
+ * <p>For example, this makes the third {@code AppendEntries} from n1 to n2 take 8 ms: {@code new Delivery("n1", "n2", "AppendEntries", 3,
  * 8_000_000L, null)}.
  *
  * @param from the sender's name
  * @param to the receiver's name
  * @param kind the simple name of the message's class
- * @param number ordinal of the message among those of its kind on its link, from 1
+ * @param number ordinal of the message among messages of the same type on its link, from 1
  * @param after nanoseconds after which it arrives; null if it is lost
- * @param again nanoseconds after which it arrives once more; null if it does not
+ * @param again nanoseconds after which a duplicate arrives; null if there is no duplicate
  */
 @API(status = STABLE, since = "0.1.0")
 public record Delivery(

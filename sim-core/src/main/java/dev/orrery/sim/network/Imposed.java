@@ -4,7 +4,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import org.apiguardian.api.API;
 
-/** An active condition: it holds on some links until it is lifted. */
+/** A handle for an active link condition, which applies to a set of links until it is lifted. */
 @API(status = STABLE, since = "0.1.0")
 public final class Imposed {
     final LinkCondition condition;
@@ -21,12 +21,12 @@ public final class Imposed {
         this.label = label;
     }
 
-    /** Returns the number of messages that were sent over its links while it held. */
+    /** Returns the number of messages that were sent over the affected links while the condition was active. */
     public long messages() {
         return messages;
     }
 
-    /** Returns whether it has dropped, delayed, duplicated or corrupted a message. */
+    /** Returns whether the condition has dropped, delayed, duplicated or corrupted a message. */
     public boolean hasHit() {
         return hasHit;
     }

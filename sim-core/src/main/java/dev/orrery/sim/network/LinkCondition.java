@@ -9,12 +9,12 @@ import dev.orrery.sim.time.DurationRange;
 import dev.orrery.sim.time.Durations;
 import org.apiguardian.api.API;
 
-/** A temporary fault of a link. Conditions of one link combine, and each ends independently of the others. */
+/** A temporary fault of a link. Conditions on the same link combine, and each ends independently of the others. */
 @API(status = STABLE, since = "0.1.0")
 public sealed interface LinkCondition {
 
     /**
-     * A cut. Of several cuts on one link the strictest applies, in the order of {@link Block}.
+     * A blocked link. If several cuts apply to one link, the strictest wins, in the order of {@link Block}.
      *
      * @param block treatment of the messages
      */
@@ -28,7 +28,7 @@ public sealed interface LinkCondition {
         String kind();
 
         /**
-         * Returns a sentence for people.
+         * Returns a human-readable description.
          *
          * @param where the links, such as {@code at n1} or {@code to n1 and n2}
          */
@@ -36,11 +36,11 @@ public sealed interface LinkCondition {
     }
 
     /**
-     * Random loss. Overlapping losses combine as independent ones.
+     * Random message loss. Overlapping loss conditions apply independently.
      *
      * @param chance probability that a message is lost
-     * @param correlation probability that a message shares the fate of the one before it, of its kind on its link, at most 99 %; losses
-     *     then come in bursts
+     * @param correlation probability that a message has the same outcome as the previous message of its type on its link, at most 99%; this
+     *     causes bursts of loss
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record Lossy(Probability chance, Probability correlation) implements Impairment, Chancy {
@@ -61,7 +61,7 @@ public sealed interface LinkCondition {
     }
 
     /**
-     * Random duplication. The copy has a latency of its own.
+     * Random duplication. The duplicate has its own latency.
      *
      * @param chance probability that a message is duplicated
      * @param correlation as for {@link Lossy}
@@ -85,7 +85,7 @@ public sealed interface LinkCondition {
     }
 
     /**
-     * Random reordering: single messages are delayed, so that later ones overtake them.
+     * Random reordering: individual messages are delayed, so that later messages overtake them.
      *
      * @param chance probability that a message is delayed
      * @param correlation as for {@link Lossy}
@@ -116,9 +116,10 @@ public sealed interface LinkCondition {
     /**
      * Random corruption.
      *
-     * @param chance probability that a message is damaged
+     * @param chance probability that a message is corrupted
      * @param correlation as for {@link Lossy}
-     * @param detected whether the receiver detects the damage and discards the message; else it gets it with a bit flipped
+     * @param detected whether the receiver detects the corruption and discards the message; otherwise it receives the message with a bit
+     *     flipped
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record Corrupting(Probability chance, Probability correlation, boolean detected) implements Impairment, Chancy {
@@ -142,7 +143,8 @@ public sealed interface LinkCondition {
      * Additional latency. Overlapping delays add up.
      *
      * @param by delay added to each message, in nanoseconds
-     * @param jitter upper bound of a further, uniformly distributed delay, in nanoseconds, by which messages overtake each other; at least 0
+     * @param jitter upper bound of an additional, uniformly distributed delay, in nanoseconds, by which messages overtake each other; at
+     *     least 0
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record Late(Distribution by, long jitter) implements Impairment {
@@ -164,8 +166,8 @@ public sealed interface LinkCondition {
     }
 
     /**
-     * Limited bandwidth: messages are sent one after the other, each for a time that depends on its size, and wait in a queue. Of several
-     * limits the lowest rate applies.
+     * Limited bandwidth: messages are sent one after the other, each for a time that depends on its size, and wait in a queue. If there are
+     * several limits, the lowest rate applies.
      *
      * @param rate bytes per second, at least 1
      * @param queue capacity of the queue in bytes, at least 0; the message being sent does not count
@@ -202,7 +204,7 @@ public sealed interface LinkCondition {
         /** Returns the probability that a message is affected. */
         Probability chance();
 
-        /** Returns the probability that a message shares the draw of the one before it. */
+        /** Returns the probability that a message reuses the random value of the previous message. */
         Probability correlation();
     }
 

@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param latency latency of one message, in nanoseconds
  * @param loss probability that a message is lost
- * @param duplicate probability that a message arrives twice, the second time with a latency of its own
+ * @param duplicate probability that a message arrives twice, the second time with its own latency
  * @param distances latencies between zones, instead of {@code latency}; the first that matches a link applies
- * @param deliveries fates of single messages, instead of random ones; of two for the same message, the later one applies
+ * @param deliveries explicit outcomes for individual messages, instead of random outcomes; if two apply to the same message, the later
+ *     entry wins
  */
 @API(status = STABLE, since = "0.1.0")
 public record NetworkConfig(
@@ -31,8 +32,8 @@ public record NetworkConfig(
     /**
      * The latency between the nodes of two zones, in both directions.
      *
-     * @param zone one of them
-     * @param other the other one, or the same for links inside a zone
+     * @param zone the first zone
+     * @param other the second zone, or the same zone for links within a zone
      * @param latency latency of one message, in nanoseconds
      */
     @API(status = STABLE, since = "0.1.0")
@@ -48,7 +49,7 @@ public record NetworkConfig(
         deliveries = List.copyOf(deliveries);
     }
 
-    /** Creates a configuration in which the fate of each message is drawn. */
+    /** Creates a configuration in which each message's delivery outcome is random. */
     public NetworkConfig(Distribution latency, Probability loss, Probability duplicate, List<Distance> distances) {
         this(latency, loss, duplicate, distances, List.of());
     }

@@ -1,17 +1,17 @@
 /**
- * The network: it decides whether, when and how often each message arrives, and whether it is damaged.
+ * The simulated network, which decides whether, when and how often each message arrives, and whether it is corrupted.
  *
- * <p>Each random choice has a key, made of the link, the kind of the message, its ordinal among its kind on that link, and the
- * sort of choice. So adding or removing a message does not change the fate of messages on other links or of other kinds, and
- * adding or removing a {@link dev.orrery.sim.network.LinkCondition} changes no choices but its own. Overlapping conditions of a
- * link are combined once, when a message first uses the link after a change. A link without conditions costs nothing.
+ * <p>Each random choice has a key that consists of the link, the message type, the message's ordinal among that type on that link, and the
+ * kind of choice. Adding or removing a message therefore does not affect messages on other links or of other types. Adding or removing a
+ * {@link dev.orrery.sim.network.LinkCondition} changes only its own choices. Overlapping conditions on a link are combined once, when a
+ * message first uses the link after a change. A link without conditions has no overhead.
  *
- * <p>The same keys allow a choice to be given instead of drawn: a {@link dev.orrery.sim.network.Delivery} names a message by its
- * link, kind and ordinal, and states its fate. {@link dev.orrery.sim.network.Network#reseed} changes all choices from some
- * moment on and leaves earlier ones as they were. A {@link dev.orrery.sim.network.DropReason} says why a message was lost.
+ * <p>The same keys let you specify an outcome explicitly. A {@link dev.orrery.sim.network.Delivery} identifies a message by its link, type
+ * and ordinal, and states what happens to it. {@link dev.orrery.sim.network.Network#reseed} changes all later choices and leaves earlier
+ * choices unchanged. A {@link dev.orrery.sim.network.DropReason} explains why a message was lost.
  *
- * <p>The conditions follow netem and the simulators of FoundationDB and TigerBeetle; the ways in which a link can be cut,
- * Elasticsearch's {@code DisruptableMockTransport}.
+ * <p>The conditions follow netem and the FoundationDB and TigerBeetle simulators. The ways to block a link follow Elasticsearch's
+ * {@code DisruptableMockTransport}.
  */
 @NullMarked
 package dev.orrery.sim.network;

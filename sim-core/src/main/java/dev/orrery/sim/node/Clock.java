@@ -4,11 +4,11 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import org.apiguardian.api.API;
 
-/** The clocks of a node. They may drift and jump. No process can read true virtual time. */
+/** The clocks of a node. They may drift and jump. A process cannot read the true virtual time. */
 @API(status = STABLE, since = "0.1.0")
 public interface Clock {
     /**
-     * Returns the monotonic clock: the time since the beginning of the simulation, as measured by this node. It drifts, but never jumps.
+     * Returns the monotonic clock: the time since the start of the simulation, as measured by this node. It drifts, but never jumps.
      *
      * @return nanoseconds
      */
@@ -17,7 +17,7 @@ public interface Clock {
     /**
      * Returns the wall clock: it has an offset, drifts, and may jump forward and back.
      *
-     * @return nanoseconds since the beginning of the simulation; may be negative
+     * @return nanoseconds since the start of the simulation; may be negative
      */
     long wall();
 }

@@ -10,15 +10,17 @@ import java.util.function.Consumer;
 import org.apiguardian.api.API;
 
 /**
- * The environment of a process: all that it can see and do. A host belongs to one incarnation of one node. After a crash, calls on the
- * old host have no effect.
+ * A process's interface to its environment, including the network, timers, clocks, the disk and random numbers. A process interacts with
+ * the world only through its host.
+ *
+ * <p>A host belongs to one incarnation of one node. After a crash, calls on the old host have no effect.
  */
 @API(status = STABLE, since = "0.1.0")
 public interface Host {
     /** Returns the node on which this process runs. */
     NodeId self();
 
-    /** Returns the zone of the node, such as a rack or a data centre, whose nodes may fail together; empty if it is in none. */
+    /** Returns the zone of the node, such as a rack or a data centre, whose nodes may fail together; empty if the node is not in a zone. */
     default String zone() {
         return "";
     }
@@ -32,12 +34,12 @@ public interface Host {
     void send(NodeId to, Message message);
 
     /**
-     * Sends a request and waits for the answer, without blocking.
+     * Sends a request without blocking, and passes the response or the failure to a callback.
      *
      * @param to receiver of the request
      * @param request immutable; see {@link Message}
-     * @param timeoutNanos timeout in nanoseconds by the node's own clock, more than 0
-     * @param response called once with the result, unless this incarnation ends before
+     * @param timeoutNanos timeout in nanoseconds on the node's own clock, greater than 0
+     * @param response called once with the result, unless this incarnation ends first
      */
     void request(NodeId to, Message request, long timeoutNanos, Response response);
 
@@ -47,7 +49,7 @@ public interface Host {
     }
 
     /**
-     * Creates a timer, not yet set. A process creates its timers once and sets them repeatedly.
+     * Creates a timer that is not yet set. A process creates its timers once and sets them repeatedly.
      *
      * @param name name in the trace, such as {@code election}
      * @param action action to run when it fires
@@ -55,7 +57,7 @@ public interface Host {
     Timer timer(String name, Runnable action);
 
     /**
-     * Runs an action once, after a delay by the node's own clock.
+     * Runs an action once, after a delay measured on the node's own clock.
      *
      * @param name name in the trace
      * @param delayNanos delay in nanoseconds, at least 0
@@ -77,22 +79,23 @@ public interface Host {
     Disk disk();
 
     /**
-     * Reports that the present handler reads or writes much of this node's state at once, such as for a snapshot. On a server with a CPU
-     * that takes time. The default ignores it.
+     * Reports that the current handler reads or writes a large amount of this node's state, for example for a snapshot. On a server with a
+     * CPU model, this takes CPU time. The default implementation does nothing.
      *
      * @param bytes number of bytes, at least 0
      */
     default void processed(long bytes) {}
 
     /**
-     * Blocks this process until a disk operation has completed, as a program that waits for its {@code fsync} is blocked: {@code
-     * host.block(log::sync)}.
+     * Blocks this process until a disk operation completes, like a program that waits for {@code fsync}. For example, call
+     * {@code host.block(log::sync)}.
      *
-     * <p>The present handler still runs to its end, since no handler can wait. But what it sends and reports from now on leaves this node only
-     * when the operation has completed, and messages, timers and answers for this process wait until then. If the operation fails, the process
-     * exits, and boots again after a second.
+     * <p>The current handler still runs to completion, because handlers cannot wait. However, anything that it sends or reports from now on
+     * leaves this node only after the operation completes. Messages, timers and responses for this process also wait until then. If the
+     * operation fails, the process exits and restarts after one second.
      *
-     * <p>The default calls the operation and does not wait, which is right for a host whose disk completes operations at once.
+     * <p>The default implementation starts the operation and does not wait, which is correct for a host whose disk completes operations
+     * immediately.
      *
      * @param operation starts the operation, with the callback for its result
      */
@@ -101,18 +104,19 @@ public interface Host {
     }
 
     /**
-     * Ends this process, as {@code System.exit} does. What the present handler does afterwards has no effect. The machine goes on: its disk keeps
-     * all writes, synced or not. A supervisor boots a new process after a delay, unless a fault takes the node down meanwhile.
+     * Terminates this process, like {@code System.exit}. Anything that the current handler does afterwards has no effect. The machine keeps
+     * running, so its disk keeps all writes, whether synced or not. A supervisor starts a new process after a delay, unless a fault takes
+     * the node down in the meantime.
      *
      * @param restartNanos virtual time until the next boot in nanoseconds, at least 0
-     * @throws UnsupportedOperationException if this host cannot boot a process again, which is the default
+     * @throws UnsupportedOperationException if this host cannot restart a process, which is the default
      */
     default void exit(long restartNanos) {
         throw new UnsupportedOperationException("this host cannot restart a process");
     }
 
     /**
-     * Ends this process, as {@link #exit(long)} does, and gives a reason, with which reports of the run explain outages.
+     * Terminates this process as {@link #exit(long)} does, with a reason that reports use to explain outages.
      *
      * @param reason a clause such as {@code with status 1}
      */
@@ -120,7 +124,7 @@ public interface Host {
         exit(restartNanos);
     }
 
-    /** Ends this process, as {@link #exit(long)} does. */
+    /** Terminates this process, as {@link #exit(long)} does. */
     default void exit(Duration restart) {
         exit(restart.toNanos());
     }
@@ -132,30 +136,30 @@ public interface Host {
     Metrics metrics();
 
     /**
-     * Reports the present role of this node, with the term of the algorithm's paper in lower case: {@code leader}, {@code follower},
-     * {@code candidate}, {@code holder}. Faults can target a role, and reports draw it over time.
+     * Reports this node's current role. Use the term from the algorithm's paper in lower case, such as {@code leader}, {@code follower},
+     * {@code candidate} or {@code holder}. Faults can target a role, and reports chart roles over time.
      */
     void role(String role);
 
     /**
-     * Reports a number of this node's state, such as {@code term} or {@code commit}. Reporting an unchanged value costs little and is not
-     * recorded.
+     * Reports a numeric value from this node's state, such as {@code term} or {@code commit}. Reporting an unchanged value is cheap and is
+     * not recorded.
      */
     void state(String name, long value);
 
     /**
-     * Reports that the code has reached a rare situation, as the text describes it: {@code host.sometimes("a read waits during a change of
-     * members")}. Sweeps and tests tell which of these calls none of their runs has made, so that code without a test
-     * is noticed. The run does not depend on it, and its trace does not show it.
+     * Marks a coverage point: a rare state that your tests should reach. For example, call
+     * {@code host.sometimes("a read waits during a change of members")}. Sweeps and tests list the coverage points that no run reached, so
+     * you can find untested code. This call does not affect the run and does not appear in the trace.
      *
-     * @param situation a constant, so that it can be found in the class file even if it is never reached
+     * @param situation a constant description, so that it can be found in the class file even if it is never reached
      */
     default void sometimes(String situation) {}
 
     /**
      * Reports that the request which this process is handling starts to wait for a lock. When the lock is granted, pass the code that
-     * continues the request to the result, which runs it immediately. Latency reports then count the time in between as waiting for a lock,
-     * and not as the network and disk time of the lock's holder. The run does not depend on this call.
+     * continues the request to the returned consumer, which runs it immediately. Latency reports then count the time in between as waiting
+     * for a lock, and not as the network and disk time of the lock's holder. The run does not depend on this call.
      */
     default Consumer<Runnable> startLockWait() {
         return Runnable::run;
@@ -163,8 +167,8 @@ public interface Host {
 
     /**
      * Reports that this process starts to execute a request that it may have to restart, such as a transaction. Pass the code of each
-     * restart to the result, which runs it immediately. Latency reports then count the time since this call as retries. The run does not
-     * depend on this call.
+     * restart to the returned consumer, which runs it immediately. Latency reports then count the time since this call as retries. The run
+     * does not depend on this call.
      */
     default Consumer<Runnable> startAttempts() {
         return Runnable::run;
@@ -176,7 +180,7 @@ public interface Host {
     /** Reports an event with a number, such as {@code leader-elected} with {@code term} 3. */
     void note(String event, String field, long value);
 
-    /** Reports a line that this process prints: a note whose text the digest covers, too. */
+    /** Reports a line of output from this process. It is recorded as an event, and the digest covers its text. */
     default void print(String line) {
         note("prints \"" + line + "\"");
     }

@@ -9,7 +9,10 @@ import java.time.ZoneOffset;
 import java.util.function.LongSupplier;
 import org.apiguardian.api.API;
 
-/** The clock of a node as a {@link Clock}, for libraries that take one. The simulation begins on 1 January 2026, 0:00 UTC. */
+/**
+ * An adapter that exposes a node's clock as a {@link Clock}, for libraries that accept one. The simulation starts at 00:00 UTC on 1 January
+ * 2026.
+ */
 @API(status = STABLE, since = "0.2.0")
 public final class JavaClock extends Clock {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
@@ -22,12 +25,12 @@ public final class JavaClock extends Clock {
         this.zone = zone;
     }
 
-    /** Returns the time of day, which may jump, as {@link Clock#systemUTC} may. */
+    /** Returns the node's wall clock, which may jump, like {@link Clock#systemUTC}. */
     public static Clock wall(Host host) {
         return new JavaClock(() -> host.clock().wall(), ZoneOffset.UTC);
     }
 
-    /** Returns a clock that drifts, but never jumps. */
+    /** Returns the node's monotonic clock, which drifts but never jumps. */
     public static Clock monotonic(Host host) {
         return new JavaClock(() -> host.clock().monotonic(), ZoneOffset.UTC);
     }

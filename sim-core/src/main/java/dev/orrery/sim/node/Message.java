@@ -8,7 +8,7 @@ import org.apiguardian.api.API;
  * A message from one process to another.
  *
  * <p>It must be an immutable record of primitives, strings, enums, byte arrays that are never modified, {@link NodeId}s, other such
- * records, and lists of these. So the trace can print it, the network can corrupt it, and a paranoid run can detect later changes.
+ * records, and lists of these. This lets the trace print the message, the network corrupt it, and a paranoid run detect later mutation.
  */
 @API(status = STABLE, since = "0.1.0")
 public interface Message {

@@ -5,10 +5,9 @@ import static org.apiguardian.api.API.Status.STABLE;
 import org.apiguardian.api.API;
 
 /**
- * The identity of a node in a simulation, for all its incarnations.
+ * The identity of a node in a simulation, which is the same for all its incarnations.
  *
- * <p>Servers have the lowest indices, followed by clients. A node added during the run gets the next free index. An index is never
- * reused.
+ * <p>Servers have the lowest indices, followed by clients. A node added during the run gets the next free index. An index is never reused.
  *
  * @param index index from 0, without gaps, so that it can be used for arrays
  * @param name name in scenarios, traces and reports, such as {@code n1}; unique in its simulation

@@ -6,11 +6,11 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A deterministic state machine that runs on a node. Each boot creates a new one.
+ * A deterministic state machine that runs on a node. Each boot creates a new process.
  *
  * <p>A crash loses the fields of a process and keeps the data that was synced to disk. Handlers run one at a time and never block. The
- * effects of a handler may depend only on the process's fields, the handler's arguments and the results of the {@link Host}: the same
- * sequence of calls must have the same effects.
+ * effects of a handler may depend only on the process's fields, the handler's arguments and the values that the {@link Host} returns. The
+ * same sequence of calls must have the same effects.
  */
 // The usual term. Simulated code never uses java.lang.Process, so the two are not confused.
 @SuppressWarnings("JavaLangClash")
@@ -28,35 +28,36 @@ public interface Process {
     void receive(NodeId from, Message message);
 
     /**
-     * Handles a request, whose sender waits for an answer. The default treats it as an ordinary message.
+     * Handles a request, whose sender waits for a response. The default implementation treats it as an ordinary message.
      *
      * @param from sender
      * @param request the request
-     * @param reply sends the answer, now or later, from any handler of this incarnation; only the first answer counts
+     * @param reply sends the response, now or later, from any handler of this incarnation; only the first response is used
      */
     default void receive(NodeId from, Message request, Reply reply) {
         receive(from, request);
     }
 
     /**
-     * Called when a link refused a message at once (a partition with {@code block: reject}). A message that is dropped is never reported.
+     * Called when a link rejects a message immediately, in a partition with {@code block: reject}. Dropped messages are never reported.
      *
-     * @param to receiver that it did not reach
-     * @param message the refused message
+     * @param to the intended receiver
+     * @param message the rejected message
      */
     default void refused(NodeId to, Message message) {}
 
     /**
-     * Called when this process is killed, but its machine goes on. What it sends here is what the operating system sends for it, such as the ends of
-     * its connections.
+     * Called when this process is killed but its machine keeps running. Use it to send what the operating system would send on the
+     * process's behalf, such as messages that close its connections.
      */
     default void closeSockets() {}
 
     /**
-     * Called after this process has ended, if its machine goes on. If it returns true, it receives messages as the operating system would, such as
-     * to refuse connections, until the node boots again or the machine fails. By default it returns false, and they are lost.
+     * Called after this process has ended, if its machine keeps running. Return true to keep receiving messages on behalf of the operating
+     * system, for example to refuse connections, until the node restarts or the machine fails. The default implementation returns false, so
+     * these messages are lost.
      *
-     * @param system sends messages and sets timers for the operating system; the host of this process no longer does anything
+     * @param system sends messages and sets timers for the operating system; this process's own host no longer has any effect
      */
     default boolean remain(Host system) {
         return false;
@@ -66,38 +67,38 @@ public interface Process {
     default void stop() {}
 
     /**
-     * Begins a clean shutdown that takes time, and returns true. The process then goes on until it calls {@link Host#exit}. By default it returns
-     * false, and the process ends at once, after {@link #stop}.
+     * Starts a graceful shutdown that takes time. If this method returns true, the process keeps running until it calls {@link Host#exit}.
+     * The default implementation returns false, so the process ends immediately after {@link #stop}.
      */
     default boolean beginStop() {
         return false;
     }
 
     /**
-     * Called when this process is over, however it ended: by a crash, a stop, an {@link Host#exit}, or the end of the run. It can no longer do
-     * anything in the simulation. This is the place to release what it holds outside, such as threads and files.
+     * Called when this process has ended for any reason: a crash, a stop, {@link Host#exit}, or the end of the run. The process can no
+     * longer affect the simulation. Release external resources, such as threads and files, here.
      */
     default void dispose() {}
 
     /**
-     * Shows the present state to people, with the terms of the algorithm's paper. Called after each event in runs that record state, so it
-     * must be fast and must not change anything.
+     * Describes the current state for human readers, using the terms from the algorithm's paper. Runs that record state call this method
+     * after each event, so it must be fast and free of side effects.
      */
     default void describe(StatePanel panel) {}
 
     /**
-     * Handles an operator's command, such as {@code transfer-leadership}.
+     * Handles an operator command, such as {@code transfer-leadership}.
      *
      * @param command the command's name as in the scenario language
      * @param subject node that the command is about, possibly this one
-     * @return whether this process knows the command and acts on it
+     * @return whether this process recognises the command and acts on it
      */
     default boolean operate(String command, NodeId subject) {
         return false;
     }
 
     /**
-     * Returns the reason why this process refused the latest command of this kind about a node, as a clause such as
+     * Returns the reason why this process rejected the latest command of this kind about a node, as a clause such as
      * {@code it is the last server}; null if it did not.
      */
     default @Nullable String refusal(String command, NodeId subject) {

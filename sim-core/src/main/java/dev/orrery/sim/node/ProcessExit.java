@@ -5,7 +5,7 @@ import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 import org.apiguardian.api.API;
 
 /**
- * The end of a process by its own wish.
+ * A record of a process that exited voluntarily.
  *
  * @param at virtual time in nanoseconds
  * @param reason the reason that it gave, as a clause such as {@code with status 1}

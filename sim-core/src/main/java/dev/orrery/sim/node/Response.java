@@ -7,22 +7,22 @@ import org.apiguardian.api.API;
 /** The callback for the result of a request. Exactly one of its methods is called, once. */
 @API(status = STABLE, since = "0.1.0")
 public interface Response {
-    /** Called when the answer arrives in time. */
+    /** Called when the response arrives in time. */
     void answered(Message answer);
 
     /**
-     * Called when the request has timed out, or was refused by a link.
+     * Called when the request has timed out, or was rejected by a link.
      *
      * @param failure the reason
      */
     void failed(Failure failure);
 
-    /** The reasons for which a request has no answer. */
+    /** The reason why a request got no response. */
     @API(status = STABLE, since = "0.1.0")
     enum Failure {
-        /** No answer arrived before the timeout. The request may still have been handled. */
+        /** No response arrived before the timeout. The request may still have been handled. */
         TIMED_OUT,
-        /** A link refused the request, so it was certainly not handled. */
+        /** A link rejected the request, so it was definitely not handled. */
         REFUSED
     }
 }

@@ -5,8 +5,8 @@ import static org.apiguardian.api.API.Status.STABLE;
 import org.apiguardian.api.API;
 
 /**
- * A message that chooses its kind and its contents in traces, such as one that carries an object of a hosted library. Any other message has
- * the name of its class and the values of its components.
+ * A message that defines its own type name and contents for traces, for example because it wraps an object from a hosted library. Other
+ * messages are shown with their class name and component values.
  */
 @API(status = STABLE, since = "0.2.0")
 public interface SelfDescribingMessage extends Message {
@@ -14,8 +14,8 @@ public interface SelfDescribingMessage extends Message {
     String kind();
 
     /**
-     * Returns the contents for traces: a text, or a value that a message may contain. They must be the same in each run. The default text of
-     * objects is not, since it contains a memory address.
+     * Returns the contents to show in traces: a string, or any value that a message may contain. The contents must be the same in every
+     * run, so avoid the default {@code Object.toString}, which contains a memory address.
      */
     Object contents();
 

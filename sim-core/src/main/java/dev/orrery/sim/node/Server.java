@@ -5,7 +5,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 import org.apiguardian.api.API;
 
 /**
- * A process that answers requests, and needs nothing else to begin with:
+ * A process that responds to requests. You need to implement only one method:
  *
  * <pre>{@code
  * final class Counter implements Server {
@@ -17,7 +17,7 @@ import org.apiguardian.api.API;
  * }
  * }</pre>
  *
- * <p>Unlike {@link Process}, its name is not that of a class in {@code java.lang}, so importing this whole package is enough.
+ * <p>Unlike {@link Process}, this name does not clash with a class in {@code java.lang}, so a wildcard import of this package is enough.
  */
 @API(status = STABLE, since = "0.2.0")
 public interface Server extends Process {
@@ -25,7 +25,7 @@ public interface Server extends Process {
     @Override
     default void start() {}
 
-    /** Handles a message whose sender waits for no answer, such as one from another server. The default ignores it. */
+    /** Handles a message that expects no response, such as a message from another server. The default ignores it. */
     @Override
     default void receive(NodeId from, Message message) {}
 

@@ -5,7 +5,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** The panel on which a process shows its state, value by value; see {@link Process#describe}. */
+/** A panel on which a process shows its state as named values. See {@link Process#describe}. */
 @API(status = STABLE, since = "0.1.0")
 public interface StatePanel {
     /**
@@ -16,6 +16,6 @@ public interface StatePanel {
      */
     void show(String name, @Nullable Object value);
 
-    /** Shows a value that deserves attention now, such as a log whose end is not committed yet. */
+    /** Shows and highlights a value that currently needs attention, such as a log whose end is not committed yet. */
     void highlight(String name, @Nullable Object value);
 }

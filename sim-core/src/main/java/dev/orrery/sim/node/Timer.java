@@ -11,7 +11,7 @@ import org.apiguardian.api.API;
 @API(status = STABLE, since = "0.1.0")
 public interface Timer {
     /**
-     * Sets the timer to fire once after a delay by the node's clock. This replaces an earlier setting.
+     * Sets the timer to fire once after a delay measured on the node's clock. This replaces an earlier setting.
      *
      * @param delayNanos delay in nanoseconds, at least 0; with 0 it fires after the events that are already due
      */

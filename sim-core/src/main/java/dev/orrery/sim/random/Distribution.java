@@ -5,14 +5,14 @@ import static org.apiguardian.api.API.Status.STABLE;
 import org.apiguardian.api.API;
 
 /**
- * A random distribution of durations: a quantile function of one 64-bit draw.
+ * A probability distribution of durations, implemented as a quantile function of one random 64-bit input, called the draw.
  *
- * <p>The draw is unsigned: draw 0 gives the smallest value, draw 2<sup>63</sup> the median, draw 2<sup>64</sup> - 1 the largest. A larger draw
- * never gives a smaller value, so the same draw is fast or slow in all distributions. Samples are computed with integers only; the tables
- * of some distributions are built with {@link StrictMath}. So the same draw gives the same value on every machine.
+ * <p>The draw is unsigned: 0 gives the smallest value, 2<sup>63</sup> the median, and 2<sup>64</sup> - 1 the largest. A larger draw never
+ * gives a smaller value, so the same draw is fast or slow in all distributions. Samples are computed with integer arithmetic only, and
+ * lookup tables are built with {@link StrictMath}. The same draw therefore gives the same value on every machine.
  *
- * <p>Values are from 0 to 2<sup>63</sup> - 1. Distributions are immutable, and equal if they have the same parameters. The unit is the
- * caller's; {@code toString} assumes nanoseconds.
+ * <p>Values range from 0 to 2<sup>63</sup> - 1. Distributions are immutable, and are equal if they have the same parameters. The caller
+ * chooses the unit, but {@code toString} assumes nanoseconds.
  */
 @API(status = STABLE, since = "0.1.0")
 public sealed interface Distribution
@@ -25,17 +25,17 @@ public sealed interface Distribution
                 Distributions.Bimodal,
                 Distributions.Empirical,
                 Percentiles {
-    /** Returns the value for an unsigned 64-bit draw. */
+    /** Returns the value for an unsigned 64-bit random input. */
     long sample(long draw);
 
-    /** Returns a random value. Always uses one draw of the stream. */
+    /** Returns a random value. Always consumes one value from the stream. */
     default long sample(RandomStream stream) {
         return sample(stream.next());
     }
 
     /**
-     * Returns the mean over all draws, rounded, at most 2<sup>63</sup> - 1, for reports. It ignores that the tail of a normal or exponential
-     * distribution ends at 2<sup>63</sup> - 1.
+     * Returns the mean over all inputs, rounded, at most 2<sup>63</sup> - 1, for reports. It ignores that the tail of a normal or
+     * exponential distribution ends at 2<sup>63</sup> - 1.
      */
     long mean();
 
@@ -62,12 +62,12 @@ public sealed interface Distribution
     }
 
     /**
-     * Returns a normal distribution in which negative values are replaced by 0. {@link #mean()} includes this, so it may be above the given
-     * one.
+     * Returns a normal distribution in which negative values are replaced by 0. {@link #mean()} accounts for this, so it may exceed the
+     * given mean.
      *
      * @param mean mean of the normal distribution, at least 0
      * @param stddev standard deviation, at least 0
-     * @throws IllegalArgumentException if one of them is negative
+     * @throws IllegalArgumentException if either argument is negative
      */
     static Distribution normal(long mean, long stddev) {
         return new Distributions.Normal(mean, stddev);
@@ -87,19 +87,19 @@ public sealed interface Distribution
      *
      * @param median median, at least 1
      * @param p99 99th percentile, at least the median
-     * @throws IllegalArgumentException otherwise
+     * @throws IllegalArgumentException if an argument is out of range
      */
     static Distribution lognormal(long median, long p99) {
         return Distributions.Lognormal.of(median, p99);
     }
 
     /**
-     * Returns a Pareto distribution: the share of values above x is (min / x)<sup>alpha</sup>. With an alpha of 1 or less its theoretical mean
-     * is infinite; {@link #mean()} is that of the values for all 2<sup>64</sup> draws.
+     * Returns a Pareto distribution: the fraction of values above x is (min / x)<sup>alpha</sup>. With an alpha of 1 or less its
+     * theoretical mean is infinite; {@link #mean()} returns the mean over all 2<sup>64</sup> inputs.
      *
      * @param min smallest value, at least 1
      * @param alpha exponent of the tail, above 0; the tail is shorter for larger values
-     * @throws IllegalArgumentException otherwise
+     * @throws IllegalArgumentException if an argument is out of range
      */
     static Distribution pareto(long min, double alpha) {
         return Distributions.Pareto.of(min, alpha);
@@ -108,7 +108,7 @@ public sealed interface Distribution
     /**
      * Returns a distribution with two values, for a fast path and a rare slow one.
      *
-     * @param slowShare share of the values that are {@code slow}
+     * @param slowShare fraction of the values that are {@code slow}
      * @throws IllegalArgumentException if {@code fast} is negative or above {@code slow}
      */
     static Distribution bimodal(long fast, long slow, Probability slowShare) {
@@ -118,9 +118,9 @@ public sealed interface Distribution
     /**
      * Returns a distribution of measured values, with linear interpolation.
      *
-     * @param quantiles evenly spaced quantiles in ascending order, from the minimum to the maximum: three of them are the minimum, the median
-     *     and the maximum
-     * @throws IllegalArgumentException if there are none, one is negative, or one is below its forerunner
+     * @param quantiles evenly spaced quantiles in ascending order, from the minimum to the maximum; for example, three quantiles are the
+     *     minimum, the median and the maximum
+     * @throws IllegalArgumentException if there are no quantiles, or a quantile is negative or less than the previous quantile
      */
     static Distribution empirical(long... quantiles) {
         return new Distributions.Empirical(quantiles);

@@ -6,10 +6,11 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * The distribution of a workload's operations over its keys: one 64-bit draw gives one of the keys 0 to count - 1.
+ * The distribution of a workload's operations over its keys. It maps a random 64-bit input to a key from 0 to count - 1.
  *
- * <p>The kinds and the exponent 0.99 are those of YCSB (Cooper et al., <i>Benchmarking Cloud Serving Systems with YCSB</i>, SoCC 2010). As a {@link
- * Distribution}, a key distribution is immutable, gives the same key for the same draw everywhere, and equals any other with the same parameters.
+ * <p>The kinds and the exponent 0.99 come from YCSB (Cooper et al., <i>Benchmarking Cloud Serving Systems with YCSB</i>, SoCC 2010). Like a
+ * {@link Distribution}, a key distribution is immutable, gives the same key for the same input on every machine, and equals any other
+ * distribution with the same parameters.
  */
 @API(status = STABLE, since = "0.1.0")
 public sealed interface KeyDistribution
@@ -29,10 +30,10 @@ public sealed interface KeyDistribution
     @Deprecated
     int MOST_RANKED_KEYS = MAX_RANKED_KEYS;
 
-    /** Returns the key for an unsigned 64-bit draw. */
+    /** Returns the key for an unsigned 64-bit random input. */
     int sample(long draw);
 
-    /** Returns the key to send to a system for a draw: its name if it has a name, or else its number as a {@code Long}. */
+    /** Returns the key to send to a system for a random input: its name if it has a name, or else its number as a {@code Long}. */
     default Object key(long draw) {
         return (long) sample(draw);
     }
@@ -50,10 +51,11 @@ public sealed interface KeyDistribution
     }
 
     /**
-     * Returns a Zipfian distribution: the probability of key k is proportional to 1 / (k + 1)<sup>0.99</sup>, so key 0 is the most frequent.
+     * Returns a Zipfian distribution: the probability of key k is proportional to 1 / (k + 1)<sup>0.99</sup>, so key 0 is the most
+     * frequent.
      *
      * @param count from 1 to {@link #MAX_RANKED_KEYS}
-     * @throws IllegalArgumentException otherwise
+     * @throws IllegalArgumentException if an argument is out of range
      */
     static KeyDistribution zipfian(int count) {
         return KeyDistributions.Zipfian.of(count);
@@ -63,7 +65,7 @@ public sealed interface KeyDistribution
      * Returns a Zipfian distribution in reverse order: the newest key, count - 1, is the most frequent.
      *
      * @param count from 1 to {@link #MAX_RANKED_KEYS}
-     * @throws IllegalArgumentException otherwise
+     * @throws IllegalArgumentException if an argument is out of range
      */
     static KeyDistribution latest(int count) {
         return new KeyDistributions.Latest(KeyDistributions.Zipfian.of(count));
@@ -72,8 +74,8 @@ public sealed interface KeyDistribution
     /**
      * Returns a distribution with a hot set, uniform within the hot set and within the rest.
      *
-     * @param hot number of hot keys, from key 0 on: 1 to {@code count}
-     * @param hotShare share of the draws that go to the hot set; all of them if all keys are hot
+     * @param hot number of hot keys, starting at key 0; from 1 to {@code count}
+     * @param hotShare fraction of the samples that fall in the hot set; all samples do if all keys are hot
      * @throws IllegalArgumentException if there is no key, or {@code hot} is out of its range
      */
     static KeyDistribution hotspot(int count, int hot, Probability hotShare) {

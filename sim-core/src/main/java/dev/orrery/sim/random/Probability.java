@@ -8,7 +8,7 @@ import java.math.RoundingMode;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** A probability as a whole number of parts in 2<sup>64</sup>, decided without floating point. */
+/** A probability, represented as an integer number of parts in 2<sup>64</sup> and evaluated without floating-point arithmetic. */
 @API(status = STABLE, since = "0.1.0")
 public final class Probability implements Comparable<Probability> {
     private static final BigDecimal HUNDRED = BigDecimal.valueOf(100);
@@ -41,23 +41,23 @@ public final class Probability implements Comparable<Probability> {
     /**
      * Returns a probability from a percentage, rounded down to a part in 2<sup>64</sup>.
      *
-     * @throws IllegalArgumentException outside 0 to 100
+     * @throws IllegalArgumentException if the percentage is less than 0 or greater than 100
      */
     public static Probability percent(BigDecimal percent) {
         return new Probability(percent);
     }
 
-    /** Returns a probability from a whole percentage. */
+    /** Returns a probability from an integer percentage. */
     public static Probability percent(int percent) {
         return new Probability(BigDecimal.valueOf(percent));
     }
 
-    /** Returns whether the event happens for a 64-bit draw. */
+    /** Returns whether the event happens for a random 64-bit input. */
     public boolean test(long draw) {
         return Long.compareUnsigned(draw, threshold) < 0 || always;
     }
 
-    /** Returns whether the probability is 0, so that no draw is needed. */
+    /** Returns whether the probability is 0, so that no random value is needed. */
     public boolean isNever() {
         return threshold == 0 && !always;
     }

@@ -13,12 +13,12 @@ public final class RandomStream {
     private long state;
     private long draws;
 
-    /** Creates a stream that begins at {@code key}, which is SplitMix64's own seed. */
+    /** Creates a stream that starts at {@code key}, which is SplitMix64's own seed. */
     public RandomStream(long key) {
         state = key;
     }
 
-    /** Continues at {@code key}. Does not reset the count of {@link #draws}. */
+    /** Repositions the stream at {@code key}. This does not reset the {@link #draws} counter. */
     public void seek(long key) {
         state = key;
     }
@@ -79,17 +79,17 @@ public final class RandomStream {
         return min + draw;
     }
 
-    /** Returns true with a given probability. Always uses one draw. */
+    /** Returns true with a given probability. Always consumes one 64-bit value. */
     public boolean chance(Probability probability) {
         return probability.test(next());
     }
 
-    /** Returns a random item, all with equal probability. */
+    /** Returns an item chosen uniformly at random. */
     public <T> T pick(List<T> items) {
         return items.get(below(items.size()));
     }
 
-    /** Shuffles items, all orders with equal probability (Fisher and Yates). */
+    /** Shuffles a list in place with the Fisher-Yates algorithm, so that all permutations are equally likely. */
     public <T> void shuffle(List<T> items) {
         for (int i = items.size() - 1; i > 0; i--) {
             int j = below(i + 1);
@@ -99,7 +99,7 @@ public final class RandomStream {
         }
     }
 
-    /** Returns the number of 64-bit draws so far. */
+    /** Returns the number of 64-bit values generated so far. */
     public long draws() {
         return draws;
     }

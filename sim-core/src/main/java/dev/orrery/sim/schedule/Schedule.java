@@ -9,16 +9,16 @@ import org.apiguardian.api.API;
 /** The order in which the events of a run happen. It determines the run together with the scenario and the seed. */
 @API(status = STABLE, since = "0.1.0")
 public sealed interface Schedule {
-    /** The order of time, which is the default. */
+    /** Time order, which is the default. */
     Schedule TIME = new Time();
 
     /** An order found by an exhaustive search. It is executed step by step and not by a simulation. */
     Schedule EXHAUSTIVE = new Exhaustive();
 
-    /** Returns its name on the command line and in files. */
+    /** Returns the name used on the command line and in files. */
     String name();
 
-    /** The order by (time, sequence). */
+    /** A schedule that orders events by time, then by sequence number. */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record Time() implements Schedule {
         @Override
@@ -40,19 +40,19 @@ public sealed interface Schedule {
      * Probabilistic concurrency testing. Each event happens at its time or up to {@code window} later, never before. Within the window the
      * order is given by random priorities.
      *
-     * <p>A bug that needs {@code depth} events in a certain order is found with a probability of at least
-     * 1 / (n · k<sup>depth − 1</sup>), where n is the number of causal chains of events, and k the number of events; provided that no event
-     * has to be delayed by more than the window.
+     * <p>A bug that needs {@code depth} events in a certain order is found with a probability of at least 1 / (n · k<sup>depth − 1</sup>),
+     * where n is the number of causal chains of events, and k the number of events, provided that no event has to be delayed by more than
+     * the window.
      *
-     * @param depth number of ordered events that a bug needs, at least 1; priorities change once less than this
-     * @param events expected number of events in the run, at least 1, among which the changes of priority are drawn
+     * @param depth number of ordered events that a bug needs, at least 1; priorities change {@code depth - 1} times
+     * @param events expected number of events in the run, at least 1, among which the priority change points are chosen at random
      * @param window maximum delay of an event in nanoseconds, at least 0
-     * @param until virtual time in nanoseconds from which events are not delayed any more, for example when faults have ended and the system
+     * @param until virtual time in nanoseconds from which events are no longer delayed, for example when faults have ended and the system
      *     must recover
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record Pct(int depth, long events, long window, long until) implements Schedule {
-        /** The default depth: most known bugs need no more. */
+        /** The default depth, which is enough for most known bugs. */
         public static final int DEPTH = 3;
 
         /** The default for the expected number of events. */
@@ -64,7 +64,7 @@ public sealed interface Schedule {
         /** The maximum depth, far more than any known bug needs. */
         public static final int MAX_DEPTH = 1_000;
 
-        /** The maximum of the expected number of events. */
+        /** The upper limit for the expected number of events. */
         public static final long MAX_EVENTS = 1_000_000_000_000L;
 
         /**
@@ -102,7 +102,7 @@ public sealed interface Schedule {
             return new Pct(depth, events, window, Long.MAX_VALUE);
         }
 
-        /** Returns the same schedule, but without delays from a virtual time in nanoseconds on. */
+        /** Returns a copy that stops delaying events at the given virtual time in nanoseconds. */
         public Pct calmFrom(long at) {
             return new Pct(depth, events, window, at);
         }

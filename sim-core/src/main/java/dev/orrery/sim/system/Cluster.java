@@ -22,11 +22,11 @@ import java.util.Map;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** The instance of a system in one run: creates its processes, and explains the run afterwards. */
+/** An instance of a system for one run. It creates the system's processes, and provides data for checks and reports after the run. */
 @API(status = STABLE, since = "0.1.0")
 public interface Cluster {
 
-    /** Creates the process of a server. Called at each boot, also of servers that join during the run. */
+    /** Creates the process of a server. Called at each boot, including for servers that join during the run. */
     Process server(Host host);
 
     /** Creates the client library for a client. Called at each boot. */
@@ -41,24 +41,24 @@ public interface Cluster {
     }
 
     /**
-     * Returns the services that the servers use, by the names of their nodes, whose indices follow those of the initial servers. Faults never hit
-     * them. By default there are none.
+     * Returns the services that the servers use, by node name. Their node indices follow the initial servers' indices, and faults never
+     * target them. By default there are none.
      */
     default Map<String, ProcessFactory> services() {
         return Collections.emptyMap();
     }
 
     /**
-     * Returns groups of interchangeable servers: an exhaustive search treats states that differ only by their exchange as one. By default
-     * there are none.
+     * Returns groups of interchangeable servers. An exhaustive search treats states as equal if they differ only by a permutation of such
+     * servers. By default there are none.
      */
     default List<List<NodeId>> alike() {
         return List.of();
     }
 
     /**
-     * Returns the present electorates, if the membership changes during a run: groups of servers, of each of which a decision needs a
-     * majority. An empty list, the default, stands for one group of all servers.
+     * Returns the current electorates, for systems whose membership changes during a run. An electorate is a group of servers, and a
+     * decision needs a majority of each group. The default, an empty list, means a single group of all servers.
      */
     default List<List<NodeId>> electorates() {
         return List.of();
@@ -70,8 +70,8 @@ public interface Cluster {
     }
 
     /**
-     * Returns an observer that only collects data for {@link #exhibits}. Runs without a report, such as those of a sweep, do without it. The
-     * default collects none.
+     * Returns an observer that only collects data for {@link #exhibits}. Runs without a report, such as runs in a sweep, do not use it. The
+     * default collects nothing.
      */
     default Observer recorder() {
         return new Observer() {};
@@ -88,7 +88,7 @@ public interface Cluster {
         return Witness.NOWHERE;
     }
 
-    /** Returns the reason for an outage, after the run. The default knows none. */
+    /** Returns a function that explains outages. Called after the run. The default gives no explanation. */
     default StallReason stallReason() {
         return (from, to) -> null;
     }
@@ -98,7 +98,7 @@ public interface Cluster {
         return List.of();
     }
 
-    /** Returns further data of the run for reports, after the run. By default there is none. */
+    /** Returns additional data for reports, after the run. By default there is none. */
     default List<Exhibit> exhibits() {
         return List.of();
     }
@@ -123,7 +123,7 @@ public interface Cluster {
     /**
      * Returns the differences between replicas at the end of a run, for a system that {@link SystemProvider#converges}.
      *
-     * @param healed the connected servers; missing data of other servers does not count
+     * @param healed the connected servers; data that is missing on other servers is ignored
      */
     default List<Disagreement> disagreements(List<NodeId> healed) {
         return List.of();

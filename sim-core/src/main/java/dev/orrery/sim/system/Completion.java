@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 public interface Completion {
 
     /**
-     * Sets the system's own name for this operation, for {@link Cluster#placeOf}. An optional call before the completion. The default ignores
-     * it.
+     * Sets the system's own name for this operation, for {@link Cluster#placeOf}. You may call this before completing the operation. The
+     * default implementation does nothing.
      *
      * @param name a value with {@code equals} and {@code hashCode}
      */
@@ -23,17 +23,17 @@ public interface Completion {
     /** Completes an operation that took effect. The result is null if the operation only changes state. */
     void ok(@Nullable Object answer);
 
-    /** Completes an operation that certainly has no effect, now or later, or a read without an answer. */
+    /** Completes an operation that definitely has no effect, now or later, or a read that got no response. */
     void fail(String why);
 
     /** Completes an operation with an unknown result: it may have taken effect, or may still do so. */
     void info(String why);
 
     /**
-     * Returns a callback for a request that completes this operation: with {@link #ok} if it is answered, with {@link #fail} if a link
-     * refused the request, and with {@link #info} after a timeout.
+     * Returns a callback for a request that completes this operation: with {@link #ok} if a response arrives, with {@link #fail} if a link
+     * rejected the request, and with {@link #info} after a timeout.
      *
-     * @param result returns the operation's result from the answer
+     * @param result extracts the operation's result from the response
      */
     default Response fromAnswer(Function<Message, @Nullable Object> result) {
         return new Response() {

@@ -6,8 +6,8 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * The course of an interactive transaction: its client sends one step at a time, and then ends it. All times are in nanoseconds since the
- * beginning of the transaction. A step whose time has passed, because an earlier one had to wait, is sent at once.
+ * The timing of an interactive transaction, in which the client sends one step at a time and then commits or aborts. All times are in
+ * nanoseconds since the transaction started. If a step is overdue because an earlier step had to wait, it is sent immediately.
  *
  * @param steps the time of each step
  * @param end the time at which the client ends the transaction; {@link #NEVER} if it does not
@@ -15,7 +15,7 @@ import org.apiguardian.api.API;
  */
 @API(status = STABLE, since = "0.2.0")
 public record Interaction(List<Long> steps, long end, boolean commits) {
-    /** The end of a transaction that its client forgets. */
+    /** The end time of a transaction that its client abandons. */
     public static final long NEVER = Long.MAX_VALUE;
 
     /** Keeps a copy of the list. */
@@ -26,7 +26,7 @@ public record Interaction(List<Long> steps, long end, boolean commits) {
     /**
      * Returns the time of the next step, or of the end.
      *
-     * @param done the number of steps that are done
+     * @param done the number of completed steps
      */
     public long next(int done) {
         return done < steps.size() ? steps.get(done) : end;

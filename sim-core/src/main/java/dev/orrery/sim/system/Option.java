@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * An option of a system or a workload, with the format of its values. Options are equal if their names are.
+ * An option of a system or a workload, with the format of its values. Options with the same name are equal.
  *
  * @param <T> the type of its values
  */
@@ -36,11 +36,11 @@ public final class Option<T> {
         @API(status = EXPERIMENTAL, since = "0.3.0")
         record Duration() implements Form {}
 
-        /** A duration, or a range such as {@code 150ms..300ms}, which may begin at 0 for some options. */
+        /** A duration, or a range such as {@code 150ms..300ms}, which may start at 0 for some options. */
         @API(status = EXPERIMENTAL, since = "0.3.0")
         record Range(boolean fromZero) implements Form {}
 
-        /** A whole number between two bounds, both inclusive. */
+        /** An integer between two bounds, both inclusive. */
         @API(status = EXPERIMENTAL, since = "0.3.0")
         record Count(long min, long max) implements Form {}
 
@@ -56,7 +56,7 @@ public final class Option<T> {
             }
         }
 
-        /** Any text, such as the name of a file. */
+        /** Any string, such as the name of a file. */
         @API(status = EXPERIMENTAL, since = "0.3.0")
         record Text() implements Form {}
 
@@ -85,7 +85,7 @@ public final class Option<T> {
         this.initialValue = parser.apply(initial);
     }
 
-    /** Creates an option for a duration in nanoseconds, more than 0. */
+    /** Creates an option for a duration in nanoseconds, greater than 0. */
     public static Option<Long> duration(String name, String initial, String description) {
         return new Option<>(name, new Form.Duration(), initial, description, text -> {
             long nanos = Durations.parse(text);
@@ -96,14 +96,14 @@ public final class Option<T> {
         });
     }
 
-    /** Creates an option for a range of durations, more than 0, from which one is drawn. */
+    /** Creates an option for a range of positive durations, from which a value is chosen at random. */
     public static Option<DurationRange> range(String name, String initial, String description) {
         return new Option<>(name, new Form.Range(false), initial, description, Option::rangeAboveZero);
     }
 
     /**
-     * Creates an option for the timeout after which a server stands for election. Servers must draw different ones, or all stand at the same
-     * moment and none wins. So a single duration T stands for T..2T, as in etcd and Consul; T..T is always T.
+     * Creates an option for the timeout after which a server starts an election. Servers need different random timeouts, or they all start
+     * elections simultaneously and none wins. A single duration T therefore means T..2T, as in etcd and Consul. Use T..T for exactly T.
      */
     public static Option<DurationRange> electionTimeout(String initial, String description) {
         String explained = description + " A single value T means T..2T, as in etcd.";
@@ -121,13 +121,13 @@ public final class Option<T> {
         return range;
     }
 
-    /** Creates an option for a range of durations, possibly 0, from which one is drawn. */
+    /** Creates an option for a range of durations that may include 0, from which a value is chosen at random. */
     public static Option<DurationRange> delay(String name, String initial, String description) {
         return new Option<>(name, new Form.Range(true), initial, description, DurationRange::parse);
     }
 
     /**
-     * Creates an option for a whole number between two bounds, both inclusive.
+     * Creates an option for an integer between two bounds, both inclusive.
      *
      * @throws IllegalArgumentException if {@code initial} is not in this range
      */
@@ -173,7 +173,7 @@ public final class Option<T> {
     }
 
     /**
-     * Creates an option for any text but an empty one, such as the configuration of a hosted program.
+     * Creates an option for a non-empty string, such as the configuration of a hosted program.
      *
      * @param initial the default, which may be empty
      */
@@ -187,7 +187,7 @@ public final class Option<T> {
     }
 
     /**
-     * Creates an option for a text with a format of its own.
+     * Creates an option for a string with a custom format.
      *
      * @param parser parses a value; it throws an IllegalArgumentException whose message gives the valid form
      */
@@ -212,8 +212,8 @@ public final class Option<T> {
     }
 
     /**
-     * Returns the same option with other values for the search for bugs. With each of them, the system keeps all its promises, and reaches other
-     * code than with the default: a batch of one entry, or a snapshot after every few.
+     * Returns a copy with alternative values to try in a hunt. With each value, the system must keep all its guarantees while reaching
+     * different code than with the default. Examples are a batch size of one entry, or a snapshot after every few entries.
      *
      * @throws IllegalArgumentException if a value is not valid
      */
@@ -222,7 +222,7 @@ public final class Option<T> {
         return new Option<>(name, form, initial, description, parser, List.of(values));
     }
 
-    /** Returns the values of {@link #varied}. */
+    /** Returns the values passed to {@link #varied}. */
     public List<String> variations() {
         return variations;
     }
@@ -237,17 +237,17 @@ public final class Option<T> {
         return form;
     }
 
-    /** Returns the text of the default. */
+    /** Returns the default value as a string. */
     public String initial() {
         return initial;
     }
 
-    /** Returns the value of {@link #initial}. */
+    /** Returns the parsed default value. */
     public T initialValue() {
         return initialValue;
     }
 
-    /** Returns a description of its effect, in a sentence. */
+    /** Returns a one-sentence description of the option's effect. */
     public String description() {
         return description;
     }

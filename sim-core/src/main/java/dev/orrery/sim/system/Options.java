@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.apiguardian.api.API;
 
-/** The values of all options of a system or a workload: the given ones, and defaults for the rest. */
+/** The values of all options of a system or a workload. Options that were not specified have their defaults. */
 @API(status = STABLE, since = "0.1.0")
 public final class Options {
     private final Map<Option<?>, Object> values = new LinkedHashMap<>();
@@ -21,7 +21,7 @@ public final class Options {
     /**
      * Parses the given values.
      *
-     * @param chosen texts of the values by name of the option
+     * @param chosen the specified values as strings, by option name
      * @throws IllegalArgumentException if an option does not exist, or a value is not valid
      */
     public static Options of(List<Option<?>> known, Map<String, String> chosen) {
@@ -42,7 +42,7 @@ public final class Options {
     }
 
     /**
-     * Returns these values with another one.
+     * Returns a copy with one option set to the given value.
      *
      * @throws IllegalArgumentException if the option does not exist, or the value is not valid
      */
@@ -72,17 +72,17 @@ public final class Options {
         return (T) value;
     }
 
-    /** Returns whether the value of an option was given, rather than left to its default. */
+    /** Returns whether the value of an option was specified explicitly. */
     public boolean isChosen(Option<?> option) {
         return chosen.contains(option.name());
     }
 
-    /** Returns the texts of all values by name, in the order of the options. */
+    /** Returns all values as strings, by option name, in the order of the options. */
     public Map<String, String> texts() {
         return new LinkedHashMap<>(texts);
     }
 
-    /** Compares the names of the options and the texts of their values. */
+    /** Compares the option names and their values as strings. */
     @Override
     public boolean equals(Object other) {
         return other instanceof Options that && texts.equals(that.texts);

@@ -13,13 +13,13 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The description of a system, and a factory for its clusters. Found by {@link java.util.ServiceLoader}. It must have no state, since several
- * runs may use it in parallel.
+ * A service provider that describes a system under test and creates its clusters. Providers are discovered by
+ * {@link java.util.ServiceLoader}. They must be stateless, because several runs may use them in parallel.
  */
 @API(status = STABLE, since = "0.1.0")
 public interface SystemProvider {
 
-    /** Returns the name in scenarios, in lower case with hyphens, such as {@code raft-kv}. */
+    /** Returns the name used in scenarios, in lower case with hyphens, such as {@code raft-kv}. */
     String name();
 
     /** Returns a description in one or two sentences. */
@@ -28,19 +28,22 @@ public interface SystemProvider {
     /** Returns the options under {@code system.options}, with unique names. */
     List<Option<?>> options();
 
-    /** Returns the operations, such as {@code read} and {@code write}. A workload can use no others. */
+    /** Returns the supported operations, such as {@code read} and {@code write}. A workload can use only these operations. */
     List<String> operations();
 
-    /** Returns the roles that its processes report, such as {@code leader}, for the targets of faults. */
+    /** Returns the roles that its processes report, such as {@code leader}, which faults can target. */
     List<String> roles();
 
     /** Returns the events that its processes report, such as {@code leader-elected}, for triggers and goals. */
     List<EventType> events();
 
-    /** Returns the checks of its processes, which run unless the scenario selects some. */
+    /** Returns the checks of its processes, which run unless the scenario selects specific checks. */
     List<Check> checks();
 
-    /** Returns the codes with which it refuses operations, such as {@code ebusy}, with their meanings. By default there are none. */
+    /**
+     * Returns the error codes with which the system rejects operations, such as {@code ebusy}, with their meanings. By default there are
+     * none.
+     */
     default Map<String, String> errors() {
         return Collections.emptyMap();
     }
@@ -53,59 +56,64 @@ public interface SystemProvider {
         return Collections.emptySet();
     }
 
-    /** Features of drivers that not every system can support. */
+    /** Driver features that not every system can support. */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     enum DriverFeature {
-        /** Timeouts, retries, circuit breakers, and the choice of a server. */
+        /** Timeouts, retries, circuit breakers, and load balancing. */
         RETRIES,
-        /** Connections that clients share. They must not depend on each other's operations, as those that wait for a lock do. */
+        /** Connection pooling. Clients must not depend on each other's operations, as clients that wait for a lock do. */
         POOL,
         /** A leader, to which clients can send their requests directly. */
         LEADER,
-        /** Repetition of slow requests on other servers. */
+        /** Hedging, which also sends slow requests to other servers. */
         HEDGING
     }
 
     /**
-     * Returns the isolation level that its transactions have with some options, such as {@code strict-serializable}; null, the default, if it
-     * has no transactions.
+     * Returns the isolation level that its transactions have with the given options, such as {@code strict-serializable}; null, the
+     * default, if it has no transactions.
      */
     default @Nullable String isolationLevel(Options options) {
         return null;
     }
 
     /**
-     * Returns the names of further checks of transactions that hold with some options, such as {@code no-stale-reads}. By default there are none.
+     * Returns the names of additional transaction checks that hold with the given options, such as {@code no-stale-reads}. By default there
+     * are none.
      */
     default List<String> transactionChecks(Options options) {
         return List.of();
     }
 
-    /** Returns whether its clients send each transaction at once, and so disregard an {@link Interaction}. By default they follow it. */
+    /**
+     * Returns whether its clients send each transaction as a whole, and therefore ignore its {@link Interaction}. By default they follow
+     * it.
+     */
     default boolean sendsWholeTransactions() {
         return false;
     }
 
     /**
-     * Returns the maximum difference between the clock of a server and the true time, in nanoseconds, on which its properties depend with some
-     * options. By default they depend on none, and the result is {@link Long#MAX_VALUE}.
+     * Returns the maximum clock error that the system's guarantees tolerate with the given options, in nanoseconds between a server's clock
+     * and true time. The default, {@link Long#MAX_VALUE}, means that they do not depend on clocks.
      */
     default long clockBound(Options options) {
         return Long.MAX_VALUE;
     }
 
     /**
-     * Returns whether its replicas become equal once they are connected, so that {@link Cluster#disagreements} is checked after a heal. By
-     * default it makes no such promise.
+     * Returns whether its replicas converge once they are connected, so that {@link Cluster#disagreements} is checked after a heal. By
+     * default the system does not guarantee this.
      */
     default boolean converges() {
         return false;
     }
 
     /**
-     * Returns whether the system is made for a kind of fault, so that a hunt may draw it. By default these are all but changes of its members.
+     * Returns whether the system is designed to tolerate a kind of fault, so that a hunt may inject it. By default, the system tolerates
+     * all faults except membership changes.
      *
-     * @param fault the kind as a scenario names it, such as {@code kill} or {@code add-node}
+     * @param fault the kind as written in a scenario, such as {@code kill} or {@code add-node}
      * @param options values for {@link #options}
      */
     default boolean tolerates(String fault, Options options) {
@@ -125,17 +133,20 @@ public interface SystemProvider {
     }
 
     /**
-     * Returns the reason why a number of servers cannot run with some options, each of which is valid by itself. By default any number can.
+     * Validates the combination of a server count and options, each of which is valid by itself. The default accepts any combination.
      *
      * @param servers initial number of servers, at least 1
      * @param options values for {@link #options}
-     * @return a clause for the scenario's author, or null
+     * @return a clause that explains the problem to the scenario's author, or null if the combination is valid
      */
     default @Nullable String validate(int servers, Options options) {
         return null;
     }
 
-    /** Calls {@link #validate}, under its former name. Override either method. To delegate to another provider, call this one. */
+    /**
+     * Calls {@link #validate}. This is the former name of that method, and you can override either. To delegate to another provider, call
+     * this method.
+     */
     default @Nullable String objection(int servers, Options options) {
         return validate(servers, options);
     }
@@ -151,7 +162,7 @@ public interface SystemProvider {
     }
 
     /**
-     * Returns the reason why a check fails for this system although nothing is wrong, with a cure. By default none does.
+     * Returns the reason why a check fails for this system even without a bug, with a suggested fix. The default returns null.
      *
      * @param check name of a check, such as {@code linearizable}
      * @return a clause for the scenario's author, or null
@@ -160,13 +171,14 @@ public interface SystemProvider {
         return null;
     }
 
-    /** Returns the reason why a check fails with some options, as {@link #contradiction(String)} does for all. */
+    /** Returns the reason why a check fails with the given options. {@link #contradiction(String)} covers failures with any options. */
     default @Nullable String contradiction(String check, Options options) {
         return contradiction(check);
     }
 
     /**
-     * Returns the reason why clients do not notice the slow disk of a single server, with the options that change this. By default they do.
+     * Returns the reason why a single server's slow disk has no client impact, and the options that change this. The default returns null,
+     * which means that clients are affected.
      *
      * @param options values for {@link #options}
      * @return a clause for the scenario's author, or null
@@ -183,7 +195,7 @@ public interface SystemProvider {
      */
     Cluster cluster(List<NodeId> servers, Options options);
 
-    /** Returns whether servers may have weights, by which they get more or less of the data. By default all are equal. */
+    /** Returns whether servers may have weights, which determine how much of the data they get. By default all are equal. */
     default boolean supportsWeights() {
         return false;
     }
@@ -203,7 +215,7 @@ public interface SystemProvider {
      *
      * @param name name of the event, such as {@code leader-elected}
      * @param field name of its number, such as {@code term}; empty if it has none
-     * @param description description of its occasion, in a sentence
+     * @param description a one-sentence description of when the event occurs
      */
     @API(status = STABLE, since = "0.1.0")
     record EventType(String name, String field, String description) {}

@@ -5,7 +5,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 import org.apiguardian.api.API;
 
 /**
- * A range from which a duration is drawn, such as {@code 150ms..300ms}.
+ * A range from which a duration is chosen at random, such as {@code 150ms..300ms}.
  *
  * @param min the shortest duration in nanoseconds, at least 0
  * @param max the longest duration in nanoseconds, at least {@code min}
@@ -28,7 +28,7 @@ public record DurationRange(long min, long max) {
     }
 
     /**
-     * Parses a range; a single duration is the range that contains only this one.
+     * Parses a range. A single duration gives a range that contains only that duration.
      *
      * @throws IllegalArgumentException if an end is not a duration, or the second is shorter than the first; the message says
      *     which

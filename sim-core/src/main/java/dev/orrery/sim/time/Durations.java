@@ -12,8 +12,9 @@ import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 
 /**
- * Parses and formats durations: a number and one of the units {@code ns us ms s m h}, such as {@code 250us}, {@code 1.5s} or
- * {@code 2h}. Other common spellings are parsed too: {@code 100 ms}, {@code 5 sec}, {@code 3 µs}, {@code 1m30s}.
+ * Static methods that parse and format durations. A duration is a number and one of the units {@code ns us ms s m h}, such as
+ * {@code 250us}, {@code 1.5s} or {@code 2h}. Other common spellings are parsed too: {@code 100 ms}, {@code 5 sec}, {@code 3 µs},
+ * {@code 1m30s}.
  *
  * <p>{@link #parse} returns the exact number of nanoseconds that was passed to {@link #format}.
  */
@@ -33,10 +34,10 @@ public final class Durations {
     /**
      * Parses a duration.
      *
-     * @param text a decimal number that is not negative, followed by its unit; or several, the largest unit first
+     * @param text a decimal number that is not negative, followed by its unit; or several such parts, with the largest unit first
      * @return nanoseconds, at least 0
-     * @throws IllegalArgumentException if the text is not a number with a known unit, is negative, is above 2<sup>63</sup>
-     *     - 1 ns (292 years), or is not a whole number of nanoseconds; the message says which
+     * @throws IllegalArgumentException if the text is not a number with a known unit, is negative, is above 2<sup>63</sup> - 1 ns (292
+     *     years), or is not an integer number of nanoseconds; the message says which
      */
     public static long parse(String text) {
         if (text.length() > MAX_LENGTH) {
@@ -72,10 +73,10 @@ public final class Durations {
     }
 
     /**
-     * Formats a duration exactly: in hours or minutes if it is a whole number of them, else in the largest of the units
+     * Formats a duration exactly: in hours or minutes if it is an integer number of them, otherwise in the largest of the units
      * {@code s ms us ns} that is not longer than the duration, with as many decimals as necessary.
      *
-     * @param nanos any number of nanoseconds; a negative one gets a minus sign
+     * @param nanos any number of nanoseconds; a negative value gets a minus sign
      */
     public static String format(long nanos) {
         if (nanos == 0) {
@@ -113,9 +114,10 @@ public final class Durations {
     }
 
     /**
-     * Returns a measured figure for readers: a duration with three significant digits, unless it then seems to be equal to its limit.
+     * Formats a measured value for display. A duration is rounded to three significant digits, unless it would then appear equal to its
+     * limit.
      *
-     * @param figure a duration, or any other text, which is returned as it is
+     * @param figure a duration, or any other string, which is returned unchanged
      * @param limit the text of the limit, such as {@code < 100ms}
      */
     public static String brief(String figure, String limit) {

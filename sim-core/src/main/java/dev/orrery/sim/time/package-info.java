@@ -1,6 +1,6 @@
 /**
  * Parsing and formatting of durations such as {@code 1.5ms}, for scenarios, options and messages. Inside the simulator a time is a
- * {@code long} of nanoseconds.
+ * {@code long} in nanoseconds.
  */
 @NullMarked
 package dev.orrery.sim.time;

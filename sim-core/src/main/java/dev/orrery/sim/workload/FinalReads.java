@@ -5,10 +5,10 @@ import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 import org.apiguardian.api.API;
 
 /**
- * The end of a load whose effects must be seen everywhere in the end: the load stops, and after a quiet time each client reads what there is. The
- * history marks these reads as final.
+ * The final phase of a workload whose effects must eventually be visible everywhere. The load stops, and after a quiet period each client
+ * reads the data. The history marks these reads as final.
  *
- * @param loadUntil the virtual time in nanoseconds from which on the load invokes no operation
+ * @param loadUntil the virtual time in nanoseconds at which the load stops invoking operations
  * @param at the virtual time of the reads in nanoseconds
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
@@ -19,10 +19,10 @@ public record FinalReads(long loadUntil, long at) {
     private static final long USUAL_QUIET_NANOS = 10_000_000_000L;
 
     /**
-     * Returns the final reads of a run. Half of the quiet time is left for their answers.
+     * Returns the final reads of a run. Half of the quiet period is left for their responses.
      *
-     * @param quietNanos the time without load before the reads in nanoseconds; for 0, or if that leaves no time for the load, a third of the run but
-     *     at most 10 seconds
+     * @param quietNanos the time without load before the reads in nanoseconds; if it is 0 or leaves no time for the load, a third of the
+     *     run is used, up to 10 seconds
      */
     public static FinalReads of(long durationNanos, long quietNanos) {
         long quiet = quietNanos > 0 && quietNanos < durationNanos / 3 * 2

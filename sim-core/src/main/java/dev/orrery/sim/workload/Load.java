@@ -19,9 +19,9 @@ public sealed interface Load {
     int clients();
 
     /**
-     * A closed loop: each client invokes an operation, waits for the answer, pauses, and continues with the next one.
+     * A closed loop: each client invokes an operation, waits for the response, pauses, and continues with the next one.
      *
-     * @param think pause between an answer and the next operation, in nanoseconds
+     * @param think pause between a response and the next operation, in nanoseconds
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record Closed(int clients, Distribution think) implements Load {
@@ -31,11 +31,11 @@ public sealed interface Load {
     }
 
     /**
-     * An open loop: operations arrive at a given rate, independent of the answers, and are assigned to the clients in turn. If a client is still
-     * busy, its operation is delayed, and the latency is measured from the intended time.
+     * An open loop: operations arrive at a given rate, independent of the responses, and are assigned to the clients round-robin. If a
+     * client is still busy, its operation is delayed, and the latency is measured from the intended time.
      *
      * @param arrival spacing of the operations
-     * @param stages stages in order, at least one; the rate of the last one applies until the end
+     * @param stages stages in order, at least one; the rate of the last stage applies until the end
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record Open(int clients, Arrival arrival, List<Stage> stages) implements Load {
@@ -99,8 +99,8 @@ public sealed interface Load {
     /**
      * A stage of an open loop, with its own rate.
      *
-     * @param rate rate of all clients together
-     * @param length duration in nanoseconds, more than 0
+     * @param rate total rate of all clients
+     * @param length duration in nanoseconds, greater than 0
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record Stage(Rate rate, long length) {

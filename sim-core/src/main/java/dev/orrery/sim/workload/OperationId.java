@@ -5,8 +5,8 @@ import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 import org.apiguardian.api.API;
 
 /**
- * The identity of an operation: its client and its ordinal there. It determines the operation, and in an open loop its time, independently of
- * other clients.
+ * An operation's identifier, which consists of its client and its ordinal for that client. It determines the operation, and in an open loop
+ * also its time, independently of other clients.
  *
  * @param client name of the client, such as {@code c1}
  * @param number ordinal among the operations of this client, from 1
@@ -36,7 +36,7 @@ public record OperationId(String client, long number) {
         return new OperationId(text.substring(0, slash), Long.parseLong(text.substring(slash + 1)));
     }
 
-    /** Returns a form such as {@code c1/3}. */
+    /** Returns the identifier as a string, such as {@code c1/3}. */
     @Override
     public String toString() {
         return client + "/" + number;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
-/** The frequency of each operation, as whole parts of their sum, such as {@code read 60, write 30, cas 10}. */
+/** The relative frequency of each operation as an integer weight, such as {@code read 60, write 30, cas 10}. */
 @API(status = STABLE, since = "0.1.0")
 public final class OperationMix {
     private static final long MAX_PARTS = 1_000_000;
@@ -19,8 +19,8 @@ public final class OperationMix {
     /**
      * Creates a mix.
      *
-     * @param parts parts by operation, each from 0 to 1,000,000 and not all 0
-     * @throws IllegalArgumentException otherwise
+     * @param parts weights by operation, each from 0 to 1,000,000 and not all 0
+     * @throws IllegalArgumentException if an argument is out of range
      */
     public OperationMix(Map<String, Long> parts) {
         this.parts = new LinkedHashMap<>(parts);
@@ -39,7 +39,7 @@ public final class OperationMix {
         this.total = sum;
     }
 
-    /** Returns a random operation. Nearly always uses one draw. */
+    /** Returns a random operation. Nearly always consumes one random value. */
     public String pick(RandomStream random) {
         long place = random.below(total);
         for (Map.Entry<String, Long> part : parts.entrySet()) {
@@ -51,7 +51,7 @@ public final class OperationMix {
         throw new AssertionError("the parts add up to " + total);
     }
 
-    /** Returns the parts by operation, in the given order. */
+    /** Returns the weights by operation, in the given order. */
     public Map<String, Long> parts() {
         return new LinkedHashMap<>(parts);
     }

@@ -6,8 +6,8 @@ import dev.orrery.sim.system.Invocation;
 import org.apiguardian.api.API;
 
 /**
- * An operation that a client invokes at a given time, in addition to those of its load. If the client is busy then, the operation begins as
- * soon as it is not.
+ * An operation that a client invokes at a fixed time, in addition to its regular load. If the client is busy at that time, the operation
+ * starts as soon as the client is free.
  *
  * @param client name of the client, such as {@code c1}
  * @param invocation the operation

@@ -29,7 +29,7 @@ public record Rate(long count, long per) {
     }
 
     /**
-     * Parses a rate: a whole number, a slash and a unit of {@code ns us ms s m h}.
+     * Parses a rate: an integer, a slash and a unit of {@code ns us ms s m h}.
      *
      * @throws IllegalArgumentException if the text is not a rate, or the number is 0 or has more than 9 digits
      */

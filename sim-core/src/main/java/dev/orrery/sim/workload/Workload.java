@@ -8,43 +8,43 @@ import dev.orrery.sim.system.Invocation;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** The operations that the clients of one run invoke. */
+/** A generator of the operations that clients invoke during one run. */
 @API(status = STABLE, since = "0.1.0")
 public interface Workload {
-    /** The time of an operation that {@link Load} decides. */
+    /** A special time value which means that the {@link Load} decides when the operation starts. */
     long BY_LOAD = -1;
 
-    /** The time after the last operation of a client. */
+    /** A special time value which means that the client has no more operations. */
     long NO_MORE = ClientPace.NEVER;
 
     /**
      * Returns the next operation of a client.
      *
      * @param client number of the client, from 0
-     * @param ordinal ordinal of the operation among those of this client, from 0
-     * @param random a separate random stream for each operation, so that operations do not affect each other's draws
+     * @param ordinal ordinal of the operation among this client's operations, from 0
+     * @param random a separate random stream for each operation, so that operations do not affect each other's random choices
      */
     Invocation next(int client, long ordinal, RandomStream random);
 
     /**
-     * Returns the virtual time in nanoseconds at which a client invokes an operation, or later if it is still busy; {@link #BY_LOAD}, the
-     * default, or {@link #NO_MORE}.
+     * Returns the virtual time in nanoseconds at which a client invokes an operation. A busy client invokes it later. The result can also
+     * be {@link #BY_LOAD}, the default, or {@link #NO_MORE}.
      *
-     * @param ordinal ordinal of the operation among those of this client, from 0
+     * @param ordinal ordinal of the operation among this client's operations, from 0
      */
     default long scheduledAt(int client, long ordinal) {
         return BY_LOAD;
     }
 
     /**
-     * Returns the time for which a client sleeps before its next operation, in nanoseconds by its own clock, as a cron scheduler does; or
+     * Returns the time for which a client sleeps before its next operation, in nanoseconds on its own clock, as a cron scheduler does; or
      * {@link #BY_LOAD}, the default. Called once before each operation that {@link #scheduledAt} leaves to the load.
      */
     default long sleepNanos(int client) {
         return BY_LOAD;
     }
 
-    /** Returns the timeout of an operation in nanoseconds, without its work. By default it is the configured timeout. */
+    /** Returns the timeout of an operation in nanoseconds, excluding {@link #workNanos}. By default it is the configured timeout. */
     default long timeoutNanos(Invocation invocation, long configured) {
         return configured;
     }
@@ -53,8 +53,8 @@ public interface Workload {
     default void started(int client, Clock clock) {}
 
     /**
-     * Returns whether a client invokes its next operation at once, without a pause, because it belongs to the one that has just
-     * ended, as a release does to its acquisition. Called after each operation, whatever its outcome; by default false.
+     * Returns whether a client invokes its next operation immediately because it belongs to the operation that just ended, as a lock
+     * release belongs to its acquisition. Called after each operation, regardless of its outcome. The default returns false.
      */
     default boolean invokesNextAtOnce(int client) {
         return goesOn(client);
@@ -84,18 +84,18 @@ public interface Workload {
     }
 
     /**
-     * Returns the next final read of a client; null if it has read everything. A read without an answer is repeated.
+     * Returns the next final read of a client; null if it has read everything. A read that gets no response is retried.
      *
      * @param previous the final read before this one; null if this is the first
-     * @param answer the answer to the previous one
+     * @param answer the result of the previous read
      */
     default @Nullable Invocation finalRead(@Nullable Invocation previous, @Nullable Object answer) {
         return null;
     }
 
-    /** Called when an operation of a client was answered. The default does nothing. */
+    /** Called when a client's operation has succeeded. The default does nothing. */
     default void answered(int client, Invocation invocation, @Nullable Object answer) {}
 
-    /** Called when an operation of a client failed, and so certainly had no effect. The default does nothing. */
+    /** Called when a client's operation has failed and definitely had no effect. The default does nothing. */
     default void failed(int client, Invocation invocation) {}
 }

@@ -14,13 +14,13 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The description of a workload, and a factory for its instances. Found by {@link java.util.ServiceLoader}. It must have no state, since
- * several runs may use it in parallel.
+ * A service provider that describes a workload and creates its instances. Providers are discovered by {@link java.util.ServiceLoader}. They
+ * must be stateless, because several runs may use them in parallel.
  */
 @API(status = STABLE, since = "0.1.0")
 public interface WorkloadProvider {
 
-    /** Returns the name in scenarios, in lower case with hyphens, such as {@code register}. */
+    /** Returns the name used in scenarios, in lower case with hyphens, such as {@code register}. */
     String name();
 
     /** Returns a description of the clients' work, in one or two sentences. */
@@ -29,20 +29,20 @@ public interface WorkloadProvider {
     /** Returns the options under {@code workload.options}, with unique names. */
     List<Option<?>> options();
 
-    /** Returns the default mix, which names all operations of the workload. */
+    /** Returns the default mix, which lists all operations of the workload. */
     OperationMix mix();
 
     /**
-     * Returns the name of the check of what a system promises about transactions; null, the default, if its operations are no transactions or do
-     * not show it.
+     * Returns the name of the check that verifies a system's transaction guarantee. The default is null, which means that the workload's
+     * operations are not transactions or cannot test the guarantee.
      *
-     * @param promised a level that the system promises, such as {@code strict-serializable}, or another check of transactions
+     * @param promised a level that the system guarantees, such as {@code strict-serializable}, or another transaction check
      */
     default @Nullable String isolationCheck(String promised) {
         return null;
     }
 
-    /** Returns whether its transactions have an {@link dev.orrery.sim.system.Interaction} with some options. By default they have none. */
+    /** Returns whether its transactions have an {@link dev.orrery.sim.system.Interaction} with the given options. By default they have none. */
     default boolean isInteractive(Options options) {
         return false;
     }
@@ -67,36 +67,39 @@ public interface WorkloadProvider {
         return null;
     }
 
-    /** Returns the checks of its history, which run unless the scenario selects some. */
+    /** Returns the checks of its history, which run unless the scenario selects specific checks. */
     List<Check> checks(Options options);
 
-    /** Returns all checks that {@link #checks} can return, for documentation. By default those for the default options. */
+    /** Returns all checks that {@link #checks} can return, for documentation. By default, these are the checks for the default options. */
     default List<Check> everyCheck() {
         return checks(Options.initial(options()));
     }
 
     /**
-     * Returns the reason why a number of clients cannot run with some options, each of which is valid by itself. By default any number can.
+     * Validates the combination of a client count and options, each of which is valid by itself. The default accepts any combination.
      *
      * @param clients number of clients, at least 1
      * @param options values for {@link #options}
-     * @return a clause for the scenario's author, or null
+     * @return a clause that explains the problem to the scenario's author, or null if the combination is valid
      */
     default @Nullable String validate(int clients, Options options) {
         return null;
     }
 
-    /** Calls {@link #validate}, under its former name. Override either method. To delegate to another provider, call this one. */
+    /**
+     * Calls {@link #validate}. This is the former name of that method, and you can override either. To delegate to another provider, call
+     * this method.
+     */
     default @Nullable String objection(int clients, Options options) {
         return validate(clients, options);
     }
 
     /**
-     * Returns the operations that a scenario can plan for a client and a time, in addition to those of the load. Each is an example with
+     * Returns the operations that a scenario can plan for a client and a time, in addition to the regular load. Each is an example with
      * arguments of the types that it needs: a {@code Long}, a {@code String}, a {@link dev.orrery.sim.history.CompareAndSet} or a list of
      * them. By default there are none.
      *
-     * <p>Where checks tell writes apart by their values, and the load writes numbers, the example has a text as its value.
+     * <p>If checks distinguish writes by their values and the load writes numbers, the example has a string as its value.
      */
     default List<Invocation> plannable() {
         return List.of();

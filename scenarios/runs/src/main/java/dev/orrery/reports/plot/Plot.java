@@ -9,21 +9,21 @@ import org.apiguardian.api.API;
 @API(status = STABLE, since = "0.1.0")
 public sealed interface Plot permits LinePlot, BarPlot, HeatPlot, SpanPlot, CirclePlot {
 
-    /** Returns the base name of its files: lower case with hyphens. */
+    /** Returns the base name of the chart's files, in lower case with hyphens. */
     String name();
 
-    /** Returns its title. */
+    /** Returns the chart's title. */
     String title();
 
-    /** Returns all its data as comma-separated values with a header. */
+    /** Returns all the chart's data as CSV with a header row. */
     String csv();
 
-    /** Returns its legend, which is empty if the title and the axes say everything. */
+    /** Returns the legend, which is empty if the title and the axes are sufficient. */
     default List<LegendEntry> legend() {
         return List.of();
     }
 
-    /** Returns whether there is anything to see. Reports omit a chart whose values are all zero or missing. */
+    /** Returns whether the chart has data to show. Reports omit a chart whose values are all zero or missing. */
     default boolean hasData() {
         return true;
     }

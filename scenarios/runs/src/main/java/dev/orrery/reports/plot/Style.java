@@ -12,7 +12,7 @@ public sealed interface Style {
     /**
      * The style of a bar, a band or another filled shape.
      *
-     * @param opacity of the fill, from 0 to 1
+     * @param opacity the fill opacity, from 0 to 1
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     record Area(Hue hue, Texture texture, double opacity) implements Style {

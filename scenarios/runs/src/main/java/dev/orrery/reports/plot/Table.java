@@ -8,15 +8,15 @@ import org.apiguardian.api.API;
 /**
  * A table of numbers.
  *
- * @param name the base name of its file: lower case with hyphens, different from those of plots beside it
+ * @param name the base name of the table's file, in lower case with hyphens; must differ from the names of the accompanying plots
  * @param title a short description
- * @param columns distinct headings; the first column has the names of the rows, the others have numbers with units
- * @param rows each with a cell for every column
+ * @param columns distinct headings; the first column contains row names, and the other columns contain numbers with units
+ * @param rows the rows, each with a cell for every column
  */
 @API(status = STABLE, since = "0.1.0")
 public record Table(String name, String title, List<String> columns, List<List<String>> rows) {
     /**
-     * Keeps copies.
+     * Creates a table from copies of the lists.
      *
      * @throws IllegalArgumentException if a row does not have a cell for every column, or two columns are equal
      */

@@ -1,6 +1,4 @@
-/**
- * The error for folders that do not hold a finished run; {@link dev.orrery.scenarios.folder.SavedRun} reads them.
- */
+/** The exception that {@link dev.orrery.scenarios.folder.SavedRun} throws for a directory that does not contain a finished run. */
 @NullMarked
 package dev.orrery.reports.run;
 

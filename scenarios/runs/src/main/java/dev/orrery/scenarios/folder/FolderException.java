@@ -11,7 +11,7 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import org.apiguardian.api.API;
 
-/** An error while writing or reading a run folder. The message names the file and the reason. */
+/** An exception thrown if a run directory cannot be written or read. The message identifies the file and the reason. */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public final class FolderException extends Exception {
     private static final long serialVersionUID = 1;
@@ -24,7 +24,7 @@ public final class FolderException extends Exception {
     }
 
     /**
-     * Creates an exception from an error of the file system.
+     * Creates an exception from a file system error.
      *
      * @param what the failed action, such as {@code write}
      */

@@ -26,9 +26,9 @@ import org.apiguardian.api.API;
 import tools.jackson.core.JacksonException;
 
 /**
- * The folder of one run. It is written to a temporary folder and moved to its place when it is complete, so the folder of
- * an earlier run of the same scenario and seed exists until then. The shrunk case of an earlier run and the user's own
- * files are kept.
+ * The output directory of one run. Files are written to a temporary directory, which is moved to its final path when it is complete. Until
+ * then, the directory of a previous run with the same scenario and seed stays intact. The previous run's shrunk case and your own files are
+ * preserved.
  *
  * <pre>{@code
  * try (RunFolder folder = RunFolder.begin(Path.of("runs"), "raft-leader-isolated", new Seed(42))) {
@@ -41,7 +41,7 @@ import tools.jackson.core.JacksonException;
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public final class RunFolder implements AutoCloseable {
-    /** The verdict and the figures; written last of all files from which the page is generated. */
+    /** The verdict and the measurements. Of the files from which the HTML report is generated, this one is written last. */
     public static final String RESULT = "result.json";
 
     /** The history of the clients' operations. */
@@ -50,16 +50,16 @@ public final class RunFolder implements AutoCloseable {
     /** The text of the scenario. */
     public static final String SCENARIO = "scenario.yaml";
 
-    /** The hash of the servers' program, if the scenario names one. */
+    /** The hash of the servers' program, if the scenario specifies one. */
     public static final String PROGRAM_HASH = "program.sha256";
 
-    /** The scenario with the executed faults in place of the planned ones. */
+    /** The scenario with the executed faults instead of the planned faults. */
     public static final String PLAN = "plan.yaml";
 
     /** The trace of all events, if it was recorded. */
     public static final String TRACE = "trace.jsonl";
 
-    /** The page of the run. */
+    /** The HTML report. */
     public static final String REPORT = "report.html";
 
     /** The smallest scenario that fails in the same way, written by {@code orrery shrink}. */
@@ -77,7 +77,7 @@ public final class RunFolder implements AutoCloseable {
     /** The results of a comparison. */
     public static final String COMPARISON = "comparison.json";
 
-    /** The folder of the charts. */
+    /** The directory that contains the charts. */
     public static final String CHARTS = "charts";
 
     /** The name of the links to the newest run. */
@@ -119,17 +119,17 @@ public final class RunFolder implements AutoCloseable {
         void writeTo(OutputStream out) throws IOException;
     }
 
-    /** Returns the path of a run's folder, which need not exist. */
+    /** Returns the path of a run directory, which need not exist. */
     public static Path path(Path base, String scenario, Seed seed) {
         return base.resolve(scenario).resolve(seed.brief());
     }
 
     /**
-     * Creates the folder of a run. The shrunk case of an earlier run is kept; that of another scenario of the same name is
-     * renamed, with a notice.
+     * Creates a run directory. A previous run's shrunk case is preserved. If that case belongs to a different scenario with the same name,
+     * it is renamed and a notice is added.
      *
      * @param text the text of the scenario
-     * @throws FolderException if the folder cannot be created
+     * @throws FolderException if the directory cannot be created
      */
     public static RunFolder begin(Path base, String scenario, Seed seed, String text) throws FolderException {
         Path earlier = path(base, scenario, seed);
@@ -178,11 +178,11 @@ public final class RunFolder implements AutoCloseable {
     }
 
     /**
-     * Creates the folder of a run.
+     * Creates a run directory.
      *
-     * @param base the folder of all runs
-     * @param scenario the name of the scenario; each slash in it creates a subfolder
-     * @throws FolderException if the folder cannot be created
+     * @param base the directory that contains all runs
+     * @param scenario the name of the scenario; each slash in it creates a subdirectory
+     * @throws FolderException if the directory cannot be created
      */
     public static RunFolder begin(Path base, String scenario, Seed seed) throws FolderException {
         Path path = path(base, scenario, seed);
@@ -197,17 +197,17 @@ public final class RunFolder implements AutoCloseable {
         }
     }
 
-    /** Returns the final path of the folder. */
+    /** Returns the final path of the directory. */
     public Path path() {
         return path;
     }
 
-    /** Returns whether the folder has been moved to its final path. */
+    /** Returns whether the directory has been moved to its final path. */
     public boolean isFinished() {
         return finished;
     }
 
-    /** Returns the path of the temporary folder. */
+    /** Returns the path of the temporary directory. */
     public Path unfinished() {
         return draft.path();
     }
@@ -220,13 +220,13 @@ public final class RunFolder implements AutoCloseable {
         notices.add(notice);
     }
 
-    /** Returns notices for the user about the folder. */
+    /** Returns notices for the user about the directory. */
     public List<String> notices() {
         return Collections.unmodifiableList(notices);
     }
 
     /**
-     * Writes a file atomically: after an error there is no partial file.
+     * Writes a file atomically, so that an error never leaves a partial file.
      *
      * @throws FolderException if a file cannot be written
      */
@@ -239,7 +239,7 @@ public final class RunFolder implements AutoCloseable {
     }
 
     /**
-     * Writes a file atomically: after an error there is no partial file.
+     * Writes a file atomically, so that an error never leaves a partial file.
      *
      * @throws FolderException if a file cannot be written
      */
@@ -264,10 +264,10 @@ public final class RunFolder implements AutoCloseable {
     }
 
     /**
-     * Moves the folder to its final path and links to it. If the run was interrupted and an earlier one was not, the
-     * earlier one is kept instead, with a notice.
+     * Moves the directory to its final path and updates the links to it. If this run was interrupted and the previous run was not, the
+     * previous run is kept instead and a notice is added.
      *
-     * @throws FolderException if the folder of an earlier run cannot be replaced; it is then unchanged
+     * @throws FolderException if the previous run's directory cannot be replaced, in which case it is unchanged
      */
     public void finish(boolean interrupted) throws FolderException {
         if (interrupted && isWhole(path)) {
@@ -287,9 +287,9 @@ public final class RunFolder implements AutoCloseable {
     }
 
     /**
-     * Moves the folder to its final path.
+     * Moves the directory to its final path.
      *
-     * @throws FolderException if the folder of an earlier run cannot be replaced; it is then unchanged
+     * @throws FolderException if the previous run's directory cannot be replaced, in which case it is unchanged
      */
     public void finish() throws FolderException {
         try {
@@ -303,7 +303,7 @@ public final class RunFolder implements AutoCloseable {
         }
     }
 
-    /** Points the links named {@value #LATEST} to the finished folder, or adds a notice if that fails. */
+    /** Points the links named {@value #LATEST} to the finished directory, or adds a notice if that fails. */
     public void link() {
         link(base.resolve(scenario));
         link(base);
@@ -330,7 +330,7 @@ public final class RunFolder implements AutoCloseable {
         return path.toAbsolutePath().normalize();
     }
 
-    /** Deletes the temporary folder, unless it is finished. */
+    /** Deletes the temporary directory, unless it has been moved to its final path. */
     @Override
     public void close() {
         try {
@@ -340,7 +340,7 @@ public final class RunFolder implements AutoCloseable {
         }
     }
 
-    /** A file that gets its name only when it is complete. */
+    /** A file that appears under its final name only when it is complete. */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public static final class NewFile implements AutoCloseable {
         private final OutputStream out;
@@ -354,7 +354,7 @@ public final class RunFolder implements AutoCloseable {
         }
 
         /**
-         * Creates a temporary file beside the target, in an existing folder.
+         * Creates a temporary file next to the target, whose directory must exist.
          *
          * @throws FolderException if the file cannot be created
          */
@@ -374,9 +374,9 @@ public final class RunFolder implements AutoCloseable {
         }
 
         /**
-         * Writes a text file in UTF-8, and creates its parent folders.
+         * Writes a text file in UTF-8, and creates its parent directories.
          *
-         * @throws FolderException if the file cannot be written; an earlier file is then unchanged
+         * @throws FolderException if the file cannot be written; an existing file is left unchanged
          */
         public static void write(Path target, String text) throws FolderException {
             Path folder = target.toAbsolutePath().getParent();
@@ -399,13 +399,13 @@ public final class RunFolder implements AutoCloseable {
             return out;
         }
 
-        /** Gives the complete file its name. */
+        /** Closes the file and moves it to its final name. */
         public void keep() throws IOException {
             out.close();
             Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
         }
 
-        /** Deletes the temporary file, unless it was complete. */
+        /** Deletes the temporary file, unless {@link #keep} has moved it. */
         @Override
         public void close() throws IOException {
             try (out) {

@@ -24,14 +24,14 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * The contents of a run's folder, except its trace.
+ * The contents of a run directory, except its trace.
  *
  * @param result the result
- * @param reproduce the command that repeats the run
+ * @param reproduce the command that reproduces the run
  * @param history the operations of the clients; empty if the file is missing
  * @param scenario the text of the scenario; empty if the file is missing
- * @param insight the results of analyses of the failure
- * @param notices files missing from the folder, and the notices of the result
+ * @param insight the results of the failure analyses
+ * @param notices notices about missing files, and the result's notices
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public record SavedRun(
@@ -42,10 +42,10 @@ public record SavedRun(
     }
 
     /**
-     * Writes all files of a run except the trace and the page; the result is the last one.
+     * Writes all of a run's files except the trace and the HTML report. The result is written last.
      *
-     * @param reproduce the command that repeats the run
-     * @return the contents, from which the page can be drawn
+     * @param reproduce the command that reproduces the run
+     * @return the contents, from which the HTML report can be generated
      * @throws FolderException if a file cannot be written
      */
     public static SavedRun save(RunFolder folder, Subject subject, FinishedRun run, String reproduce)
@@ -55,11 +55,11 @@ public record SavedRun(
     }
 
     /**
-     * Writes the path to a violation that an exhaustive search found, like a run but without its trace. It has no
-     * measurements of clients and no fault plan.
+     * Writes the path to a violation that an exhaustive search found. It is saved like a run, but without a trace, client measurements or a
+     * fault plan.
      *
-     * @param reproduce the command that repeats the search
-     * @return the contents, from which the page can be drawn
+     * @param reproduce the command that reproduces the search
+     * @return the contents, from which the HTML report can be generated
      * @throws FolderException if a file cannot be written
      */
     public static SavedRun save(RunFolder folder, PathTrace way, RunResult result, String reproduce)
@@ -83,9 +83,9 @@ public record SavedRun(
     }
 
     /**
-     * Reads a folder. A missing history or scenario only leads to a notice.
+     * Reads a run directory. A missing history or scenario causes a notice, not an error.
      *
-     * @throws RunFolderException if the result is missing, damaged or of another version
+     * @throws RunFolderException if the result is missing, corrupt or from another version
      * @throws IOException if an existing file cannot be read
      */
     public static SavedRun read(Path folder) throws RunFolderException, IOException {
@@ -103,7 +103,7 @@ public record SavedRun(
     /**
      * Reads only the result.
      *
-     * @throws RunFolderException if it is missing, damaged or of another version
+     * @throws RunFolderException if it is missing, corrupt or from another version
      */
     public static RunResult result(Path folder) throws RunFolderException, IOException {
         return document(folder).result();

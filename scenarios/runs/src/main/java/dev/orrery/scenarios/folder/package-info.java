@@ -1,10 +1,9 @@
 /**
- * The folders of runs: {@code runs/<scenario>/<seed>/}, with links named {@code latest} to the newest one.
+ * Run directories, {@code runs/<scenario>/<seed>/}, and the {@code latest} links to the newest run.
  *
- * <p>A run is written to a temporary folder, which is moved to its place when it is complete:
- * {@link dev.orrery.scenarios.folder.Draft}. So even if the process is killed, the folder contains either the earlier run
- * or the new one, never a mixture. The last file written is {@code result.json}, followed only by the page, which can be
- * regenerated from it.
+ * <p>A run is written to a temporary directory, which is moved to its final path when it is complete (see
+ * {@link dev.orrery.scenarios.folder.Draft}). Even if the process is killed, the directory contains either the previous run or the new run,
+ * never a mixture. {@code result.json} is written last, except for the HTML report, which can be regenerated from it.
  */
 @NullMarked
 package dev.orrery.scenarios.folder;

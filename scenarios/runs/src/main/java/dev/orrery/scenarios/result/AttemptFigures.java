@@ -11,7 +11,7 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * The attempts of the clients over time: the first one of each operation, and retries.
+ * The number of first attempts and retries that clients made over time.
  *
  * @param operations the number of operations
  * @param retries the number of retries
@@ -25,7 +25,7 @@ public record AttemptFigures(
         long operations, long retries, long most, long windowNanos, List<Long> first, List<Long> retried) {
     private static final int WINDOWS = 60;
 
-    /** No attempts, also for runs that do not record them. */
+    /** An empty value, also used for runs that do not record attempts. */
     public static final AttemptFigures NONE = new AttemptFigures(0, 0, 0, 1, List.of(), List.of());
 
     /** Copies the lists. */
@@ -37,7 +37,7 @@ public record AttemptFigures(
     /**
      * Counts the attempts of a run.
      *
-     * @param endedAt virtual nanoseconds at which the run ended
+     * @param endedAt the end of the run in virtual nanoseconds
      */
     public static AttemptFigures of(History history, RetryLog log, long endedAt) {
         long window = endedAt / WINDOWS + 1;

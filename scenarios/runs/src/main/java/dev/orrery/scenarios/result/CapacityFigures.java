@@ -6,18 +6,18 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * The load of a run's servers.
+ * The CPU load on a run's servers.
  *
- * @param remark a sentence on what the load means for the run, such as that a server was overloaded; may be empty
- * @param latencyRemarks what the latencies include besides the time that the servers usually take, one sentence each
- * @param servers the servers with a CPU, the busiest first; none if messages took no time
+ * @param remark a sentence that explains what the load means for the run, such as that a server was overloaded; may be empty
+ * @param latencyRemarks sentences that explain what the latencies include besides the usual service time
+ * @param servers the servers with a CPU, the busiest first; empty if messages took no CPU time
  * @param hotKeys the keys that got far more operations than others, the hottest first
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public record CapacityFigures(
         String remark, List<String> latencyRemarks, List<ServerLoad> servers, List<HotKey> hotKeys) {
 
-    /** No figures. */
+    /** An empty value without measurements. */
     public static final CapacityFigures NONE = new CapacityFigures("", List.of(), List.of(), List.of());
 
     /** Copies the lists. */
@@ -31,15 +31,15 @@ public record CapacityFigures(
      * The load of a server.
      *
      * @param cores the number of its cores
-     * @param busyPercent the share of the run for which its cores were busy, from 0 to 100
-     * @param longestQueue the highest number of messages that waited for a core
+     * @param busyPercent the percentage of the run during which its cores were busy, from 0 to 100
+     * @param longestQueue the maximum number of messages that waited for a core
      * @param handled the number of messages that it handled
-     * @param lost the number of messages that found its queue full
+     * @param lost the number of messages dropped because its queue was full
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public record ServerLoad(String node, int cores, int busyPercent, int longestQueue, long handled, long lost) {}
 
-    /** A key, and its share of all operations, from 0 to 100. */
+    /** A hot key and its percentage of all operations, from 0 to 100. */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public record HotKey(String key, int percent) {}
 }

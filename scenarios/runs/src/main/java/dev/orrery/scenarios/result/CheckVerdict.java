@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the name of the check in scenarios
  * @param verdict the verdict
- * @param message the evidence in plain words: what was checked, or what was violated
- * @param event the number of the event that violated the property, from 1; null if it was no single event
- * @param at the virtual time of the violation in nanoseconds; null if there is none, or no single moment
- * @param operations the indices of the operations in the message, the one to blame first
+ * @param message a description of what was checked or what was violated
+ * @param event the number of the event that violated the property, from 1; null if no single event caused the violation
+ * @param at the virtual time of the violation in nanoseconds; null if there is no violation or it has no specific time
+ * @param operations the indices of the operations in the message, starting with the offending operation
  * @param certificate the proof that the history is linearizable, or that it is not; null for all other checks
- * @param notExercised why the run has not tested a property that it does not violate; null if it has, and for other verdicts
+ * @param notExercised the reason why a passing check was not exercised by the run; null if it was exercised, and for other verdicts
  */
 @API(status = STABLE, since = "0.3.0")
 public record CheckVerdict(
@@ -53,7 +53,7 @@ public record CheckVerdict(
         return verdict == Verdict.PASS && notExercised == null;
     }
 
-    /** Returns the first line of the message; the other lines describe what the page draws. */
+    /** Returns the first line of the message. The remaining lines describe what the HTML report shows. */
     public String brief() {
         return message.lines().findFirst().orElse("");
     }

@@ -7,11 +7,10 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The executed faults of a run, and the planned ones that did not happen.
+ * The faults that a run executed, and the planned faults that did not occur.
  *
- * @param steps the executed faults, in the order of their beginning
- * @param yaml the executed faults as the key {@code faults} of a scenario, with absolute times and names; empty if there
- *     were none
+ * @param steps the executed faults, ordered by start time
+ * @param yaml the executed faults as a scenario's {@code faults} key, with absolute times and node names; empty if there were none
  * @param neverFired descriptions of planned faults and named messages that did not happen
  * @param heldBack descriptions of faults that were due but skipped, with the reasons
  * @param warnings the faults of the scenario that never fired or had no effect
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record ExecutedPlan(
         List<Step> steps, String yaml, List<String> neverFired, List<String> heldBack, List<FaultWarning> warnings) {
 
-    /** A plan without faults, also for runs that do not record them. */
+    /** A plan without faults, also used for runs that do not record them. */
     public static final ExecutedPlan NONE = new ExecutedPlan(List.of(), "", List.of(), List.of());
 
     /** Copies the lists. */
@@ -41,7 +40,7 @@ public record ExecutedPlan(
         return new ExecutedPlan(steps, yaml, neverFired, heldBack, faultWarnings);
     }
 
-    /** Returns the entries of {@link #neverFired} that no warning repeats, such as a skipped repetition of an effective fault. */
+    /** Returns the entries of {@link #neverFired} that no warning covers, such as a skipped occurrence of an otherwise effective fault. */
     public List<String> skipped() {
         return neverFired.stream()
                 .filter(missed -> warnings.stream().noneMatch(warning -> missed.endsWith(warning.reason())))
@@ -52,12 +51,12 @@ public record ExecutedPlan(
      * An executed fault.
      *
      * @param id {@code f1}, {@code f2} and so on
-     * @param at the virtual time of its beginning in nanoseconds
-     * @param until the virtual time of its end in nanoseconds: that of its beginning if it happened at once; null if it
-     *     lasted to the end of the run
+     * @param at the start time in virtual nanoseconds
+     * @param until the end time in virtual nanoseconds; equal to {@code at} for an instantaneous fault, and null if it lasted until the end
+     *     of the run
      * @param kind its key in a scenario, such as {@code partition}
-     * @param nodes the nodes that it hit
-     * @param direction {@code to} or {@code from} if it is a partition that cuts the links of these nodes in one direction only; else null
+     * @param nodes the affected nodes
+     * @param direction {@code to} or {@code from} for a one-way partition of these nodes; otherwise null
      * @param what a description of its effect
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")

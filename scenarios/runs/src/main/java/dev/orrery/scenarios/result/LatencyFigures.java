@@ -12,10 +12,10 @@ import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /**
- * The latencies of completed operations in nanoseconds, measured from the intended start. The figures are exact: a
- * quantile is the smallest latency that at least that share of the operations did not exceed.
+ * Latency statistics of successful operations, in nanoseconds from each operation's intended start. The values are exact: a quantile is the
+ * smallest latency that at least that fraction of the operations did not exceed.
  *
- * @param f the name of the operations, or {@value #ALL}
+ * @param f the operation name, or {@value #ALL}
  * @param count the number of completed operations, at least 1
  * @param mean the mean, rounded down
  */
@@ -25,12 +25,12 @@ public record LatencyFigures(String f, long count, long p50, long p90, long p99,
     /** The name for all operations together. */
     public static final String ALL = "all";
 
-    /** Returns the figures of all completed operations, then those of each name; empty if none completed. */
+    /** Returns the statistics for all successful operations, followed by the statistics per operation name; empty if none succeeded. */
     public static List<LatencyFigures> of(History history) {
         return of(history.operations());
     }
 
-    /** Returns the figures of all completed operations among these, then those of each name; empty if none completed. */
+    /** Returns the overall and per-name statistics for the successful operations in a list; empty if none succeeded. */
     public static List<LatencyFigures> of(List<Operation> operations) {
         Latencies all = new Latencies();
         Map<String, Latencies> byName = new TreeMap<>();

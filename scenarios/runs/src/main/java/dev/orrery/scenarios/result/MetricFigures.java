@@ -10,7 +10,7 @@ import org.HdrHistogram.Histogram;
 import org.apiguardian.api.API;
 
 /**
- * The metrics of a run, in the order of names and labels.
+ * The metrics of a run, ordered by name and label.
  *
  * @param counters numbers that only increase
  * @param gauges numbers that change over virtual time
@@ -34,11 +34,11 @@ public record MetricFigures(List<CounterFigure> counters, List<GaugeFigure> gaug
     public record CounterFigure(String name, String label, long value) {}
 
     /**
-     * A gauge over the run.
+     * A gauge's values during the run.
      *
      * @param last the final value
      * @param mean the mean over virtual time
-     * @param points the changes of the value, in the order of time
+     * @param points the changes of the value, in chronological order
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public record GaugeFigure(String name, String label, long last, long max, double mean, List<Point> points) {
@@ -52,7 +52,7 @@ public record MetricFigures(List<CounterFigure> counters, List<GaugeFigure> gaug
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Point(long at, long value) {}
 
-    /** The figures of a histogram in nanoseconds, each exact to one thousandth. */
+    /** A summary of a histogram. Its values are in nanoseconds and accurate to 0.1%. */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public record HistogramFigure(String name, String label, long count, long p50, long p99, long max) {}
 

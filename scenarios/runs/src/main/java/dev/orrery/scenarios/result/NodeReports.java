@@ -6,15 +6,15 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * The roles and states that nodes reported, in the order of time.
+ * The roles and states that nodes reported, in chronological order.
  *
- * @param roles the changes of roles
- * @param states the changes of reported numbers
+ * @param roles the role changes
+ * @param states the changes of reported state values
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public record NodeReports(List<RoleChange> roles, List<StateChange> states) {
 
-    /** No reports, also for runs that do not record them. */
+    /** No reports, also used for runs that do not record them. */
     public static final NodeReports NONE = new NodeReports(List.of(), List.of());
 
     /** Copies the lists. */
@@ -23,11 +23,11 @@ public record NodeReports(List<RoleChange> roles, List<StateChange> states) {
         states = List.copyOf(states);
     }
 
-    /** A new role of a node, and the virtual time in nanoseconds from which it holds. */
+    /** A change of a node's role, with its virtual time in nanoseconds. */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public record RoleChange(long at, String node, String role) {}
 
-    /** A new value of a reported number, and the virtual time in nanoseconds from which it holds. */
+    /** A change of a reported state value, with its virtual time in nanoseconds. */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public record StateChange(long at, String node, String name, long value) {}
 }

@@ -10,8 +10,8 @@ import org.apiguardian.api.API;
 /**
  * The number of operations in a history, by result.
  *
- * @param ok completed operations
- * @param fail failed operations, which certainly had no effect
+ * @param ok successful operations
+ * @param fail failed operations, which definitely had no effect
  * @param info operations with an unknown outcome
  * @param open operations in progress when the run ended
  */
@@ -38,7 +38,7 @@ public record OperationCounts(long ok, long fail, long info, long open) {
         return new OperationCounts(ok, fail, info, open);
     }
 
-    /** Returns the number of all operations. */
+    /** Returns the total number of operations. */
     public long all() {
         return ok + fail + info + open;
     }

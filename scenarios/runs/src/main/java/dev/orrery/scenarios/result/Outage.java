@@ -8,14 +8,14 @@ import org.apiguardian.api.API;
 /**
  * A period in which clients were waiting and no operation succeeded, long enough for users to notice.
  *
- * @param from the virtual time of its beginning in nanoseconds
- * @param to the virtual time of its end in nanoseconds
- * @param scope the operations concerned, such as {@code key 7} or {@code write operations}; empty if no operation succeeded at all
- * @param faults the faults that were active when it began, by their ids in the plan
+ * @param from the start time in virtual nanoseconds
+ * @param to the end time in virtual nanoseconds
+ * @param scope the affected operations, such as {@code key 7} or {@code write operations}; empty if no operation succeeded at all
+ * @param faults the faults that were active when the outage started, by their ids in the plan
  * @param reason the system's explanation, such as {@code no leader since 10s}; empty if it has none
- * @param end the last event before the first answer that may have ended the outage, such as {@code 2ms after n2 became leader}; empty if there
- *     was none, {@code with the run} if no answer came
- * @param operations the operations that were requested for the longest time, by their indices in the history
+ * @param end the last event before the first response that may have ended the outage, such as {@code 2ms after n2 became leader}; empty if
+ *     there was none, {@code with the run} if no response arrived
+ * @param operations the operations that waited longest, by their indices in the history
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public record Outage(

@@ -9,7 +9,7 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * The outcome of a run: the verdict of all checks, compared with the expectation.
+ * The outcome of a run: the combined verdict of all checks, compared with the scenario's expectation.
  *
  * @param verdict the verdict of all checks and thresholds together
  * @param expect {@value #PASS}, or the check that the scenario expects to fail
@@ -30,8 +30,8 @@ public record RunOutcome(Verdict verdict, String expect, boolean expected, Strin
     static final String BUT_PASSED = ", but passed";
 
     /**
-     * Returns the outcome of a run. One violation is a failure, even if other checks are inconclusive. A run with an inconclusive check,
-     * without a completed operation or without any check does not pass.
+     * Returns the outcome of a run. Any violation fails the run, even if other checks are inconclusive. A run also does not pass if a check
+     * is inconclusive, no operation succeeded, or there are no checks.
      */
     public static RunOutcome of(
             List<CheckVerdict> checks,

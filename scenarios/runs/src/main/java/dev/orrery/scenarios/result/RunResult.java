@@ -17,31 +17,31 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a run.
+ * The result of a run: its verdicts, its measurements, and the inputs that reproduce it.
  *
  * @param source the scenario, seed and version
  * @param scheduler the order of events
  * @param outcome the verdict, compared with the expectation
  * @param extent the length of the run, and its digest
  * @param system the system under test
- * @param checks the verdicts of the checks, in the order of the scenario
+ * @param checks the verdicts of the checks, in scenario order
  * @param operations the number of operations by result
- * @param latency the latencies of all operations, then of those of each name
- * @param outages the periods without a successful operation that users would notice; none if faults and reports were not recorded
- * @param zones the results of the clients in each zone; empty if they are in none
- * @param attempts the attempts of the clients, with their retries
+ * @param latency the latency statistics for all operations, then per operation name
+ * @param outages the user-visible periods without a successful operation; empty if faults and reports were not recorded
+ * @param zones the results of the clients in each zone; empty if the clients have no zones
+ * @param attempts the clients' first attempts and retries
  * @param goals the goals of the scenario, and how often they were reached
  * @param thresholds the thresholds of the scenario, and whether they were met
  * @param plan the executed faults
  * @param reports the roles and states that nodes reported
- * @param messages the number of messages by type and fate
+ * @param messages the number of messages by type and outcome
  * @param checkpoints the digests after every 65,536 events
  * @param metrics the metrics
  * @param capacity the load of the servers
- * @param exhibits further figures that the system provides
+ * @param exhibits additional data that the system provides
  * @param ring the owners of key ranges; null if the system does not partition its keys
- * @param versions the versions of all that can influence a run
- * @param notices remarks that readers need to understand the result, such as that data was left out
+ * @param versions the versions of everything that can influence a run
+ * @param notices remarks that readers need to understand the result, such as that data was omitted
  * @param balance the load of each server on a hash ring; null if the system has no ring
  * @param breakdown the parts of the median, the 99th percentile and the mean latency; empty if they were not recorded
  * @param lock the leaders of a leader election or the runs of a scheduled job; null for other workloads
@@ -74,7 +74,7 @@ public record RunResult(
         @Nullable LoadBalance balance,
         List<LatencyBreakdown> breakdown,
         @Nullable LockUsage lock) {
-    /** The words in a notice about several nodes with a role that only one of them should have. */
+    /** The phrase that identifies a notice about several nodes that had an exclusive role at the same time. */
     public static final String AT_ONCE = " called themselves ";
 
     /** Copies the lists. */
@@ -148,7 +148,7 @@ public record RunResult(
                 null);
     }
 
-    /** Returns the notices about several nodes that had a role at once that only one of them should have. */
+    /** Returns the notices about several nodes that had an exclusive role, such as leader, at the same time. */
     public List<String> atOnce() {
         return notices.stream().filter(notice -> notice.contains(AT_ONCE)).toList();
     }
@@ -156,10 +156,10 @@ public record RunResult(
     /**
      * The inputs that determine a run: scenario, seed and version.
      *
-     * @param version the version of the program, such as {@code 0.1.0+g1a2b3c4}
+     * @param version the Orrery version, such as {@code 0.1.0+g1a2b3c4}
      * @param scenario the name of the scenario
      * @param description the description of the scenario
-     * @param overrides the values that were set in the scenario's file, such as {@code system.nodes=3}
+     * @param overrides the values that override the scenario file, such as {@code system.nodes=3}
      * @param sha256 the hash of the scenario's text, in lower-case hexadecimal digits
      * @param seed the seed
      * @param keepGoing whether the run continued after violations
@@ -178,16 +178,16 @@ public record RunResult(
             overrides = List.copyOf(overrides);
         }
 
-        /** Returns the name of the scenario, with the values that were set in it. */
+        /** Returns the scenario name together with its overrides. */
         public String variant() {
             return overrides.isEmpty() ? scenario : scenario + " with " + String.join(", ", overrides);
         }
     }
 
     /**
-     * The order of events.
+     * The schedule that ordered the run's events.
      *
-     * @param chains the number of chains of events that cause one another, if the schedule counts them; otherwise 0
+     * @param chains the number of causal chains of events, if the schedule counts them; otherwise 0
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Scheduler(Schedule schedule, long chains) {}
@@ -198,7 +198,7 @@ public record RunResult(
      * @param digest the digest of all events
      * @param events the number of events
      * @param virtualNanos the virtual time that passed, in nanoseconds
-     * @param wallNanos the time that the run took on this machine, in nanoseconds
+     * @param wallNanos the wall-clock time that the run took on this machine, in nanoseconds
      */
     @API(status = STABLE, since = "0.3.0")
     public record Extent(long digest, long events, long virtualNanos, long wallNanos) {
@@ -235,13 +235,13 @@ public record RunResult(
     public record Goal(String name, long seen) {}
 
     /**
-     * A threshold of the scenario, compared with the measured figure.
+     * A scenario's threshold, compared with the measured value.
      *
-     * @param name the name of the figure, such as {@code op-latency.p99}
+     * @param name the metric name, such as {@code op-latency.p99}
      * @param limit the limit as written in the scenario, such as {@code < 500ms}
-     * @param value the figure of this run, or the reason why there is none
+     * @param value the value measured in this run, or the reason why there is none
      * @param verdict whether the limit was met; inconclusive if there was nothing to measure
-     * @param notExercised why the limit was met only because the run had nothing that could exceed it; otherwise null
+     * @param notExercised an explanation if the limit was met only because nothing in the run could exceed it; otherwise null
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Threshold(
@@ -260,9 +260,7 @@ public record RunResult(
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public record MessageCounts(String type, long sent, long delivered, long lost, long duplicated) {}
 
-    /**
-     * The versions of the program, of the formats of results and traces, of Java, and the name of the operating system.
-     */
+    /** The versions of Orrery, the result format, the trace format and Java, and the name of the operating system. */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Versions(String orrery, int result, int trace, String java, String os) {
         /** Returns the versions in use. */
@@ -281,7 +279,10 @@ public record RunResult(
         return checks.stream().filter(check -> check.notExercised() != null).toList();
     }
 
-    /** Returns why the run did not end as expected, like {@link RunOutcome#reason}, but never calls a check passed that was not exercised. */
+    /**
+     * Returns the reason why the run did not end as expected. Unlike {@link RunOutcome#reason}, it never describes an unexercised check as
+     * passed.
+     */
     public String reason() {
         boolean isUntested =
                 notExercised().stream().anyMatch(check -> check.name().equals(outcome.expect()));

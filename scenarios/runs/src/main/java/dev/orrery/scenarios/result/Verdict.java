@@ -13,7 +13,7 @@ public enum Verdict {
     PASS,
     /** A property was violated. */
     FAIL,
-    /** The answer is unknown: there was nothing to check, or the check gave up. */
+    /** The result is unknown: there was nothing to check, or the check gave up. */
     INCONCLUSIVE;
 
     /** Returns the verdict for the outcome of a check. */
@@ -25,7 +25,7 @@ public enum Verdict {
         };
     }
 
-    /** Returns the word in results: {@code pass}, {@code fail} or {@code inconclusive}. */
+    /** Returns the string used in results: {@code pass}, {@code fail} or {@code inconclusive}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param clients the number of clients
  * @param operations the number of their operations by result
  * @param latency the latencies of their completed operations; null if none completed
- * @param outages the periods without a successful operation in this zone that its users would notice
+ * @param outages the user-visible periods without a successful operation in this zone
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public record ZoneFigures(
@@ -23,7 +23,7 @@ public record ZoneFigures(
         OperationCounts operations,
         @Nullable LatencyFigures latency,
         List<Outage> outages) {
-    /** The difference between two outages that users notice, in nanoseconds. */
+    /** The minimum difference between two outage durations that counts as noticeable, in nanoseconds. */
     public static final long MIN_OUTAGE_NANOS = 100_000_000;
 
     /** Copies the list. */
@@ -37,8 +37,8 @@ public record ZoneFigures(
     }
 
     /**
-     * Returns whether users in different zones would notice a difference: a median or 99th percentile that is a fifth higher, an outage that
-     * is 100 ms longer, or one more failure in a hundred operations.
+     * Returns whether users in different zones would notice a difference: a median or 99th percentile latency that is 20% higher, an outage
+     * that is 100 ms longer, or a success rate that differs by more than one percentage point.
      */
     public static boolean differ(List<ZoneFigures> zones) {
         return zones.stream().anyMatch(zone -> zone.latency == null)

@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** A finished run: its result, and the data that is too large for a result. */
+/** A finished run, which provides the result and the data that is too large for a result, such as the history and the trace. */
 @API(status = STABLE, since = "0.2.0")
 public final class FinishedRun {
     private final RunResult result;
@@ -64,8 +64,8 @@ public final class FinishedRun {
     }
 
     /**
-     * Returns the scenario with the executed faults in place of the planned ones: with absolute times and named targets,
-     * and nothing drawn at random. With its own seed it reproduces the run.
+     * Returns the scenario with the executed faults instead of the planned faults. These have absolute times, explicit targets and no
+     * random choices. Running this scenario with its own seed reproduces the run.
      */
     public Scenario executedScenario() {
         return FaultReport.executed(scenario, result.source().seed(), faults.executedPlan());
@@ -80,22 +80,22 @@ public final class FinishedRun {
                 .toList();
     }
 
-    /** Returns the executed faults, in the order of their beginning. */
+    /** Returns the executed faults, ordered by start time. */
     public List<ExecutedFault> faults() {
         return faults.executed();
     }
 
     /**
-     * Returns whether a majority of the servers has undamaged disks and, after the heal, was healed. Otherwise a failure may be that of
-     * the scenario.
+     * Returns whether a majority of the servers have uncorrupted disks and, after the heal, were healed. If not, a failure may be caused by
+     * the scenario rather than by the system.
      */
     public boolean hasSoundMajority() {
         return faults.hasSoundMajority();
     }
 
     /**
-     * Returns the exception that ended the run: one thrown by the system under test, or by the limit of events without
-     * progress of virtual time. Null if there was none.
+     * Returns the exception that ended the run, or null if there was none. Either the system under test threw it, or too many events
+     * occurred without virtual time advancing.
      */
     public @Nullable SimulationException broken() {
         return broken;
@@ -106,7 +106,7 @@ public final class FinishedRun {
         return simulation.history();
     }
 
-    /** Returns the virtual time from which on the run is measured, in nanoseconds; at most that of its end. */
+    /** Returns the virtual time at which measurement starts, in nanoseconds. It is never later than the end of the run. */
     public long warmUp() {
         return Math.min(scenario.warmUp(), simulation.now());
     }
@@ -119,7 +119,7 @@ public final class FinishedRun {
     }
 
     /**
-     * Returns the longest outage of some operations in nanoseconds, as the threshold {@code unavailable} measures it.
+     * Returns the longest outage of the matching operations in nanoseconds, as the {@code unavailable} threshold measures it.
      *
      * @param from the virtual time from which outages count, in nanoseconds; at most the end of the run
      */
@@ -132,39 +132,39 @@ public final class FinishedRun {
         return SlowResponses.longestOutage(operations, history().faults(), from, simulation.now());
     }
 
-    /** Measures the load of the servers, which the result only has with {@link RunOptions#reports}. */
+    /** Measures the load on the servers. The result includes this load only if {@link RunOptions#reports} is enabled. */
     public CapacityFigures capacity() {
         return new CapacityReport(scenario, simulation, List.of()).figures();
     }
 
-    /** Measures the load balance of the ring, also in a run without {@link RunOptions#reports}; null if the system has no ring. */
+    /** Measures the load balance of the ring, even in a run without {@link RunOptions#reports}; null if the system has no ring. */
     public @Nullable LoadBalance balance() {
         return cluster.balance();
     }
 
-    /** Returns the numbers of messages, by type. */
+    /** Returns the message counts by type. */
     public List<MessageTraffic> traffic() {
         return simulation.traffic();
     }
 
-    /** Returns each type of message with each role of its receivers. */
+    /** Returns each combination of a message type and a role in which nodes received it. */
     public List<MessageReceiver> receivers() {
         return simulation.receivers();
     }
 
-    /** Returns the rare situations that the code of the system has reached ({@link dev.orrery.sim.node.Host#sometimes}). */
+    /** Returns the coverage points that the system's code reached ({@link dev.orrery.sim.node.Host#sometimes}). */
     public List<String> reached() {
         return simulation.reached();
     }
 
-    /** Returns the number of messages among servers, without those from and to clients. */
+    /** Returns the number of messages between servers, excluding messages to and from clients. */
     public long messagesAmongServers() {
         return simulation.messagesAmong(result.system().nodes());
     }
 
     /**
-     * Returns the latencies, losses and duplicates that the network drew for each message, without the effects of faults.
-     * A scenario that names all of them reproduces the run, whatever its network settings are.
+     * Returns the random latency, loss and duplication that the network chose for each message, excluding the effects of faults. A scenario
+     * that lists all these deliveries reproduces the run, regardless of its network settings.
      */
     public List<Delivery> deliveries() {
         return simulation.drawnDeliveries();

@@ -1,8 +1,8 @@
 /**
- * Runs a scenario with a seed, and checks the run.
+ * The runner that executes a scenario with a seed and checks the result.
  *
- * <p>{@link dev.orrery.scenarios.run.Runs} is the entry point: it prints nothing, writes no files unless asked to, and
- * shares no state between runs, so that a sweep can call it on as many threads as there are cores.
+ * <p>{@link dev.orrery.scenarios.run.Runs} is the entry point. It prints nothing, writes files only on request, and shares no state between
+ * runs, so a sweep can call it in parallel on all cores.
  */
 @NullMarked
 package dev.orrery.scenarios.run;

@@ -17,7 +17,7 @@ import org.apiguardian.api.API;
 @API(status = STABLE, since = "0.1.0")
 public record Study(List<String> settings, List<Table> tables, List<Plot> plots) {
     /**
-     * Keeps copies of the lists.
+     * Creates a study from copies of the lists.
      *
      * @throws IllegalArgumentException if a table and a plot have the same name, because their files would have the
      *     same name too

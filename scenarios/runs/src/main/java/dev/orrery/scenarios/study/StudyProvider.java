@@ -11,8 +11,8 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a study. A file selects the provider by its name with the key {@code study:}. Providers are found by {@link
- * java.util.ServiceLoader} and are stateless.
+ * A service provider that runs a study. A file selects the provider by name with the {@code study:} key. Providers are discovered by
+ * {@link java.util.ServiceLoader} and are stateless.
  */
 @API(status = STABLE, since = "0.1.0")
 public interface StudyProvider {
@@ -20,7 +20,7 @@ public interface StudyProvider {
     /** Returns the name, in lower case with hyphens. */
     String name();
 
-    /** Returns alternative names for the key {@code study:}, such as that of the bundled study. */
+    /** Returns alternative names for the {@code study:} key, such as the name of the bundled study. */
     default List<String> aliases() {
         return List.of();
     }
@@ -33,12 +33,15 @@ public interface StudyProvider {
         return List.of();
     }
 
-    /** Returns the reason why these options are not possible; null if they are. */
+    /** Validates the options, and returns the reason why they are invalid, or null if they are valid. */
     default @Nullable String validate(Options options) {
         return null;
     }
 
-    /** Calls {@link #validate}, under its former name. Override either method. To delegate to another provider, call this one. */
+    /**
+     * Calls {@link #validate}. This is the former name of that method, and you can override either. To delegate to another provider, call
+     * this method.
+     */
     default @Nullable String objection(Options options) {
         return validate(options);
     }
@@ -46,16 +49,16 @@ public interface StudyProvider {
     /**
      * Runs the study. The same options and the same seed give the same result, on any number of threads.
      *
-     * @param options values for {@link #options}, without an {@link #objection}
-     * @param progress receives the progress, and may cancel the study
+     * @param options values for {@link #options}, which {@link #validate} has accepted
+     * @param progress receives progress reports, and may cancel the study
      * @throws CancellationException if the study was cancelled
      */
     Study run(Options options, Seed seed, Progress progress);
 
-    /** Receives the progress of a study in steps, which take about the same time. Reports may come from any thread. */
+    /** A listener for a study's progress, counted in steps of roughly equal duration. It may be called from any thread. */
     @API(status = STABLE, since = "0.1.0")
     interface Progress extends dev.orrery.sim.Progress {
-        /** Ignores all reports, and never cancels the study. */
+        /** A listener that ignores all reports and never cancels the study. */
         Progress UNHEARD = (done, all) -> {};
 
         /**
@@ -71,7 +74,7 @@ public interface StudyProvider {
             at(done, total);
         }
 
-        /** Returns the progress of a study that passes everything on to another one. */
+        /** Returns a study progress listener that delegates to the given listener. */
         static Progress of(dev.orrery.sim.Progress progress) {
             return new Progress() {
                 @Override
