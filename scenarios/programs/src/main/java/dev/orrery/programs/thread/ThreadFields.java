@@ -6,6 +6,7 @@ import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Internal parts of {@link Thread}, which the agent has opened. */
@@ -54,7 +55,9 @@ final class ThreadFields {
             Class<?> container = Class.forName("jdk.internal.vm.ThreadContainer");
             MethodType ofThread = MethodType.methodType(void.class, Thread.class);
             MethodType general = MethodType.methodType(void.class, Object.class, Thread.class);
-            boolean isLater = Runtime.version().feature() > 21;
+            // A JDK between 23 and 25 added these methods, which call the older ones.
+            boolean isLater = Stream.of(container.getMethods())
+                    .anyMatch(method -> method.getName().equals("add"));
             ADD = MethodHandles.lookup()
                     .findVirtual(container, isLater ? "add" : "onStart", ofThread)
                     .asType(general);
