@@ -6,6 +6,12 @@ permissions:
   contents: read
 
 jobs:
+  binaries:
+    runs-on: ubuntu-latest
+    container: debian:12
+    steps:
+      - uses: actions/checkout@v4
+      - run: .ci/binaries
   check:
     runs-on: ubuntu-latest
     strategy:
