@@ -49,6 +49,7 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- The folder of the whole project, the same in every module. -->
     <root.directory>${maven.multiModuleProjectDirectory}</root.directory>
+    <api.sources>${project.build.directory}/api-sources</api.sources>
     <!-- Filled in by the coverage profile. -->
     <argLine/>
     <!-- Modules with simulated code forbid more: nondeterminism. -->
@@ -58,6 +59,7 @@
     <skipITs>${skipTests}</skipITs>
     <!-- The tests to run, by their tags. `-Dorrery.tests=long` runs those that take too long for each build, and only these. -->
     <orrery.tests>!long</orrery.tests>
+    <orrery.rewrite>false</orrery.rewrite>
 
     <!-- Run time -->
     <apiguardian.version>1.1.2</apiguardian.version>
@@ -358,6 +360,7 @@
             <reuseForks>true</reuseForks>
             <groups>${orrery.tests}</groups>
             <systemPropertyVariables>
+              <orrery.rewrite>${orrery.rewrite}</orrery.rewrite>
               <!-- A build inside a test uses this same Maven, with the artifacts that it has already downloaded. -->
               <maven.home>${maven.home}</maven.home>
               <maven.repo.local>${settings.localRepository}</maven.repo.local>
@@ -379,7 +382,9 @@
             <argLine>-XX:TieredStopAtLevel=1 @{argLine} -XX:+UseSerialGC -Djava.awt.headless=true</argLine>
             <!-- The page's commands take longest; so they begin first. -->
             <runOrder>reversealphabetical</runOrder>
+            <groups>${orrery.tests}</groups>
             <systemPropertyVariables>
+              <orrery.rewrite>${orrery.rewrite}</orrery.rewrite>
               <!-- So that a build inside a test is done by this same Maven, with what it has already fetched. -->
               <maven.home>${maven.home}</maven.home>
               <maven.repo.local>${settings.localRepository}</maven.repo.local>
@@ -508,10 +513,42 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Javadoc cannot select types by an annotation, so it reads a copy of the sources that are marked as API. -->
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>api-sources</id>
+            <phase>install</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <delete dir="${api.sources}"/>
+                <mkdir dir="${api.sources}"/>
+                <copy todir="${api.sources}" includeEmptyDirs="false">
+                  <fileset dir="${project.build.sourceDirectory}" erroronmissingdir="false">
+                    <containsregexp expression="^@API\(status = (STABLE|EXPERIMENTAL)"/>
+                  </fileset>
+                </copy>
+                <copy todir="${api.sources}">
+                  <fileset dir="${project.build.sourceDirectory}" erroronmissingdir="false" includes="**/package-info.java">
+                    <present targetdir="${api.sources}">
+                      <mapper type="glob" from="*package-info.java" to="*"/>
+                    </present>
+                  </fileset>
+                </copy>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
         <version>${javadoc-plugin.version}</version>
         <configuration>
+          <sourcepath>${api.sources}</sourcepath>
           <!-- Missing comments are the compiler's and reviewers' concern; broken links are errors. -->
           <doclint>all,-missing</doclint>
           <quiet>true</quiet>
@@ -677,6 +714,15 @@
         <module>scenarios/play</module>
         <module>scenarios/release</module>
       </modules>
+    </profile>
+
+    <!-- `mvn -Dquick -Paccept verify` rewrites all golden files with the current output. Review the diff before you commit it. -->
+    <profile>
+      <id>accept</id>
+      <properties>
+        <orrery.tests>golden</orrery.tests>
+        <orrery.rewrite>true</orrery.rewrite>
+      </properties>
     </profile>
 
     <!-- With `-Pspark` only the test of sweeps on Spark runs, which the scenarios module adds; Spark's own parts disagree. -->

@@ -57,7 +57,7 @@
   </dependencies>
 
   <profiles>
-    <!-- The tests start programs with the helpers in the test jar of scenarios. With -Dmaven.test.skip, that jar is not built. -->
+    <!-- The tests use helpers from the test jars of two modules. With -Dmaven.test.skip, those jars are not built. -->
     <profile>
       <id>tests</id>
       <activation>
@@ -69,6 +69,13 @@
         <dependency>
           <groupId>dev.orrery</groupId>
           <artifactId>scenarios</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.orrery</groupId>
+          <artifactId>runs</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

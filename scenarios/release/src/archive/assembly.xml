@@ -23,23 +23,53 @@
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
-    <!-- The manual, with the folders that its links name. -->
+    <!-- The manual and the examples, with every file that they link to. ArchiveTest follows all links. -->
     <fileSet>
       <directory>${root.directory}</directory>
       <includes>
         <include>README.md</include>
         <include>docs/**</include>
         <include>examples/**</include>
-        <include>scenarios/*.md</include>
+        <include>LICENSE</include>
+        <include>.mvn/*.txt</include>
+        <include>*/*.md</include>
+        <include>scenarios/programs/README.md</include>
         <include>scenarios/*.schema.json</include>
         <include>scenarios/gallery/*.png</include>
         <include>scenarios/library/**/*.yaml</include>
         <include>scenarios/play/*.png</include>
         <include>scenarios/release/NOTES.md</include>
         <include>scenarios/programs/*.png</include>
+        <include>.github/workflows/site.yml</include>
+        <include>scenarios/porcupine/main.go</include>
+        <include>scenarios/src/test/resources/dev/orrery/scenarios/export/*.tla</include>
+        <include>scenarios/src/test/resources/dev/orrery/scenarios/nodes/balancers.txt</include>
+        <include>scenarios/src/main/resources/dev/orrery/scenarios/campaign/chosen-holes.txt</include>
+        <include>scenarios/src/main/resources/META-INF/licenses/THIRD-PARTY.txt</include>
+        <include>scenarios/runs/src/test/resources/dev/orrery/scenarios/conversation/*</include>
+        <include>scenarios/junit/src/test/java/dev/orrery/junit/tour/Tour.java</include>
+        <include>scenarios/programs/src/test/java/com/example/*</include>
+        <include>scenarios/programs/src/test/doors.txt</include>
+        <include>sim-core/src/test/java/dev/orrery/sim/ReadmeTourTest.java</include>
       </includes>
+      <excludes>
+        <exclude>**/target/**</exclude>
+        <exclude>examples/*/runs/**</exclude>
+        <exclude>examples/maelstrom/*.py</exclude>
+        <exclude>examples/maelstrom/build</exclude>
+      </excludes>
       <outputDirectory>share/doc/orrery</outputDirectory>
       <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${root.directory}/examples/maelstrom</directory>
+      <includes>
+        <include>*.py</include>
+        <include>build</include>
+      </includes>
+      <outputDirectory>share/doc/orrery/examples/maelstrom</outputDirectory>
+      <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
   </fileSets>

@@ -21,7 +21,7 @@ import org.apache.curator.framework.recipes.leader.LeaderLatch;
 import org.apache.curator.retry.RetryForever;
 import org.apache.zookeeper.server.ZooKeeperServerMain;
 
-/** CURATOR-724: After ZooKeeper has returned with an empty disk, no service leads any more. */
+/** CURATOR-724: After ZooKeeper restarts with an empty disk, no service becomes leader again. */
 final class Curator724 {
     /** n1 is ZooKeeper, and the others are services, of which one leads and answers. */
     @SimulationTest(seeds = 1)

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import org.jgroups.JChannel;
 import org.jgroups.raft.blocks.ReplicatedStateMachine;
 
-/** jgroups-raft 259: After the coordinator has died during an election, all servers are up, and none ever leads. */
+/** jgroups-raft 259: If the coordinator crashes during an election, no leader is ever elected, although all servers are up. */
 final class JGroupsRaft259 {
     @SimulationTest(seeds = 8)
     void clusterElectsALeader(Trial trial) {

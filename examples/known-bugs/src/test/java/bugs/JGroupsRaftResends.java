@@ -5,7 +5,7 @@ import dev.orrery.junit.Trial;
 import dev.orrery.programs.Program;
 import java.time.Duration;
 
-/** jgroups-raft, resends: A server that missed writes never gets them while clients go on writing, so the next death ends all writes. */
+/** jgroups-raft, resends: Under continuous load a lagging follower never catches up, so one more crash blocks all writes. */
 final class JGroupsRaftResends {
     @SimulationTest(seeds = 1)
     void followerCatchesUp(Trial trial) {

@@ -29,7 +29,7 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.TimeDuration;
 
-/** RATIS-2329: The leader keeps a connection on which all requests time out, so a server gets no entries long after a partition has ended. */
+/** RATIS-2329: The leader keeps a connection on which all requests time out, so a follower receives no entries long after a partition has healed. */
 final class Ratis2329 {
     @SimulationTest(seeds = 2)
     void followerCatchesUp(Trial trial) {

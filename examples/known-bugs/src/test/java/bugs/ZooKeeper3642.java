@@ -9,7 +9,7 @@ import org.apache.log4j.BasicConfigurator;
 import org.apache.log4j.Level;
 import org.apache.log4j.Logger;
 
-/** ZOOKEEPER-3642: A server never saves a snapshot whose sender dies at once, and lacks its data after a restart. */
+/** ZOOKEEPER-3642: A follower does not save a snapshot if its sender crashes right after sending it, and lacks that data after a restart. */
 final class ZooKeeper3642 {
     @SimulationTest(seeds = 1)
     void readsAreLinearizable(Trial trial) {

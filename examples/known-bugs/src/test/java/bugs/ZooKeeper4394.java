@@ -17,7 +17,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
-/** ZOOKEEPER-4394: A follower that joins while clients write fails with a NullPointerException. */
+/** ZOOKEEPER-4394: A follower that joins while clients are writing fails with a NullPointerException. */
 final class ZooKeeper4394 {
     @SimulationTest(seeds = 2)
     void followerJoinsWithoutAnException(Trial trial) {

@@ -16,7 +16,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
-/** ZOOKEEPER-4925: A server that missed writes never gets them from a leader that had missed them, too. */
+/** ZOOKEEPER-4925: A follower permanently misses writes if it syncs from a leader that had also missed them earlier. */
 final class ZooKeeper4925 {
     @SimulationTest(seeds = 1)
     void readsAreLinearizable(Trial trial) {

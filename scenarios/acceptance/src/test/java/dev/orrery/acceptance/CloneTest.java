@@ -1,89 +1,139 @@
 package dev.orrery.acceptance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.scenarios.golden.GoldenFile;
 import dev.orrery.scenarios.project.Program;
 import dev.orrery.scenarios.project.ProjectFiles;
-import java.io.File;
+import dev.orrery.scenarios.project.ReadmeIT;
+import dev.orrery.scenarios.project.SecondJdk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicContainer;
+import org.junit.jupiter.api.DynamicNode;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Clones the project by a URL, as new users do, into a folder with a space in its name. The build takes half a minute, so this test is here, beside
- * the others that take long.
- */
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launcher under test is the POSIX one")
+/** Does what a new user does: clones the project, starts the program, installs the libraries, and runs a copy of each example. */
+@Tag("long")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the commands are for a POSIX shell")
 final class CloneTest {
-    @TempDir
-    private Path folder = Path.of("");
+    private static final String INSTALL = "mvn -q -Dquick -Dmaven.test.skip install";
 
-    /** The first start of the program builds it. */
+    private static Clone clone;
+    private static Program.Outcome firstStart;
+
+    @BeforeAll
+    static void cloneAndInstall(@TempDir Path home) throws Exception {
+        clone = Clone.create(home);
+        firstStart = clone.succeeds(clone.sources(), "scenarios/orrery --version");
+        clone.succeeds(clone.sources(), INSTALL);
+    }
+
+    @AfterAll
+    static void removeLinks() throws Exception {
+        clone.unlink();
+    }
+
     @Test
-    void firstStartBuildsTheProgram() throws Exception {
-        Path origin = ProjectFiles.copySources(folder.resolve("origin"));
-        run(origin, "git", "init", "-q");
-        run(origin, "git", "add", "-A");
-        run(origin, "git", "-c", "user.name=test", "-c", "user.email=test@localhost", "commit", "-q", "-m", "sources");
-        run(folder, "git", "clone", "-q", origin.toUri().toString(), "a clone");
-        Path clone = folder.resolve("a clone");
-
-        Program.Outcome version = run(clone, "scenarios/orrery", "--version");
-        assertTrue(version.err().startsWith("orrery: building the program"), version::toString);
-        assertTrue(version.out().matches("orrery \\S+ \\(\\S+\\)\\R"), version::toString);
+    void firstStartBuildsTheProgram() {
+        assertTrue(firstStart.err().startsWith("orrery: building the program"), firstStart::toString);
+        assertTrue(firstStart.out().matches("orrery \\S+ \\(\\S+\\)\\R"), firstStart::toString);
     }
 
-    /** Runs a program with the Maven of this build, and with a repository that has links to all that it has fetched. */
-    private Program.Outcome run(Path in, String... command) throws IOException, InterruptedException {
-        Path fetched = Path.of(System.getProperty("maven.repo.local"));
-        Path repository = folder.resolve("repository");
-        if (Files.notExists(repository)) {
-            linkAll(fetched, "dev", repository);
-            linkAll(fetched.resolve("dev"), "orrery", repository.resolve("dev"));
+    @Test
+    void manualShowsTheTestedInstallCommand() throws IOException {
+        assertTrue(Files.readAllLines(ProjectFiles.root().resolve("docs/install.md"))
+                .contains(INSTALL));
+    }
+
+    @Test
+    void installedProgramEqualsTheProgramOfThisBuild() throws Exception {
+        String out = clone.succeeds(clone.home(), """
+                cp repository/dev/orrery/scenarios/*/scenarios-*-all.jar all.jar
+                java -jar all.jar validate raft-steady
+                """).out();
+
+        assertEquals("raft-steady: valid\n", out);
+        assertEquals(entries(ProjectFiles.jar()), entries(clone.home().resolve("all.jar")));
+    }
+
+    /** Runs the commands in the README of each example, in a copy of its directory. */
+    @TestFactory
+    @Tag(GoldenFile.TAG)
+    List<DynamicNode> eachExampleRunsAloneAsItsReadmeSays() throws Exception {
+        clone.succeeds(clone.home(), "cp -R 'a clone/examples' .");
+        List<DynamicNode> examples = new ArrayList<>();
+        try (Stream<Path> files = Files.list(clone.home().resolve("examples"))) {
+            for (Path example : files.filter(Files::isDirectory).sorted().toList()) {
+                examples.add(commands(example));
+            }
         }
-        String tools = Path.of(System.getProperty("maven.home"), "bin") + File.pathSeparator + System.getenv("PATH");
-        Map<String, String> environment = Map.of(
-                "PATH",
-                tools,
-                "JAVA_HOME",
-                System.getProperty("java.home"),
-                "MAVEN_OPTS",
-                "-Dmaven.repo.local=" + repository,
-                // Not a folder, so that the launcher keeps no archive of classes, which takes long to make.
-                "XDG_CACHE_HOME",
-                ProjectFiles.jar().toString());
-        Program.Outcome outcome = new Program(List.of(command), in, environment).run();
-        assertEquals(0, outcome.exitCode(), outcome::toString);
-        return outcome;
+        return examples;
     }
 
-    /** Removes the links, since JUnit warns of each one that it finds. */
-    @AfterEach
-    void removeLinks() throws IOException {
-        for (Path linked : List.of(folder.resolve("repository"), folder.resolve("repository/dev"))) {
-            try (Stream<Path> each = Files.exists(linked) ? Files.list(linked) : Stream.empty()) {
-                for (Path link : each.filter(Files::isSymbolicLink).toList()) {
-                    Files.delete(link);
-                }
+    private static DynamicNode commands(Path example) throws IOException {
+        String name = example.getFileName().toString();
+        Path alone = Files.move(
+                example, Files.createTempDirectory(clone.home(), "user").resolve(name));
+        Path pom = alone.resolve("pom.xml");
+        Optional<Path> java = Files.exists(pom) && Files.readString(pom).contains("orrery-programs")
+                ? SecondJdk.find()
+                : Optional.of(ProjectFiles.java());
+        if (java.isEmpty()) {
+            // Skips the example with a message.
+            return DynamicTest.dynamicTest(name, SecondJdk::java);
+        }
+        Path jdk = java.orElseThrow().resolve("../..").normalize();
+        return DynamicContainer.dynamicContainer(
+                name, ReadmeIT.commands(List.of("examples/" + name + "/README.md"), alone, clone.environment(jdk)));
+    }
+
+    @Test
+    void installedPomsNeedNoParentAndBringNoChartLibraryOrLogger() throws IOException {
+        Path artifacts = clone.repository().resolve("dev/orrery");
+        for (String artifact : List.of("sim-core", "algorithms", "reports", "scenarios", "orrery-junit")) {
+            try (Stream<Path> files = Files.walk(artifacts.resolve(artifact))) {
+                List<Path> installed = files.filter(Files::isRegularFile).toList();
+                assertTrue(installed.stream().anyMatch(file -> file.toString().endsWith("-sources.jar")));
+                Path file = installed.stream()
+                        .filter(each -> each.toString().endsWith(".pom"))
+                        .findFirst()
+                        .orElseThrow();
+                String pom = Files.readString(file);
+                assertFalse(pom.contains("<parent>"), pom);
+                List<String> needed = Arrays.stream(pom.split("<dependency>", -1))
+                        .filter(each -> each.matches("(?s).*<artifactId>(jfreechart|microraft|slf4j-nop)<.*"))
+                        .filter(each -> !each.contains("<optional>true</optional>"))
+                        .toList();
+                assertEquals(List.of(), needed);
             }
         }
     }
 
-    private static void linkAll(Path from, String except, Path to) throws IOException {
-        Files.createDirectories(to);
-        try (Stream<Path> folders = Files.list(from)) {
-            for (Path each : folders.filter(each -> !each.endsWith(except)).toList()) {
-                Files.createSymbolicLink(to.resolve(each.getFileName()), each);
-            }
+    /** Returns the entries of a jar with their checksums and times, but for the one that names the commit. */
+    private static List<String> entries(Path jar) throws IOException {
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            return zip.stream()
+                    .filter(entry -> !entry.getName().endsWith("/version.properties"))
+                    .map(entry -> entry.getName() + " " + entry.getCrc() + " " + entry.getTimeLocal())
+                    .toList();
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.orrery.acceptance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.scenarios.golden.GoldenFile;
 import dev.orrery.scenarios.project.Program;
 import dev.orrery.scenarios.project.ProjectFiles;
 import dev.orrery.scenarios.project.ReadmeIT;
@@ -33,6 +34,7 @@ final class ManualTest {
     }
 
     @TestFactory
+    @Tag(GoldenFile.TAG)
     Stream<DynamicTest> everyCommandDoesWhatThePageSays() throws IOException {
         return ReadmeIT.commands(ReadmeIT.OTHER_PAGES);
     }

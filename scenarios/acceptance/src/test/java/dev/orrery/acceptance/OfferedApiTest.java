@@ -2,55 +2,131 @@ package dev.orrery.acceptance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import dev.orrery.scenarios.golden.GoldenFile;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.lang.reflect.Modifier;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apiguardian.api.API;
+import org.apiguardian.api.API.Status;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Code for the first released version works with this one, both as source and compiled. {@code offered-api-1.txt}
- * contains the public types of that version, as printed by {@link Signatures}, and never changes.
+ * Code for a released version works with this one, both as source and compiled. The directory {@code api} has a file for each release with the
+ * {@link Signatures} that it added. Those files never change. {@code next.txt} lists the additions since then, so that a review shows each of them.
  */
 final class OfferedApiTest {
-    @Test
-    void typesOfTheFirstReleaseAreCompatible() throws IOException {
-        List<String> broken = new ArrayList<>();
-        offered().forEach((name, lines) -> {
-            Set<String> now;
-            try {
-                now = Signatures.of(Class.forName(name));
-            } catch (ClassNotFoundException gone) {
-                broken.add(name + " is gone");
-                return;
+    private static final Path FILES = Path.of("api");
+    private static final Path NEXT = FILES.resolve("next.txt");
+    private static final Pattern TYPE = Pattern.compile("dev\\.orrery\\.[\\w.$]+");
+
+    private static final Map<String, Class<?>> MARKED = new TreeMap<>();
+    private static final Map<String, Set<String>> RELEASED = new TreeMap<>();
+
+    @BeforeAll
+    static void readMarksAndReleases() throws IOException {
+        for (JavaClass type : new ClassFileImporter()
+                .withImportOption(new ImportOption.DoNotIncludeTests())
+                .importPackages("dev.orrery")) {
+            if (type.isAnnotatedWith(API.class)) {
+                MARKED.put(type.getName(), type.reflect());
             }
-            lines.stream().filter(line -> !now.contains(line)).forEach(line -> broken.add(name + " lacks: " + line));
-            now.stream()
-                    .filter(line -> line.startsWith(Signatures.MUST_IMPLEMENT) && !lines.contains(line))
-                    .forEach(line -> broken.add(name + " asks for more: " + line));
+        }
+        try (Stream<Path> files = Files.list(FILES)) {
+            for (Path file : files.filter(each -> !each.equals(NEXT)).toList()) {
+                Set<String> lines = new TreeSet<>();
+                for (String line : Files.readAllLines(file)) {
+                    if (line.startsWith("  ")) {
+                        lines.add(line.strip());
+                    } else {
+                        lines = RELEASED.computeIfAbsent(line, name -> new TreeSet<>());
+                    }
+                }
+            }
+        }
+    }
+
+    @Test
+    void releasedTypesAreStableAndCompatible() {
+        List<String> broken = new ArrayList<>();
+        RELEASED.forEach((name, released) -> {
+            Class<?> type = MARKED.get(name);
+            if (type == null || status(type) != Status.STABLE) {
+                broken.add(name + " is gone, or is not marked as stable");
+            } else {
+                Signatures.breaks(released, Signatures.of(type)).forEach(each -> broken.add(name + " " + each));
+            }
         });
         assertEquals("", String.join("\n", broken));
     }
 
-    private static Map<String, Set<String>> offered() throws IOException {
-        Map<String, Set<String>> types = new LinkedHashMap<>();
-        Set<String> lines = new TreeSet<>();
-        try (InputStream file = Objects.requireNonNull(OfferedApiTest.class.getResourceAsStream("offered-api-1.txt"))) {
-            for (String line : new String(file.readAllBytes(), StandardCharsets.UTF_8).split("\\R", -1)) {
-                if (line.startsWith("  ")) {
-                    lines.add(line.strip());
-                } else if (!line.isEmpty()) {
-                    lines = new TreeSet<>();
-                    types.put(line, lines);
-                }
+    @Test
+    void removedMethodAndNewAbstractMethodAreBreaks() {
+        assertEquals(
+                List.of("lacks: int a()", "asks for more: must implement int b()"),
+                Signatures.breaks(Set.of("int a()"), Set.of("int b()", "must implement int b()")));
+    }
+
+    @Test
+    void newMethodAndNewDefaultAreNotBreaks() {
+        assertEquals(
+                List.of(),
+                Signatures.breaks(Set.of("int a()", "must implement int a()"), Set.of("int a()", "int b()")));
+    }
+
+    @Test
+    @Tag(GoldenFile.TAG)
+    void additionsToTheStableApiAreListed() throws IOException {
+        StringBuilder additions = new StringBuilder();
+        MARKED.forEach((name, type) -> {
+            Set<String> lines = Signatures.of(type);
+            lines.removeAll(RELEASED.getOrDefault(name, Set.of()));
+            if (status(type) == Status.STABLE && !lines.isEmpty()) {
+                additions.append(name).append('\n');
+                lines.forEach(line -> additions.append("  ").append(line).append('\n'));
             }
-        }
-        return types;
+        });
+        GoldenFile.assertContent(NEXT, additions.toString());
+    }
+
+    @Test
+    void everyTypeThatTheApiExposesIsMarked() {
+        List<String> unmarked = MARKED.values().stream()
+                .filter(type -> status(type) != Status.INTERNAL)
+                .flatMap(type -> exposed(type)
+                        .filter(name -> !MARKED.containsKey(name))
+                        .map(name -> name + ", exposed by " + type.getSimpleName() + ", needs @API"))
+                .distinct()
+                .toList();
+        assertEquals("", String.join("\n", unmarked));
+    }
+
+    /** Returns the names of a type's public nested types, and of the project's types in its signatures. */
+    private static Stream<String> exposed(Class<?> type) {
+        return Stream.concat(
+                Stream.of(type.getDeclaredClasses())
+                        .filter(nested -> Modifier.isPublic(nested.getModifiers()))
+                        .map(Class::getName),
+                Signatures.of(type).stream()
+                        .flatMap(line -> TYPE.matcher(line).results())
+                        .map(MatchResult::group));
+    }
+
+    private static Status status(Class<?> type) {
+        return type.getAnnotation(API.class).status();
     }
 }

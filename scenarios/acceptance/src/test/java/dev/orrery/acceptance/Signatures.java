@@ -6,15 +6,17 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * Lists the parts of a type that its users depend on, one per line: its supertypes, and every member that can be called
  * or overridden, with generic types. A later version may add lines, except those that begin with {@value
- * #MUST_IMPLEMENT}.
+ * #MUST_IMPLEMENT}. Constructors with their own {@link API} mark are internal, and are omitted.
  */
 final class Signatures {
     /** The prefix of methods that each implementing class must have. */
@@ -35,7 +37,7 @@ final class Signatures {
             lines.add(isStatic(field.getModifiers()) + field.getGenericType().getTypeName() + " " + field.getName());
         }
         for (Constructor<?> constructor : type.getDeclaredConstructors()) {
-            if (isVisible(constructor, isOpen)) {
+            if (isVisible(constructor, isOpen) && !constructor.isAnnotationPresent(API.class)) {
                 lines.add("new" + signature(constructor));
             }
         }
@@ -44,6 +46,18 @@ final class Signatures {
                 .filter(method -> method.getDeclaringClass() != Object.class)
                 .forEach(method -> addMethod(method, isOpen, lines));
         return lines;
+    }
+
+    /** Returns the changes from the released lines of a type to its current lines that break its users. */
+    static List<String> breaks(Set<String> released, Set<String> now) {
+        return Stream.concat(
+                        released.stream()
+                                .filter(line -> !now.contains(line) && !line.startsWith(MUST_IMPLEMENT))
+                                .map(line -> "lacks: " + line),
+                        now.stream()
+                                .filter(line -> line.startsWith(MUST_IMPLEMENT) && !released.contains(line))
+                                .map(line -> "asks for more: " + line))
+                .toList();
     }
 
     private static void addMethod(Method method, boolean isOpen, Set<String> lines) {
@@ -91,13 +105,5 @@ final class Signatures {
                         .map(Type::getTypeName)
                         .collect(Collectors.joining(", ", "(", ")"))
                 + (thrown.isEmpty() ? "" : " throws " + thrown);
-    }
-
-    /** Prints the lines for the types named as arguments, in the format of the resources of this package. */
-    public static void main(String[] names) throws ClassNotFoundException {
-        for (String name : names) {
-            System.out.println(name);
-            of(Class.forName(name)).forEach(line -> System.out.println("  " + line));
-        }
     }
 }

@@ -3,6 +3,7 @@ package dev.orrery.release;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.scenarios.project.LinksTest;
 import dev.orrery.scenarios.project.ProjectFiles;
 import dev.orrery.scenarios.project.ReadmeIT;
 import java.io.IOException;
@@ -35,7 +36,19 @@ final class ArchiveTest {
     @TestFactory
     Stream<DynamicTest> pageAboutInstallingTellsTheTruth() throws IOException {
         Files.copy(Release.file(Release.NAME + ".tar.gz"), folder.resolve(Release.NAME + ".tar.gz"));
-        return ReadmeIT.commands(List.of("docs/install.md"), folder, Release.file("SHA256SUMS"));
+        return ReadmeIT.commands(
+                List.of("docs/install.md"),
+                folder,
+                Map.of("XDG_CACHE_HOME", Release.file("SHA256SUMS").toString()));
+    }
+
+    @Test
+    void allLinksInTheManualOfTheArchiveWork() throws Exception {
+        Release.succeeds(folder, Map.of(), "tar -xzf \"$RELEASE/$NAME.tar.gz\"");
+
+        Path manual = folder.resolve(Release.NAME).resolve("share/doc/orrery");
+        assertTrue(Files.isExecutable(manual.resolve("examples/maelstrom/echo.py")));
+        assertEquals(List.of(), LinksTest.brokenLinks(manual));
     }
 
     /** As root, whom no permission stops, the script becomes another user. */

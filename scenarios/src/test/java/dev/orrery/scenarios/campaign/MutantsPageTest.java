@@ -1,20 +1,16 @@
 package dev.orrery.scenarios.campaign;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
+import dev.orrery.scenarios.golden.GoldenFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(GoldenFile.TAG)
 final class MutantsPageTest {
 
     @Test
     void pageOfPlantedBugsIsUpToDate() throws IOException {
-        String kept = Files.readString(Path.of("../algorithms/MUTANTS.md")).replace("\r\n", "\n");
-        assertEquals(
-                MutantsPage.text(),
-                kept,
-                "algorithms/MUTANTS.md is stale; to regenerate it: scenarios/orrery mutants --markdown > algorithms/MUTANTS.md");
+        GoldenFile.assertContent(Path.of("../algorithms/MUTANTS.md"), MutantsPage.text());
     }
 }

@@ -3,32 +3,33 @@ package dev.orrery.scenarios.determinism;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.scenarios.golden.GoldenFile;
 import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.project.Program;
 import dev.orrery.scenarios.project.ProjectFiles;
 import dev.orrery.scenarios.project.SecondJdk;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that the same scenario and seed give the same digest and the same bytes of the trace: after other runs, in
  * another process, on another Java version, and in another locale and time zone. {@link OtherJdkTest} repeats all runs there.
  */
+@Tag(GoldenFile.TAG)
 final class DeterminismTest {
     /** Runs that are repeated once more are those of one of this number of scenarios. */
     private static final int ONE_IN = 11;
 
     /** The recorded digests by scenario and seed, so that no change affects runs unnoticed. */
-    private static final String RECORD = "golden-digests.txt";
+    private static final Path RECORD =
+            Path.of("src/test/resources/dev/orrery/scenarios/determinism/golden-digests.txt");
 
     private static List<String> expected = List.of();
     private static Machine elsewhere;
@@ -79,22 +80,8 @@ final class DeterminismTest {
         List<String> digests = expected.stream()
                 .map(line -> line.substring(0, line.lastIndexOf(' ')))
                 .toList();
-        assertEquals(
-                String.join("\n", recorded()),
-                String.join("\n", digests),
-                () -> "The digests of runs have changed. This is an error unless a change of systems, faults or the"
-                        + " engine was intended. If it was, explain in the commit message why every recorded seed now gives"
-                        + " another run, and copy the new lines to src/test/resources/dev/orrery/scenarios/determinism/"
-                        + RECORD + ".\n");
-    }
-
-    private static List<String> recorded() throws IOException {
-        try (InputStream record = Objects.requireNonNull(DeterminismTest.class.getResourceAsStream(RECORD))) {
-            return new String(record.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> !line.startsWith("#"))
-                    .toList();
-        }
+        GoldenFile.assertContent(
+                RECORD, "# scenario, seed, digest of its compressed run\n" + String.join("\n", digests) + "\n");
     }
 
     /** Another virtual machine, which runs the scenarios in reverse order. */

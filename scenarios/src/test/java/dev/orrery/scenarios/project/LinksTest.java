@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the relative links and images in all Markdown pages lead to a file, and to a heading if they specify one. */
-final class LinksTest {
+public final class LinksTest {
     private static final Pattern LINK = Pattern.compile("(?:]\\(|src=\"|srcset=\")([^)\"\\s]+)");
 
     @Test
@@ -30,7 +30,8 @@ final class LinksTest {
         assertEquals(List.of("a.md: a.md#other", "a.md: b.md"), brokenLinks(directory));
     }
 
-    private static List<String> brokenLinks(Path root) throws IOException {
+    /** Returns the broken links of all pages under a directory. */
+    public static List<String> brokenLinks(Path root) throws IOException {
         List<String> broken = new ArrayList<>();
         try (Stream<Path> files = Files.walk(root)) {
             for (Path page : files.filter(file -> file.toString().endsWith(".md"))

@@ -2,8 +2,10 @@ package dev.orrery.scenarios.project;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads the commands in a Markdown page, with their documented output. A command is a line that begins with {@code $}
@@ -54,6 +56,44 @@ final class ReadmeCommands {
                 differences.add("not promised: " + actual.get(next));
             }
             return differences;
+        }
+
+        /**
+         * Returns the documented output with each outdated line replaced by the printed line. A gap stays a gap, and the line after it is replaced by
+         * the printed line that shares the most words with it.
+         */
+        List<String> updated(String printed) {
+            List<String> actual = printed.lines().map(String::stripTrailing).toList();
+            List<String> lines = new ArrayList<>();
+            int next = 0;
+            boolean anyLines = false;
+            for (String expected : output) {
+                if (expected.strip().equals("…")) {
+                    lines.add(expected);
+                    anyLines = true;
+                } else if (next < actual.size()) {
+                    int at = anyLines ? closest(expected, actual, next) : next;
+                    lines.add(matches(expected, actual.get(at)) ? expected : actual.get(at));
+                    next = at + 1;
+                    anyLines = false;
+                }
+            }
+            if (!output.isEmpty() && !anyLines) {
+                lines.addAll(actual.subList(next, actual.size()));
+            }
+            return lines;
+        }
+
+        private static int closest(String expected, List<String> actual, int from) {
+            List<String> words = List.of(expected.strip().split("\\s+", -1));
+            ToLongFunction<String> likeness = line -> matches(expected, line)
+                    ? Long.MAX_VALUE
+                    : Stream.of(line.split("\\s+", -1)).filter(words::contains).count();
+            int best = from;
+            for (int at = from; at < actual.size(); at++) {
+                best = likeness.applyAsLong(actual.get(at)) > likeness.applyAsLong(actual.get(best)) ? at : best;
+            }
+            return best;
         }
 
         private static boolean matches(String expected, String line) {

@@ -44,6 +44,13 @@ final class ReadmeCommandsTest {
     }
 
     @Test
+    void outdatedLinesAreReplacedAndGapsStay() {
+        assertEquals(
+                List.of("took …", "…", "3 checks passed", "end"),
+                promised("took …", "…", "2 checks passed").updated("took 1s\nskipped\n3 checks passed\nend\n"));
+    }
+
+    @Test
     void outputIsComparedLineByLine() {
         assertEquals(List.of(), promised("seed 0x5EED", "done").differences("seed 0x5EED\ndone\n"));
         assertEquals(

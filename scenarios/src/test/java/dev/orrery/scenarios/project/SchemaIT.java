@@ -2,14 +2,16 @@ package dev.orrery.scenarios.project;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.orrery.scenarios.golden.GoldenFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The schema file that bundled scenarios name for editors equals the schema that the program prints. */
+@Tag(GoldenFile.TAG)
 final class SchemaIT {
 
     @Test
@@ -24,10 +26,6 @@ final class SchemaIT {
                         Map.of())
                 .run();
         assertEquals(0, now.exitCode(), now::toString);
-        String file = "orrery-scenario.schema.json";
-        assertEquals(
-                now.out(),
-                Files.readString(Path.of(file)).replace("\r\n", "\n"),
-                file + " is out of date; to update it: scenarios/orrery schema > scenarios/" + file);
+        GoldenFile.assertContent(Path.of("orrery-scenario.schema.json"), now.out());
     }
 }

@@ -1,8 +1,7 @@
 package dev.orrery.scenarios.conversation;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.golden.GoldenFile;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.run.Recording;
 import dev.orrery.scenarios.run.RunOptions;
@@ -21,13 +20,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Servers say to each other what the files beside this test say: each holds a scenario and, below a line of dashes, its messages, operations,
- * roles and faults after the warm-up. Fields that are empty, 0 or false are left out. So a change of behaviour shows as a change of words. {@code -Dorrery.rewrite=true} writes them again.
+ * roles and faults after the warm-up. Fields that are empty, 0 or false are left out. So a change of behaviour shows as a change of words.
  */
+@Tag(GoldenFile.TAG)
 final class ConversationTest {
     private static final Path FOLDER = Path.of("src/test/resources/dev/orrery/scenarios/conversation");
     private static final String LINE = "\n----\n";
@@ -46,12 +47,7 @@ final class ConversationTest {
         String text = Files.readString(FOLDER.resolve(file));
         int line = text.indexOf(LINE);
         String scenario = line < 0 ? text.stripTrailing() : text.substring(0, line);
-        String now = scenario + LINE + conversation(file, scenario);
-        if (Boolean.getBoolean("orrery.rewrite")) {
-            Files.writeString(FOLDER.resolve(file), now);
-        } else {
-            assertEquals(text, now);
-        }
+        GoldenFile.assertContent(FOLDER.resolve(file), scenario + LINE + conversation(file, scenario));
     }
 
     private static String conversation(String file, String text) {
