@@ -10,12 +10,13 @@ import java.util.stream.Collectors;
 
 /**
  * Removes from a message all details that differ between runs, so that equal failures can be grouped. Only the first
- * clause is kept, up to a semicolon, a line end or a reason that begins with "since", as the rest is evidence. Names of nodes become {@code <node>}, times
- * {@code <time>}, other numbers {@code <n>}, and quoted text {@code <text>}. An enumeration of these is reduced to one of
- * them, and a list in brackets is removed. The class of an exception is kept.
+ * clause is kept, up to a semicolon, a line end or a reason that begins with "since" or "because", as the rest is
+ * evidence. Names of nodes become {@code <node>}, times {@code <time>}, other numbers {@code <n>}, and quoted text
+ * {@code <text>}. An enumeration of these is reduced to one of them, and a list in brackets is removed. The class of an
+ * exception is kept.
  */
 final class MessageShape {
-    private static final Pattern FIRST_CLAUSE = Pattern.compile("([;\\n\\r]|, since ).*", Pattern.DOTALL);
+    private static final Pattern FIRST_CLAUSE = Pattern.compile("([;\\n\\r]|, since |,? because ).*", Pattern.DOTALL);
     private static final Pattern QUOTED = Pattern.compile("'[^']*'|\"[^\"]*\"");
     /** A word that ends in digits, such as the default names of nodes and clients. */
     private static final Pattern NUMBERED_NAME = Pattern.compile("\\b\\p{Alpha}[\\p{Alpha}_-]*[0-9]+\\b");
@@ -26,7 +27,7 @@ final class MessageShape {
     private static final Pattern ROW = Pattern.compile("(<node>|<time>|<n>|<text>)((, and |, or |, | and | or )\\1)+");
 
     /** Words about how long a failure lasted, which a smaller run need not repeat. */
-    private static final Pattern ASIDE = Pattern.compile(" \\([^()<>]*\\)(?=, which)| from <time> on\\b");
+    private static final Pattern ASIDE = Pattern.compile(" \\([^()<>]*\\)(?=, which)| from <time> on(?:wards)?\\b");
 
     /** A list in brackets, which is removed because its length differs between runs too. */
     private static final Pattern LIST = Pattern.compile("\\[((<node>|<time>|<n>|<text>)(\\.{3})?)?]");

@@ -48,6 +48,19 @@ final class SignatureTest {
     }
 
     @Test
+    void signatureDoesNotContainReasonsAfterBecause() {
+        assertEquals(
+                "<node> was the leader of term <n> but committed nothing",
+                shape(
+                        "n7 was the leader of term 63 from 11.5s onwards but committed nothing, because it was partitioned"
+                                + " from the majority"));
+        assertEquals(
+                "<n> files and directories cannot be reached from the root",
+                shape(
+                        "2 files and directories cannot be reached from the root because a directory is its own ancestor"));
+    }
+
+    @Test
     void signatureDoesNotContainValuesAndScenarioNames() {
         assertEquals(
                 "operation <n>, read by <node> from <time> to <time>, answered <text>",
