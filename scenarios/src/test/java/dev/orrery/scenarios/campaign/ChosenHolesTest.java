@@ -29,8 +29,12 @@ import org.junit.jupiter.params.provider.EnumSource;
  * what is new is tried from the first day on.
  */
 final class ChosenHolesTest {
-    /** The package of the systems for tests, which no campaign needs. */
-    private static final String EXAMPLES = "dev.orrery.scenarios.";
+    /** The packages of the examples and of the systems for tests, which no campaign needs. */
+    private static final List<String> EXAMPLES = List.of("com.example.", "dev.orrery.scenarios.");
+
+    private static boolean isExample(Object provider) {
+        return EXAMPLES.stream().anyMatch(provider.getClass().getName()::startsWith);
+    }
 
     private static List<Scenario> scenarios(MutantFamily family) {
         return family.scenarios().stream()
@@ -48,10 +52,10 @@ final class ChosenHolesTest {
     void eachSystemAndWorkloadHasACampaign() {
         Set<String> unused = new TreeSet<>();
         Catalog.onClassPath().systems().values().stream()
-                .filter(system -> !system.getClass().getName().startsWith(EXAMPLES))
+                .filter(system -> !isExample(system))
                 .forEach(system -> unused.add(system.name()));
         Catalog.onClassPath().workloads().values().stream()
-                .filter(workload -> !workload.getClass().getName().startsWith(EXAMPLES))
+                .filter(workload -> !isExample(workload))
                 .forEach(workload -> unused.add(workload.name()));
         all().forEach(scenario -> {
             unused.remove(scenario.system().provider().name());
