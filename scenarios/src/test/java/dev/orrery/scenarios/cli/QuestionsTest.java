@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The scenarios in {@code questions} pass with seed 1, and fail with the value that their descriptions suggest to try. */
 @Tag("long")
 final class QuestionsTest {
-    private static final Pattern SUGGESTED = Pattern.compile("With\\s+--set\\s+(\\S+)");
+    private static final Pattern SUGGESTED = Pattern.compile("With\\s+--set\\s+(\\S*[^\\s,])");
 
     @TempDir
     private Path folder = Path.of("");

@@ -19,7 +19,7 @@ final class WordsTest {
             "a Javadoc begins with a noun or a verb",
             Pattern.compile("/\\*\\*\\s+(?:\\*\\s+)?(?:What|How|Who|That|Whoever|Whose|Whom)\\b"),
             "a message says \"is not a\", never \"is no\"",
-            Pattern.compile("\"[^\"\n]*(?<!there )\\bis no (?!longer|such)[a-z]"),
+            Pattern.compile("\"[^\"\n]*(?<![Tt]here )\\bis no (?!longer|such)[a-z]"),
             "an upper limit is MAX_",
             Pattern.compile("\\bMOST_(?!RANKED_KEYS|NODES|DEPTH|EVENTS)"),
             "nodes, messages and values are things in a comment: it, none, each",
