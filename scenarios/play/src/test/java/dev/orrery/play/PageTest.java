@@ -131,7 +131,7 @@ class PageTest {
         page.value("byId('key').value = 'x'");
         page.click("#request button");
         page.await("!byId('problem').hidden");
-        assertTrue(page.text("byId('problem').textContent").contains("'key' of 'read' must be like 3"));
+        assertTrue(page.text("byId('problem').textContent").contains("'key' of 'read' must have the same form as 3"));
         assertEquals(0, page.value("play.changes.length").asInt());
         page.value("play.report('')");
     }

@@ -26,7 +26,7 @@ final class BrokenSystemsTest {
     @Test
     void exceptionOfTheSystemFailsTheRun() throws IOException {
         Outcome outcome = run("throw");
-        assertBroken(outcome, "n1 threw at message Question[]:\n");
+        assertBroken(outcome, "n1 threw an exception while handling message Question[]:\n");
         assertTrue(
                 outcome.out()
                         .contains(" java.lang.IllegalStateException: a trick, at "
@@ -77,7 +77,7 @@ final class BrokenSystemsTest {
 
     @Test
     void accessFromAnotherThreadIsRejected() throws IOException {
-        assertBroken(run("thread"), "thread 'outside' touches a simulation of thread");
+        assertBroken(run("thread"), "thread 'outside' accessed a simulation that belongs to thread");
     }
 
     @Test
@@ -108,7 +108,7 @@ final class BrokenSystemsTest {
 
         assertEquals(1, outcome.exitCode(), outcome::toString);
         assertTrue(outcome.out().contains("the check threw java.lang.IllegalStateException: a trick, at "));
-        assertTrue(outcome.out().contains("the states of the servers are impossible, or the check has a bug"));
+        assertTrue(outcome.out().contains("the servers are in an impossible state, or the check has a bug"));
     }
 
     @Test

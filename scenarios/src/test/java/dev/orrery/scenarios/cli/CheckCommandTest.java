@@ -35,10 +35,10 @@ final class CheckCommandTest {
 
         assertEquals(0, outcome.exitCode(), outcome.err());
         List<String> lines = outcome.out().lines().toList();
-        assertEquals(file(LEGAL) + "  jepsen-edn, 2 operations of 2 processes", lines.get(0));
+        assertEquals(file(LEGAL) + "  jepsen-edn, 2 operations from 2 processes", lines.get(0));
         assertEquals("  model       register, detected from read, write", lines.get(1));
         assertEquals(
-                "  read        order of the text (no times), process, operation from f, answer from value",
+                "  read        file order (no timestamps), process, operation from f, response from value",
                 lines.get(2));
         assertTrue(lines.get(3).contains("linearizable"), outcome.out());
         assertEquals("  operations  2 ok", lines.get(4));
@@ -70,8 +70,9 @@ final class CheckCommandTest {
         assertEquals(0, usual.exitCode(), usual.out());
         assertTrue(
                 usual.out()
-                        .contains("level       eventual, since reads are marked as final; --level linearizable asks for"
-                                + " more"),
+                        .contains(
+                                "level       eventual, because reads are marked as final; use --level linearizable for"
+                                        + " a stricter check"),
                 usual.out());
         assertEquals(1, orrery("check", history, "--level", "linearizable").exitCode());
     }
@@ -91,7 +92,7 @@ final class CheckCommandTest {
                 0, orrery("check", file(enqueued), "--level", "linearizable").exitCode());
         Outcome twice = orrery("check", file(enqueued.replace("[1 2]", "[1 2 1]")), "--level", "linearizable");
         assertEquals(1, twice.exitCode());
-        assertTrue(twice.out().contains("1 was enqueued once, by enqueue #0, and answered twice"), twice.out());
+        assertTrue(twice.out().contains("1 was enqueued once, by enqueue #0, and returned twice"), twice.out());
         assertTrue(twice.out().contains("#2  client 1  drain: [1, 2, 1]"), twice.out());
     }
 
@@ -110,7 +111,7 @@ final class CheckCommandTest {
         Outcome outcome = orrery("check", history);
 
         assertTrue(
-                outcome.out().contains("read #0 by client 0 answered 0 before any operation had written it"),
+                outcome.out().contains("read #0 by client 0 returned 0 before any operation had written it"),
                 outcome.out());
         assertTrue(outcome.out().contains("if 0 is the initial value, add --initial 0"), outcome.out());
         assertEquals(0, orrery("check", history, "--initial", "0").exitCode());
@@ -126,7 +127,7 @@ final class CheckCommandTest {
 
         assertTrue(
                 outcome.out()
-                        .contains("read #0 by client 0 found nothing, but there was 0 from the beginning, and no"
+                        .contains("read #0 by client 0 found nothing, but there was 0 initially, and no"
                                 + " operation had"
                                 + " changed that"),
                 outcome.out());
@@ -148,9 +149,9 @@ final class CheckCommandTest {
         assertEquals(1, outcome.exitCode(), outcome.err());
         assertTrue(
                 outcome.out()
-                        .contains("client 1 was given the lock by acquire #2, although client 0 had held it since"
+                        .contains("client 1 was granted the lock by acquire #2, although client 0 had held it since"
                                 + " acquire #0,"
-                                + " and began to release it only later, with release #3"),
+                                + " and did not start to release it until release #3"),
                 outcome.out());
     }
 
@@ -242,7 +243,7 @@ final class CheckCommandTest {
                         .exitCode());
         Outcome none = orrery("check", history, "--model", "semaphore", "--initial", "0");
         assertEquals(2, none.exitCode());
-        assertTrue(none.err().contains("a semaphore cannot begin with 0"), none.err());
+        assertTrue(none.err().contains("a semaphore cannot have the initial value 0"), none.err());
     }
 
     @Test
@@ -259,7 +260,7 @@ final class CheckCommandTest {
         assertEquals(0, orrery("check", history, "--budget", "1").exitCode());
         Outcome undecided = orrery("check", history, "--budget", "1", "--blind");
         assertEquals(3, undecided.exitCode());
-        assertTrue(undecided.out().contains("More steps may decide it: --budget 10."), undecided.out());
+        assertTrue(undecided.out().contains("A larger step budget may give a verdict: --budget 10."), undecided.out());
         assertEquals(0, orrery("check", history, "--blind").exitCode());
     }
 
@@ -279,8 +280,8 @@ final class CheckCommandTest {
         assertTrue(
                 outcome.err()
                         .contains(
-                                "--initial is for cas-register, counter, key-value, multi-register, register, semaphore,"
-                                        + " text, rw-register, not for queue"),
+                                "--initial applies only to cas-register, counter, key-value, multi-register, register, semaphore,"
+                                        + " text, rw-register, not to queue"),
                 outcome.err());
     }
 
@@ -289,7 +290,7 @@ final class CheckCommandTest {
         Outcome outcome = orrery("check", file(LEGAL), "--model", "counter", "--initial", "much");
 
         assertEquals(2, outcome.exitCode());
-        assertTrue(outcome.err().contains("a counter cannot begin with much"), outcome.err());
+        assertTrue(outcome.err().contains("a counter cannot have the initial value much"), outcome.err());
     }
 
     @Test
@@ -373,7 +374,7 @@ final class CheckCommandTest {
         assertEquals("[0]", attempt.get("order").toString());
         assertEquals("[\"1\"]", attempt.get("states").toString());
         assertEquals(
-                "should have answered 1, not nothing",
+                "should have returned 1, not nothing",
                 attempt.at("/refusals/0/why").asString());
     }
 
@@ -382,7 +383,7 @@ final class CheckCommandTest {
         String path = file("{:type :invoke}\n{:type [}");
 
         assertEquals(
-                new Outcome(2, "", "error: " + path + ":2:9: '}' closes nothing\n  | {:type [}\n  |         ^\n"),
+                new Outcome(2, "", "error: " + path + ":2:9: unmatched '}'\n  | {:type [}\n  |         ^\n"),
                 orrery("check", path));
     }
 
@@ -392,7 +393,7 @@ final class CheckCommandTest {
 
         assertEquals(2, outcome.exitCode());
         assertTrue(
-                outcome.err().contains(":1:1: this is not in one of the formats jepsen-edn, jepsen-log, "),
+                outcome.err().contains(":1:1: unrecognized format; the supported formats are jepsen-edn, jepsen-log, "),
                 outcome.err());
     }
 
@@ -417,7 +418,7 @@ final class CheckCommandTest {
 
         assertEquals(2, outcome.exitCode());
         assertTrue(
-                outcome.err().startsWith("error: no model has the operations teleport; choose one with --model: "),
+                outcome.err().startsWith("error: no model supports the operations teleport; choose one with --model: "),
                 outcome.err());
     }
 
@@ -461,8 +462,9 @@ final class CheckCommandTest {
         assertEquals(2, outcome.exitCode());
         assertTrue(
                 outcome.err()
-                        .startsWith("error: polysi-text does not say which operations completed before others began,"
-                                + " which is required for linearizable"),
+                        .startsWith(
+                                "error: polysi-text does not record which operations completed before others started,"
+                                        + " which is required for linearizable"),
                 outcome.err());
     }
 
@@ -474,7 +476,7 @@ final class CheckCommandTest {
         assertTrue(orrery("check", path).out().contains("PASSED  strong-session-serializable"));
         assertEquals(0, orrery("check", path, "--level", "serializable").exitCode());
         assertEquals(
-                "error: a history without invocations does not say which operations completed before others began,"
+                "error: a history without invocations does not record which operations completed before others started,"
                         + " which is required for strict-serializable\ntry: orrery check --help\n",
                 orrery("check", path, "--level", "strict-serializable").err());
     }
@@ -489,7 +491,7 @@ final class CheckCommandTest {
         Outcome violated = orrery("check", file((write + read).replace("_", value)));
 
         assertEquals(1, violated.exitCode());
-        assertTrue(violated.out().contains("answered \\u001b[2J\\nPASSED, which"), violated.out());
+        assertTrue(violated.out().contains("returned \\u001b[2J\\nPASSED, which"), violated.out());
         assertTrue(violated.out().lines().noneMatch(line -> line.strip().startsWith("PASSED")), violated.out());
         assertTrue(violated.out().indexOf('\u001b') < 0, violated.out());
 
@@ -532,7 +534,7 @@ final class CheckCommandTest {
         Files.write(path, new byte[] {(byte) 0xFF, 0});
 
         assertEquals(
-                new Outcome(2, "", "error: " + path + ":1:1: this is not text in UTF-8 or UTF-16; save it as UTF-8\n"),
+                new Outcome(2, "", "error: " + path + ":1:1: this is not UTF-8 or UTF-16 text; save it as UTF-8\n"),
                 orrery("check", path.toString()));
     }
 

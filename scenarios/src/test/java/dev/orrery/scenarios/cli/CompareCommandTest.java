@@ -88,7 +88,7 @@ final class CompareCommandTest {
         Outcome outcome = compare("--set", "network.latency=2ms", "--seeds", "3");
         assertTrue(outcome.err().startsWith("fewer than 12 seeds are usually too few"), outcome::err);
         assertTrue(outcome.out().contains("TOO FEW SEEDS  network.latency=2ms, in 3 seeds\n"), outcome::out);
-        assertTrue(outcome.out().contains("note        3 seeds are too few to find any difference"), outcome::out);
+        assertTrue(outcome.out().contains("note        3 seeds are too few to detect a difference"), outcome::out);
     }
 
     /** The variant refuses the write of a worker that lost its lock; nothing here is random. */
@@ -204,8 +204,8 @@ final class CompareCommandTest {
     void pageShowsResultCurvesAndMethod() throws IOException {
         compare("--set", "network.latency=2ms", "-q");
         String page = Files.readString(folder.resolve("shop/compare/network.latency=2ms/0x0..0xB/report.html"));
-        assertTrue(page.contains("Longest outage, by seed"));
-        assertTrue(page.contains("randomization test on paired seeds"));
+        assertTrue(page.contains("Longest outage by seed"));
+        assertTrue(page.contains("paired randomization test"));
         assertTrue(page.contains("orrery compare " + file + " --set network.latency=2ms --seeds 0x0..0xB"));
     }
 

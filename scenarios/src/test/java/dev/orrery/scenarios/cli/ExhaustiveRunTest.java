@@ -98,7 +98,7 @@ final class ExhaustiveRunTest {
         assertEquals(0, explained.exitCode(), explained::toString);
         assertTrue(explained.out().contains("✗ election-safety  at 7ms"), explained::out);
         assertTrue(explained.out().contains("n2 is down: kill"), explained::out);
-        assertTrue(explained.out().contains("a counterexample of an exhaustive search"), explained::out);
+        assertTrue(explained.out().contains("a counterexample from an exhaustive search"), explained::out);
         assertTrue(orrery("explain", latest.toString(), "--json").out().contains("\"likelihood\":null"));
     }
 

@@ -44,7 +44,7 @@ final class ExplainRunTest {
         String text = orrery("explain", file.toString(), "--seed", "1").out().replaceAll("\\s+", " ");
         assertTrue(
                 text.contains(
-                        "c2's open on key 1 was refused 2 times from 5s to 8s: ebusy; before, c1 had used it (open at 1.1s); at"
+                        "c2's open on key 1 was rejected 2 times from 5s to 8s: ebusy; earlier, c1 had used it (open at 1.1s); at"
                                 + " 3s, c1 is killed for good ebusy: Another client has the file open"),
                 text);
     }
@@ -82,7 +82,7 @@ final class ExplainRunTest {
         assertTrue(explained.out().contains("n1 is broken\n      Nothing is broken.\n"), explained.out());
         assertTrue(explained.out().contains("  f1  unnecessary  100ms pause: "), explained.out());
         assertTrue(explained.out().contains("  f2  necessary  210ms kill: "), explained.out());
-        assertTrue(explained.out().contains("among 4 runs with the same events up to a"), explained.out());
+        assertTrue(explained.out().contains("of 4 runs with the same events up to each"), explained.out());
         assertTrue(explained.out().contains("event         0  "), explained.out());
     }
 
@@ -103,8 +103,7 @@ final class ExplainRunTest {
         Outcome nothing = orrery("explain", scenario("none"), "--seed", "7");
         assertEquals(3, nothing.exitCode());
         assertEquals(
-                "nothing to explain: brittle-none with the seed 0x7 has neither a failure nor an outage\n",
-                nothing.err());
+                "nothing to explain: brittle-none with seed 0x7 has neither a failure nor an outage\n", nothing.err());
     }
 
     @Test

@@ -100,7 +100,7 @@ final class ExportCommandTest {
         Outcome whole = orrery("export", history, "--to", "jepsen-edn");
         assertEquals(0, whole.exitCode());
         assertTrue(whole.out().contains(":value [\"x\" 1]"), whole.out());
-        assertTrue(whole.err().startsWith("warning: each value contains its key, "), whole.err());
+        assertTrue(whole.err().startsWith("warning: each value includes its key, "), whole.err());
         assertEquals(
                 "",
                 orrery("export", history, "--to", "jepsen-edn", "--key", "x").err());
@@ -116,13 +116,13 @@ final class ExportCommandTest {
         assertTrue(
                 outcome.err()
                         .startsWith("error: " + history
-                                + " is a history, and csv is a format of runs; formats of histories are"
+                                + " is a history, but csv is a run format; the history formats are"
                                 + " jepsen-edn, "),
                 outcome.err());
         assertTrue(
                 orrery("export", "raft-steady", "--to", "csv", "--key", "x")
                         .err()
-                        .startsWith("error: --key works only with formats of histories; csv is a format of runs"),
+                        .startsWith("error: --key works only with history formats, but csv is a run format"),
                 "which formats have keys");
     }
 }

@@ -35,14 +35,14 @@ final class ForeignHistoriesTest {
                     joined-logs-index-restarts.jsonl   | 1 | time in ns, process
                     joined-logs-t-ns.jsonl             | 0 | time from t_ns, process
                     client-instead-of-process.jsonl    | 0 | process from client
-                    cas-answered-false.jsonl           | 1 | answer from value
-                    maelstrom-console.log              | 1 | order of the text (no times)
+                    cas-answered-false.jsonl           | 1 | response from value
+                    maelstrom-console.log              | 1 | file order (no timestamps)
                     time-colon-map.edn                 | 1 | time in s
                     put-get-delete-text.jsonl          | 1 | time in ns
                     redis-set-get.jsonl                | 1 | time in ns
                     process-with-two-operations.jsonl  | 0 | time from t_ns
                     time-as-date.jsonl                 | 1 | time as a date
-                    maelstrom-echo.edn                 | 1 | the answer is Please echo 8
+                    maelstrom-echo.edn                 | 1 | it returns Please echo 8
                     etcd-robustness.json               | 0 | model       etcd
                     dbcop-text.txt                     | 1 | strong-session-serializable
                     """)
@@ -72,7 +72,7 @@ final class ForeignHistoriesTest {
                 writer,
                 file("late.jsonl", Files.readString(Path.of(reader)).replace(",0", ",9")));
         assertEquals(1, late.exitCode(), late.out());
-        assertTrue(late.out().contains("late.jsonl answered 1, which write #1 by "), late.out());
+        assertTrue(late.out().contains("late.jsonl returned 1, which write #1 by "), late.out());
     }
 
     @Test
@@ -92,7 +92,8 @@ final class ForeignHistoriesTest {
         Outcome outcome = orrery("check", file("writer.jsonl", WRITES), untimed);
 
         assertEquals(2, outcome.exitCode());
-        assertTrue(outcome.err().contains("untimed.jsonl:1:1: the events of this file have no times"), outcome.err());
+        assertTrue(
+                outcome.err().contains("untimed.jsonl:1:1: the events in this file have no timestamps"), outcome.err());
     }
 
     @Test
@@ -106,7 +107,7 @@ final class ForeignHistoriesTest {
                 """));
 
         assertTrue(outcome.out().contains("""
-                        dequeue #2 by b answered 2, although 1, which enqueue #0 had enqueued earlier, was still there
+                        dequeue #2 by b returned 2, although 1, which enqueue #0 had enqueued earlier, was still there
                                 #0  a  enqueue 1   from 0s to 5ms
                                 #1  a  enqueue 2   from 6ms to 9ms
                                 #2  b  dequeue: 2  from 10ms to 12ms
@@ -144,7 +145,7 @@ final class ForeignHistoriesTest {
 
         assertTrue(orrery("check", locks)
                 .out()
-                .contains("b was given the lock by acquire #1, although a had held it since acquire #0"));
+                .contains("b was granted the lock by acquire #1, although a had held it since acquire #0"));
         assertEquals(1, orrery("check", "--model", "owner-mutex", locks).exitCode());
         String messages =
                 file("messages.csv", "client,operation,value,start_ms,end_ms\na,send,1,0,5\nb,receive,1,6,7\n");
@@ -164,7 +165,7 @@ final class ForeignHistoriesTest {
         Outcome outcome = orrery("check", file("clock.csv", "client,op,value,start_ms,end_ms\na,write,1,10,5\n"));
 
         assertEquals(2, outcome.exitCode());
-        assertTrue(outcome.err().contains("clock.csv:2:14: the operation ends before it begins"), outcome.err());
+        assertTrue(outcome.err().contains("clock.csv:2:14: the operation ends before it starts"), outcome.err());
     }
 
     @Test
@@ -188,7 +189,7 @@ final class ForeignHistoriesTest {
                 """));
 
         assertEquals(1, outcome.exitCode());
-        assertTrue(outcome.out().contains("incr #1 by b answered 1, although the count was 2 after it"), outcome.out());
+        assertTrue(outcome.out().contains("incr #1 by b returned 1, although the count was 2 after it"), outcome.out());
     }
 
     @Test
@@ -206,7 +207,8 @@ final class ForeignHistoriesTest {
         String store = file("test.jepsen", "JEPSEN\0\0\0\1");
 
         assertEquals(
-                "error: " + store + ":1:1: this is Jepsen's binary store of a test; check the history.edn beside it\n",
+                "error: " + store
+                        + ":1:1: this is a binary Jepsen test store; check the history.edn in the same directory\n",
                 orrery("check", store).err());
     }
 

@@ -107,7 +107,7 @@ final class LanguageCommandsTest {
         assertTrue(outcome.out().startsWith("error[S014]: unknown key 'nam'"), outcome::out);
         assertEquals("""
                 error: unknown file or bundled scenario 'no-such-file'
-                error: '%s' is a folder, not a scenario
+                error: '%s' is a directory, not a scenario
                 try: orrery validate --help
                 """.formatted(folder), outcome.err());
     }
@@ -123,7 +123,7 @@ final class LanguageCommandsTest {
         assertEquals(FaultKeys.kinds().size(), json("faults").size());
         assertEquals(HistoryChecker.all().size(), json("models").size());
         assertEquals(HistoryFormat.values().length, json("formats").size());
-        assertEquals(orrery("list", "scenarios"), orrery("list"));
+        assertEquals(orrery("list", "scenarios", "--json"), orrery("list", "--json"));
         assertTrue(orrery("list", "systems").out().contains("\n    heartbeat "), "the options of a system");
         assertTrue(orrery("list", "checks").out().contains(" [raft-kv"), "whose check it is");
     }
@@ -142,10 +142,10 @@ final class LanguageCommandsTest {
     @Test
     void checksFaultsAndKeysAreExplained() {
         assertTrue(orrery("explain", "election-safety").out().startsWith("election-safety: At most one leader "));
-        assertTrue(orrery("explain", "partition").out().startsWith("partition: Cuts links "));
+        assertTrue(orrery("explain", "partition").out().startsWith("partition: Partitions the network. "));
         String rate = orrery("explain", "workload.rate").out();
-        assertTrue(rate.startsWith("workload.rate: An open loop"), rate);
-        assertTrue(rate.contains("If left out: 100/s"), rate);
+        assertTrue(rate.startsWith("workload.rate: The total request rate of all clients, in an open loop"), rate);
+        assertTrue(rate.contains("Default: 100/s"), rate);
         assertTrue(orrery("explain", "partition.shape").out().contains("\n  bridge: Two halves "));
         assertTrue(orrery("explain", "W001").out().startsWith("W001: "));
         String bug = orrery("explain", "R20").out();
@@ -194,7 +194,9 @@ final class LanguageCommandsTest {
     void optionsMeasuresAndEventsOfSystemsAreExplained() {
         assertTrue(orrery("explain", "election-timeout").out().contains("\nAn option of raft-kv.\n"));
         assertTrue(orrery("explain", "leader-elected").out().contains("\nAn event of raft-kv,"));
-        assertTrue(orrery("explain", "read-latency.p95").out().startsWith("read-latency.p95: The latency that"));
+        assertTrue(orrery("explain", "read-latency.p95")
+                .out()
+                .startsWith("read-latency.p95: The 99th percentile latency"));
         assertTrue(orrery("explain", "unavailable").out().startsWith("unavailable: The longest outage"));
     }
 
@@ -255,7 +257,8 @@ final class LanguageCommandsTest {
     private JsonNode json(String kind) {
         JsonNode listed =
                 JsonMapper.shared().readTree(orrery("list", kind, "--json").out());
-        String shown = orrery("list", kind).out();
+        String shown = orrery("list", kind).out()
+                + (kind.equals("scenarios") ? orrery("list", kind, "campaign").out() : "");
         listed.forEach(thing -> {
             assertFalse(thing.get("name").stringValue().isEmpty());
             assertFalse(thing.get("description").stringValue().isEmpty());

@@ -32,7 +32,7 @@ final class LockMetricsTest {
         assertTrue(summary.contains("""
                   takeover    24.8s: c2 was paused at 25.5s, and c1 became leader
                   two leaders for up to 15.2s
-                  lease       no needless loss
+                  lease       no unnecessary loss
                 """), summary);
         JsonNode json = new JsonMapper().readTree(read("redisson-watchdog", "result.json"));
         assertEquals(24.8e9, json.at("/leadership/takeover").asDouble(), 0.05e9);
@@ -63,7 +63,7 @@ final class LockMetricsTest {
                 duration: 10s
                 faults: [{kill: {role: leader}, at: 5s}]
                 """);
-        assertTrue(summary.contains("no elected client failed. Its role is holder"), summary);
+        assertTrue(summary.contains("no elected client failed. To target that client, use the role holder"), summary);
     }
 
     @Test

@@ -80,7 +80,8 @@ final class MaelstromCommandTest {
                         + "'}}, workload: {clients: 2, " + workload + "}}");
         Outcome outcome = orrery("validate", file.toString());
         assertEquals(0, outcome.exitCode(), outcome::toString);
-        assertEquals(warns, outcome.toString().contains("receives each transaction whole"), outcome::toString);
+        assertEquals(
+                warns, outcome.toString().contains("receives each transaction as a single request"), outcome::toString);
     }
 
     /** The expected figure is computed from the counts of each kind of message. */
@@ -136,9 +137,9 @@ final class MaelstromCommandTest {
             --nemesis-interval=0     | --nemesis-interval must be greater than 0
             --nemesis=kill           | --nemesis can only be partition
             --availability=2         | a number from 0 to 1
-            --readable=.             | --readable is for scripts
+            --readable=.             | --readable applies only to scripts
             --concurrency=n          | such as 10 or 2n
-            --threshold=messages/op  | is not a measure with a limit
+            --threshold=messages/op  | is not a metric with a limit
             --threshold=message/op<3 | messages/op'?
             """)
     void wrongOptionIsRefusedWithItsCure(String option, String text) {
@@ -149,13 +150,13 @@ final class MaelstromCommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            exit      | has ended with status 3
+            exit      | exited with status 3
             chat      | is not a JSON object
             stray     | wrote a message to "n9", which does not exist
-            volunteer | answered a request that c1 has not sent
-            crash     | used an address outside its memory
-            escape    | has ended with status 4
-            mute      | flush the standard output
+            volunteer | responded to a request that c1 did not send
+            crash     | out-of-bounds memory access
+            escape    | exited with status 4
+            mute      | flush stdout
             """)
     void faultyProgramEndsTheRunWithItsLastLines(String fault, String text) {
         assertTrue(failure(fault, text).contains("about to " + fault));
@@ -172,7 +173,7 @@ final class MaelstromCommandTest {
         program = NODES.resolve("faulty.wasm");
         Outcome outcome = maelstrom("echo", "--time-limit", "10", "--node-count", "1", "--seed", "1", "--", fault);
         assertEquals(1, outcome.exitCode(), outcome::toString);
-        assertTrue(outcome.out().contains("the program of n0 "), outcome::toString);
+        assertTrue(outcome.out().contains("the program on n0 "), outcome::toString);
         assertTrue(outcome.out().contains(text), outcome::toString);
         return outcome.out();
     }
@@ -383,7 +384,7 @@ final class MaelstromCommandTest {
         assertTrue(orrery("replay", run).out().replaceAll("\\s+", " ").contains(change));
         Outcome explained = orrery("explain", run);
         assertTrue(explained.err().contains(change), explained::toString);
-        assertTrue(explained.out().contains("among 4 runs"), explained::toString);
+        assertTrue(explained.out().contains(") of 4 runs"), explained::toString);
         assertTrue(explained.out().contains("body: {type: \"echo\""), explained::toString);
     }
 
@@ -435,9 +436,9 @@ final class MaelstromCommandTest {
     @Test
     void scriptWhoseInterpreterCannotBeFoundIsRefused() throws IOException {
         usePython("#!/usr/bin/python0\n");
-        assertTrue(maelstrom("echo").err().contains("the interpreter '/usr/bin/python0' in the first line"));
+        assertTrue(maelstrom("echo").err().contains("the interpreter '/usr/bin/python0' in the shebang line"));
         Files.writeString(program, "#!/usr/bin/python3\r\n");
-        assertTrue(maelstrom("echo").err().contains("the line ends of Windows"));
+        assertTrue(maelstrom("echo").err().contains("Windows line endings"));
     }
 
     @Test
@@ -445,7 +446,7 @@ final class MaelstromCommandTest {
         usePython("#!/usr/bin/python3\nwhile True: print('x' * 1000)\n");
         Outcome outcome = maelstrom("echo", "--time-limit", "5", "--node-count", "1");
         assertEquals(1, outcome.exitCode(), outcome::toString);
-        assertTrue(outcome.out().contains("never waits for a message or a time"), outcome::toString);
+        assertTrue(outcome.out().contains("never waits for a message or a timer"), outcome::toString);
     }
 
     @Test
@@ -467,7 +468,7 @@ final class MaelstromCommandTest {
         usePython("#!/usr/bin/python3\nraise RuntimeError('no configuration')\n");
         Outcome outcome = maelstrom("echo", "--time-limit", "5");
         assertEquals(1, outcome.exitCode(), outcome::toString);
-        assertTrue(outcome.out().contains("has ended with status 1"), outcome::toString);
+        assertTrue(outcome.out().contains("exited with status 1"), outcome::toString);
         assertTrue(outcome.out().contains("RuntimeError: no configuration"), outcome::toString);
     }
 
@@ -475,7 +476,7 @@ final class MaelstromCommandTest {
     void programThatDoesNotAnswerAsAskedFails() {
         Outcome outcome = maelstrom("echo", "--time-limit", "5", "--seed", "1");
         assertEquals(1, outcome.exitCode(), outcome::toString);
-        assertTrue(outcome.out().contains("came back"), outcome::toString);
+        assertTrue(outcome.out().contains("', but received '"), outcome::toString);
     }
 
     @Test
@@ -485,7 +486,7 @@ final class MaelstromCommandTest {
         assertEquals(2, outcome.exitCode(), outcome::toString);
         assertTrue(outcome.err().contains("GOOS=wasip1"), outcome::toString);
         Files.writeString(program, "\u007fELF /lib64/ld-linux-x86-64.so.2 \4\0\0\0Go\0\0");
-        assertTrue(maelstrom("echo").err().contains("the program is in Go"));
+        assertTrue(maelstrom("echo").err().contains("a Go program must be compiled"));
         assertFalse(Files.exists(folder.resolve("maelstrom-echo.yaml")));
     }
 }

@@ -19,10 +19,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class MaelstromStoreTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            echo            | {:echo "Please echo 7" | {:echo "7"    | the answer is Please echo 7
+            echo            | {:echo "Please echo 7" | {:echo "7"    | it returns Please echo 7
             unique-ids      | ["n1" 1]               | ["n0" 1]      | was generated
-            broadcast       | [0 1]                  | [1]           | lacks 0
-            g-set           | [0 1]                  | [1]           | lacks 0
+            broadcast       | [0 1]                  | [1]           | is missing 0
+            g-set           | [0 1]                  | [1]           | is missing 0
             pn-counter      | :value 2               | :value 3      | can only be 2 or 4
             lin-kv          | [0 1]                  | [0 2]         | linearizable is violated
             txn-list-append | [[:r 9 [1]]]           | [[:r 9 [1 2]]] | G1a

@@ -44,7 +44,7 @@ final class NondeterministicRunsTest {
         Outcome replay = orrery("replay", run);
 
         assertEquals(0, replay.exitCode(), replay::toString);
-        assertTrue(replay.out().contains("  skipped     result.json: another version wrote it\n"), replay::out);
+        assertTrue(replay.out().contains("  skipped     result.json: written by a different version\n"), replay::out);
     }
 
     @Test

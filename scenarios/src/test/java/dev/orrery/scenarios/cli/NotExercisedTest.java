@@ -56,9 +56,10 @@ final class NotExercisedTest {
         assertShows(
                 execute("run"),
                 0,
-                "- linearizable not exercised: no read completed",
+                "- not exercised (-v shows why): linearizable, lease-safety",
                 "- several-holders not exercised: no client held a lock",
                 "PASSED 1 check (2 more not exercised)");
+        assertShows(execute("run", "-v"), 0, "- linearizable not exercised: no read completed");
     }
 
     @Test

@@ -55,7 +55,7 @@ final class OtherOrderTest {
         assertEquals(0, sweep().exitCode());
         Outcome outcome = sweepInRandomOrder();
         assertEquals(1, outcome.exitCode(), outcome::toString);
-        assertTrue(outcome.out().contains("pct finds a bug of depth 2 in at least one of "), outcome::out);
+        assertTrue(outcome.out().contains("pct finds a bug of depth 2 in at least 1 of "), outcome::out);
         assertTrue(outcome.out().contains(" ✗ unbroken  "), outcome::out);
     }
 

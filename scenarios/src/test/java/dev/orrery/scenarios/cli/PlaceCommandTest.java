@@ -37,7 +37,7 @@ final class PlaceCommandTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         // The slots are 12182 and 5061; only the first one was owned by c.
         String summary = new KeyPlacementOutput(before, 1, false, false, out).printMoves(lines("foo\nbar\n"), after);
-        assertEquals("1 of 2 keys move; then most on a, 100.0%, and least on b, 0.0%", summary);
+        assertEquals("1 of 2 keys move; then most on a, 100.0%, and fewest on b, 0.0%", summary);
         assertTrue(out.toString(ISO_8859_1).matches("foo\tc\t[ab]\t12182\tfoo\n"), out.toString(ISO_8859_1));
     }
 
@@ -62,13 +62,13 @@ final class PlaceCommandTest {
         Files.writeString(file, "a\nb 1\na\n");
         String message = assertThrows(UnreadableFileException.class, () -> NodeList.read("@" + file))
                 .getMessage();
-        assertEquals("error: " + file + ":3:1: a is already in line 1\n  | a\n  | ^", message);
+        assertEquals("error: " + file + ":3:1: a is already defined on line 1\n  | a\n  | ^", message);
     }
 
     @Test
     void invalidPlacementsAreExplained() {
-        assertRefused("two members are named a", "--nodes", "a,b,a", "key");
-        assertRefused("at least one member is required", "--nodes", "", "key");
+        assertRefused("two nodes are named a", "--nodes", "a,b,a", "key");
+        assertRefused("at least one node is required", "--nodes", "", "key");
         assertRefused("the weight of a must be a number, not 'x'", "--nodes", "a=x", "key");
         assertRefused(
                 "--replicas must be from 1 to 2, the number of nodes, not 3",
@@ -97,13 +97,13 @@ final class PlaceCommandTest {
                 .printNodes(lines("7036915148532262134\n0x61a8250b5ed4a4f6\n"));
         assertEquals("7036915148532262134\td\n0x61a8250b5ed4a4f6\td\n", out.toString(ISO_8859_1));
         assertRefused(
-                "'key' is not a hash: write a whole number from 0 to 2^64-1, or 0x and hexadecimal digits",
+                "'key' is not a hash: use an integer from 0 to 2^64-1, in decimal or with 0x in hexadecimal",
                 "--nodes",
                 "a",
                 "--hashed",
                 "key");
         assertRefused(
-                "redis prescribes the hash function, so it does not work with --hashed",
+                "redis has a fixed hash function, so it does not work with --hashed",
                 "--algorithm",
                 "redis",
                 "--nodes",
@@ -136,7 +136,7 @@ final class PlaceCommandTest {
     @Test
     void keyOutsideTheLocaleIsRejected() {
         assertRefused(
-                "'\uFFFD' contains bytes that are not text in this locale: write it to a file (--keys FILE, --nodes @FILE), or set"
+                "'\uFFFD' contains bytes that are not valid in this locale: write it to a file (--keys FILE, --nodes @FILE), or set"
                         + " LC_ALL=C.UTF-8",
                 "--nodes",
                 "a,b,c",

@@ -9,10 +9,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class PlayCommandTest {
     @ParameterizedTest
     @CsvSource({
-        "play --url https://example.org, --url is for the site",
-        "play raft-steady --out site --url https://example.org, --url is for the site",
-        "play --out site --url example.org, is not the address of a site",
-        "play --out site --url https://example.org/?page=1, is not the address of a site"
+        "play --url https://example.org, --url applies only to the site",
+        "play raft-steady --out site --url https://example.org, --url applies only to the site",
+        "play --out site --url example.org, is not a valid site URL",
+        "play --out site --url https://example.org/?page=1, is not a valid site URL"
     })
     void urlThatCannotBeUsedIsAUsageError(String words, String message) {
         CommandLineRun.Outcome outcome = CommandLineRun.orrery(words.split(" ", -1));

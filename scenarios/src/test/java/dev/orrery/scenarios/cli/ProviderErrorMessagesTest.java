@@ -45,7 +45,8 @@ final class ProviderErrorMessagesTest {
                 explain(ProjectFiles.class.getName()));
         String failing = explain(Failing.class.getName());
         assertEquals(
-                Failing.class.getName() + ", which cannot be created: java.lang.IllegalStateException: no settings at",
+                Failing.class.getName()
+                        + ", which cannot be instantiated: java.lang.IllegalStateException: no settings at",
                 failing == null ? null : failing.replaceFirst(" at .*", " at"));
     }
 
@@ -66,7 +67,7 @@ final class ProviderErrorMessagesTest {
                     ServiceConfigurationError.class,
                     () -> ServiceLoader.load(CheckProvider.class, loader).forEach(provider -> {}));
             String explained = ProviderErrorMessages.explain(error, loader);
-            String start = file + " names the class ";
+            String start = file + " lists the class ";
             return explained != null && explained.startsWith(start) ? explained.substring(start.length()) : explained;
         }
     }

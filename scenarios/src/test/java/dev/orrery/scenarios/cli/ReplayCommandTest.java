@@ -105,7 +105,8 @@ final class ReplayCommandTest {
                         .replaceFirst("\"i\":100,\"t\":", "\"i\":100,\"t\":1"));
         Outcome outcome = orrery("replay", trace.toString());
         assertEquals(4, outcome.exitCode(), outcome::toString);
-        assertTrue(outcome.out().contains("  note        it was written by orrery 0.0.9; this is "), outcome::out);
+        assertTrue(
+                outcome.out().contains("  note        the run was recorded by orrery 0.0.9; this is "), outcome::out);
     }
 
     @Test
@@ -114,7 +115,7 @@ final class ReplayCommandTest {
         Files.writeString(trace, String.join("\n", lines.subList(0, 101)) + "\n{\"i\":101,\"t\":");
         Outcome outcome = orrery("replay", run.toString());
         assertEquals(3, outcome.exitCode(), outcome::toString);
-        assertEquals("TRUNCATED  the trace has no end; its 100 events are identical\n", outcome.out());
+        assertEquals("TRUNCATED  the trace is incomplete; its 100 events are identical\n", outcome.out());
     }
 
     @Test
@@ -129,7 +130,7 @@ final class ReplayCommandTest {
         assertUsageError("error: " + text + " is not a trace: its first line is not a JSON object\n", text);
         Files.writeString(trace, Files.readString(trace).replaceFirst("\"v\":1", "\"v\":2"));
         assertUsageError(
-                "error: " + trace + " has version 2 of the format; this version of orrery reads version 1\n", run);
+                "error: " + trace + " has format version 2, but this version of orrery reads version 1\n", run);
     }
 
     private static void assertUsageError(String message, Path what) {

@@ -32,7 +32,7 @@ final class ReportCommandTest {
         assertEquals(
                 new Outcome(
                         0,
-                        "  page        " + run.resolve("report.html") + "\n  charts      " + run.resolve("charts")
+                        "  report      " + run.resolve("report.html") + "\n  charts      " + run.resolve("charts")
                                 + "\n",
                         ""),
                 outcome);
@@ -45,7 +45,7 @@ final class ReportCommandTest {
     void pageOfASmallRunBeginsWithTheRefusedTransaction() throws IOException {
         orrery("run", "transactions/g2-item-write-skew", "--seed", "1", "--out", folder.toString(), "--quiet");
         String page = Files.readString(folder.resolve("transactions/g2-item-write-skew/0x1/report.html"));
-        assertTrue(page.contains("The one check passes, but only 1 of 2 operations succeeded."));
+        assertTrue(page.contains("The only check passes, but only 1 of 2 operations succeeded."));
         assertTrue(page.contains("failed: deadlock at key y"));
     }
 
@@ -53,7 +53,9 @@ final class ReportCommandTest {
     void folderWithoutARunIsAUsageError() {
         assertEquals(
                 new Outcome(
-                        2, "", "error: no run found in " + folder + " or its subfolders\ntry: orrery report --help\n"),
+                        2,
+                        "",
+                        "error: no run found in " + folder + " or its subdirectories\ntry: orrery report --help\n"),
                 orrery("report", folder.toString()));
         Path nowhere = folder.resolve("nowhere");
         assertEquals(

@@ -207,8 +207,8 @@ final class RunCommandTest {
         Path scenario = Files.writeString(folder.resolve("s.yaml"), NOTEBOOK);
         Outcome outcome = orrery("run", scenario.toString(), "--out", file.toString());
         assertEquals(2, outcome.exitCode());
-        assertTrue(outcome.err().startsWith("error: cannot create the folder " + file), outcome::err);
-        assertTrue(outcome.err().endsWith(": there is a file of that name\n"), outcome::err);
+        assertTrue(outcome.err().startsWith("error: cannot create the directory " + file), outcome::err);
+        assertTrue(outcome.err().endsWith(": a file with that name exists\n"), outcome::err);
     }
 
     @Test

@@ -50,7 +50,7 @@ final class SchedulerOptionsTest {
         long chains = result().path("scheduler").path("chains").asLong();
         assertTrue(
                 outcome.out()
-                        .contains("pct finds a bug of depth 2 in at least one of " + Numbers.count(chains * 900)
+                        .contains("pct finds a bug of depth 2 in at least 1 of " + Numbers.count(chains * 900)
                                 + " runs on average: n·k^1, n = " + Numbers.count(chains, "chain")
                                 + ", k = 900 events"),
                 outcome::out);

@@ -57,7 +57,7 @@ final class ScriptSandboxTest {
         words.addAll(List.of(options));
         words.addAll(List.of("--out", folder.resolve("runs").toString(), "--", outside.toString()));
         Outcome outcome = orrery(words.toArray(String[]::new));
-        assumeFalse(outcome.err().contains("has no Landlock"), "this test needs a Linux with Landlock");
+        assumeFalse(outcome.err().contains("does not support Landlock"), "this test needs a Linux with Landlock");
         assertEquals(1, outcome.exitCode(), outcome::toString);
         return outcome.out();
     }

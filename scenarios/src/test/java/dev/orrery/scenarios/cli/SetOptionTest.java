@@ -180,13 +180,13 @@ final class SetOptionTest {
 
     @Test
     void missingListElementIsAnError() {
-        assertTrue(error("--set", "faults.4.for=2s").contains("'faults' is a list with 1 element, counted from 0"));
+        assertTrue(error("--set", "faults.4.for=2s").contains("'faults' is a list with 1 element, indexed from 0"));
     }
 
     @Test
     void argumentWithoutAValueIsAnError() {
         assertTrue(error("--set", "system.nodes")
-                .contains("'system.nodes' is not a key and a value: write, for example,"));
+                .contains("'system.nodes' is not of the form KEY=VALUE: write, for example,"));
     }
 
     @Test

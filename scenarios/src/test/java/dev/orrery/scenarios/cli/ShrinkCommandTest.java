@@ -44,7 +44,7 @@ final class ShrinkCommandTest {
         orrery("shrink", scenario("all-of-it"), "--seed", "7", "--out", file);
         String smallest = Files.readString(Path.of(file));
         Outcome cut = orrery("shrink", scenario("all-of-it"), "--seed", "7", "--out", file, "--budget", "1");
-        assertTrue(cut.err().contains("still contains the smaller case of an earlier one"), cut::err);
+        assertTrue(cut.err().contains("still contains the smaller case from an earlier search"), cut::err);
         assertEquals(smallest, Files.readString(Path.of(file)));
     }
 
@@ -63,14 +63,14 @@ final class ShrinkCommandTest {
     void passingRunIsInconclusive() throws IOException {
         Outcome nothing = orrery("shrink", scenario("silent"), "--seed", "7");
         assertEquals(3, nothing.exitCode());
-        assertEquals("nothing to shrink: brittle-silent with the seed 0x7 does not fail\n", nothing.err());
+        assertEquals("nothing to shrink: brittle-silent with seed 0x7 does not fail\n", nothing.err());
     }
 
     @Test
     void scenarioNeedsASeed() throws IOException {
         Outcome which = orrery("shrink", scenario("throw"));
         assertEquals(2, which.exitCode());
-        assertTrue(which.err().contains("add --seed N, or name the folder of a run"), which.err());
+        assertTrue(which.err().contains("add --seed N, or specify a run directory"), which.err());
     }
 
     @Test

@@ -55,7 +55,7 @@ final class SweepCommandTest {
         assertTrue(lines.get(1).startsWith("  seeds       20 run: "), outcome::out);
         assertTrue(outcome.out().contains(" no-page-lost  "), outcome::out);
         assertTrue(outcome.out().contains("\n  goals       opened "), outcome::out);
-        assertTrue(outcome.out().contains("\n  outlook     about "), outcome::out);
+        assertTrue(outcome.out().contains("\n  estimate    about "), outcome::out);
         assertTrue(outcome.out().contains("\nFAILED  "), outcome::out);
         assertTrue(outcome.out().contains("  reproduce   orrery run " + folder.resolve("s.yaml") + " --seed 0x"));
     }
@@ -89,7 +89,7 @@ final class SweepCommandTest {
         write(brittle("silent"));
         Outcome outcome = sweep("--seeds", "10");
         assertEquals(3, outcome.exitCode(), outcome::toString);
-        assertFalse(outcome.out().contains("at a confidence of"), outcome::out);
+        assertFalse(outcome.out().contains("with 95% confidence"), outcome::out);
         assertTrue(outcome.out().contains("  reproduce   orrery run "), outcome::out);
     }
 
@@ -99,7 +99,7 @@ final class SweepCommandTest {
         String out = sweep("--seeds", "3").out();
         assertTrue(
                 out.contains(
-                        "      for example: n1 threw at message Ask[number=4]: java.lang.IllegalStateException: asked too often"),
+                        "      for example: n1 threw an exception while handling message Ask[number=4]: java.lang.IllegalStateException: asked too often"),
                 out);
     }
 
@@ -219,7 +219,8 @@ final class SweepCommandTest {
         Outcome other = sweep("--seeds", "20", "--resume");
         assertEquals(2, other.exitCode());
         assertTrue(
-                other.err().contains("part.json: it belongs to another sweep: the text of forgetful has changed"),
+                other.err()
+                        .contains("part.json: it belongs to another sweep: the scenario file of forgetful has changed"),
                 other::err);
     }
 
@@ -228,7 +229,9 @@ final class SweepCommandTest {
         sweep("--seeds", "20", "--quiet");
         String summary = Files.readString(summary());
         Outcome shorter = sweep("--seeds", "20", "--fail-fast");
-        assertTrue(shorter.err().contains("still covers the first 20 seeds; --resume continues there"), shorter::err);
+        assertTrue(
+                shorter.err().contains("still covers the first 20 seeds; use --resume to continue from there"),
+                shorter::err);
         assertEquals(summary, Files.readString(summary()));
     }
 
@@ -236,7 +239,7 @@ final class SweepCommandTest {
     void sweepNamesAnEarlierOneThatCanBeResumed() {
         sweep("--seeds", "20", "--quiet", "--fail-fast");
         Outcome again = sweep("--seeds", "20");
-        assertTrue(again.err().contains("of these 20 seeds; --resume continues it"), again::err);
+        assertTrue(again.err().contains("of these 20 seeds; use --resume to continue it"), again::err);
     }
 
     @Test
@@ -313,10 +316,7 @@ final class SweepCommandTest {
         assertMistake("--jobs must be at least 1, not 0", "sweep", "raft-nemesis", "--jobs", "0");
         assertMistake("cannot be combined", "sweep", "raft-nemesis", "--fail-fast", "--keep-going");
         assertMistake(
-                "there is no such file",
-                "sweep",
-                "merge",
-                folder.resolve("none.json").toString());
+                "no such file", "sweep", "merge", folder.resolve("none.json").toString());
         assertMistake(
                 "it is truncated or not JSON",
                 "sweep",

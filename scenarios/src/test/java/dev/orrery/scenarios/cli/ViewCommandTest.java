@@ -30,7 +30,7 @@ final class ViewCommandTest {
                         2,
                         "",
                         "error: " + folder
-                                + " is not the folder of a run: it has no result.json\ntry: orrery view --help\n"),
+                                + " is not a run directory: it has no result.json\ntry: orrery view --help\n"),
                 orrery("view", folder.toString()));
         assertEquals(
                 new Outcome(2, "", "error: --port must be from 0 to 65535, not 70000\ntry: orrery view --help\n"),
@@ -51,7 +51,7 @@ final class ViewCommandTest {
                             2,
                             "",
                             "error: port " + port
-                                    + " is in use: choose another one, or 0 for any free port\ntry: orrery view"
+                                    + " is in use: choose another port, or 0 for any free port\ntry: orrery view"
                                     + " --help\n"),
                     outcome);
         }

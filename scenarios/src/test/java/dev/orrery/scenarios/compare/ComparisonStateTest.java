@@ -52,7 +52,7 @@ class ComparisonStateTest {
         ComparisonState other = new ComparisonState(variants, SeedRange.parse("9"));
         String message = assertThrows(IllegalArgumentException.class, () -> ComparisonState.read(text, other))
                 .getMessage();
-        assertEquals("'seeds' is 0x0..0x7 there, and 0x0..0x8 now", message);
+        assertEquals("'seeds' was 0x0..0x7 before, but is 0x0..0x8 now", message);
     }
 
     @Test

@@ -88,7 +88,7 @@ final class NodeFileTest {
             upstream u {~server a;                       | 1 | does not end with '}'
             upstream u {~server a weight=0;~}            | 2 | the weight must be an integer from 1
             upstream u {~include servers.conf;~}         | 2 | in another file
-            upstream u {~server a;~server a;~}           | 3 | a is already in line 2
+            upstream u {~server a;~server a;~}           | 3 | a is already defined on line 2
             upstream u {~server $BACKEND;~}              | 2 | contains a variable
             upstream u {~server a down;~}                | 1 | has no server that receives requests
             backend u~server a x:80 weight 300           | 2 | from 0 to 256
@@ -136,7 +136,7 @@ final class NodeFileTest {
             upstream u { server a; }                                    | so nginx uses round robin
             backend u~server a x:80                                     | so HAProxy does not hash
             backend u~hash-type consistent~server a x:80                | so HAProxy does not hash
-            backend u~balance uri~hash-balance-factor 150~server a x:80 | 'hash-balance-factor' in line 3 is not modelled
+            backend u~balance uri~hash-balance-factor 150~server a x:80 | 'hash-balance-factor' on line 3 is not modelled
             """)
     void differenceFromTheRealProductIsAWarning(String text, String warning) throws Exception {
         assertWarns(warning, read(text, ""));
@@ -156,7 +156,7 @@ final class NodeFileTest {
         assertEquals(
                 List.of(directory.resolve("nodes")
                         + ": nginx upstream 'cache', 2 servers; ignored 1 down server; chosen from"
-                        + " 2 because no other hashes its requests; placed by nginx (hash consistent)"),
+                        + " 2 because it is the only one that hashes requests; placed by nginx (hash consistent)"),
                 chosen.notes());
         assertEquals(List.of(), chosen.warnings());
     }

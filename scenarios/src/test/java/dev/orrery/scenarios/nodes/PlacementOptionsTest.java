@@ -92,7 +92,7 @@ final class PlacementOptionsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            -n a,b -a nginx --hash md5         | nginx prescribes the hash function
+            -n a,b -a nginx --hash md5         | nginx has a fixed hash function
             -n a,b --hash murmur               | unknown hash function
             -n a,b --order given               | --order works only with
             -n a,b --method plain              | --method works only with

@@ -40,14 +40,14 @@ final class BrowserIT {
     void pathOfTheReportIsPrintedWithoutABrowser() throws Exception {
         Program.Outcome outcome = run(folder.toString());
         assertEquals(0, outcome.exitCode(), outcome::toString);
-        assertTrue(outcome.err().contains("found no browser to open; the report is "), outcome::err);
+        assertTrue(outcome.err().contains("no browser found; the report is at "), outcome::err);
     }
 
     @Test
     void pathOfTheReportIsPrintedIfTheBrowserFails() throws Exception {
         opener("exit 3");
         Program.Outcome outcome = run(folder.toString());
-        assertTrue(outcome.err().contains("found no browser to open; the report is "), outcome::err);
+        assertTrue(outcome.err().contains("no browser found; the report is at "), outcome::err);
     }
 
     private void opener(String command) throws Exception {

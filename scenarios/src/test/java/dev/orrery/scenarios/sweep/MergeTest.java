@@ -62,7 +62,8 @@ final class MergeTest {
     void partsOfDifferentSweepsAreRefused() throws FolderException {
         Part other = Sweeps.sweep(Sweeps.CAREFUL, SEEDS, 1);
         assertEquals(
-                "these are parts of different sweeps: the text of forgetful has changed", wrong(part(1, 2), other));
+                "these are parts of different sweeps: the scenario file of forgetful has changed",
+                wrong(part(1, 2), other));
         Part more = Sweeps.sweep(Sweeps.FORGETFUL, "10", 1);
         assertEquals(
                 "these are parts of different sweeps: seeds 0x0..0x3B and seeds 0x0..0x9", wrong(part(1, 2), more));

@@ -8,7 +8,7 @@ faults: [{kill: {target: {role: follower, mode: fixed, value: 2}}, at: 5s}]
 system: {name: raft-kv, nodes: 5}
 workload: {name: register, rate: 20/s}
 faults: [{kill: {target: {role: follower, mode: fixed, value: 3}, restart-after: 4s}, at: 5s}]
-#has   unavailable 4\.\d+s from 5s on, .*
+#has   unavailable 4\.\d+s starting at 5s, .*
 #has .* only 2 of 5 servers were running.*
 #has PASSED .*
 ---
@@ -30,7 +30,7 @@ workload: {name: register, clients: 1, think: 100ms}
 system: {name: dynamo-kv, nodes: 3, options: {replicas: 3, read-quorum: 1, write-quorum: 3}}
 workload: {name: mv-register, clients: 200, rate: 200/s}
 faults: [{kill: {target: {nodes: [n3]}, restart-after: 5s}, at: 5s}]
-#has   unavailable 5\.\d+s from .* for delete and write operations, .*
+#has   unavailable 5\.\d+s starting at .* for delete and write operations, .*
 #not   unavailable \S+ from \S+ on, .*
 #not .* for read operations.*
 ---

@@ -31,7 +31,7 @@ final class HistorySizeTest {
     @Test
     void messageNamesOperationsMemoryAndRemedy() throws IOException {
         assertEquals(
-                "some 10 operations need about 1.5 GB of memory, but Java is limited to 1.0 GB; give it more, for example with"
+                "roughly 10 operations need about 1.5 GB of memory, but the JVM heap is limited to 1.0 GB; increase it, for example with"
                         + " JAVA_TOOL_OPTIONS=-Xmx2g, or check only some of the keys",
                 size(READ.repeat(10)).tooLargeFor(1 << 30));
     }

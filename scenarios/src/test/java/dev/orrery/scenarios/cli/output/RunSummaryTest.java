@@ -63,7 +63,7 @@ final class RunSummaryTest {
         assertEquals(
                 List.of(
                         "  ✓ op-latency.p99  210ms, limit < 500ms",
-                        "  unavailable 412ms from 10s on; ended 2ms after n2 became leader",
+                        "  unavailable 412ms starting at 10s; ended 2ms after n2 became leader",
                         "  latency     p50 8.6ms  p99 210ms  p99.9 1.02s  max 1.02s",
                         "  operations  3,871 ok  52 failed  77 unknown",
                         "  goals       leader-changed 3x, snapshot-installed not seen",
