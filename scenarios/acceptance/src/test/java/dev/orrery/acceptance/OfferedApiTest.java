@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import dev.orrery.scenarios.golden.GoldenFile;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
@@ -39,9 +38,8 @@ final class OfferedApiTest {
 
     @BeforeAll
     static void readMarksAndReleases() throws IOException {
-        for (JavaClass type : new ClassFileImporter()
-                .withImportOption(new ImportOption.DoNotIncludeTests())
-                .importPackages("dev.orrery")) {
+        for (JavaClass type :
+                new ClassFileImporter().withImportOption(new ProductClasses()).importPackages("dev.orrery")) {
             if (type.isAnnotatedWith(API.class)) {
                 MARKED.put(type.getName(), type.reflect());
             }

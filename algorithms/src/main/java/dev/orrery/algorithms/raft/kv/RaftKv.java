@@ -27,7 +27,7 @@ public final class RaftKv implements SystemProvider {
 
     @Override
     public String description() {
-        return "A key-value store replicated by Raft (Ongaro and Ousterhout, 2014). All operations are linearizable."
+        return "A key-value store replicated by Raft (Ongaro and Ousterhout, 2014). By default, all operations are linearizable."
                 + " Clients have sessions, so each operation takes effect once.";
     }
 

@@ -445,7 +445,10 @@ final class RunSummary {
                             .map(kind -> Numbers.count(kind.getValue()) + " " + kind.getKey())
                             .collect(Collectors.joining(", ")));
         }
-        result.atOnce().forEach(notice -> addFigure(notice.contains("holder") ? "two holders" : "two leaders", notice));
+        result.atOnce()
+                .forEach(notice -> addFigure(
+                        notice.contains("holder") ? "two holders" : "two leaders",
+                        notice.replaceFirst("(both|all) called themselves \\w+", "overlapped")));
         addSome("not fired", plan.skipped());
         addSome("held back", plan.heldBack());
     }

@@ -59,7 +59,7 @@ public final class ScenarioKeys {
                     scenario -> scenario.description().isEmpty() ? null : scenario.description(),
                     "The purpose of the scenario, in a sentence or two.")
             .defaultDescription("none")
-            .examples("The leader is cut off three times.", "\"Power fails: what was not synced is lost.\"");
+            .examples("The leader is partitioned three times.", "\"Power fails: what was not synced is lost.\"");
 
     private static final Key<Scenario, SystemSpec> SYSTEM = Key.<Scenario, SystemSpec>of(
                     "system", SystemKeys.SHAPE, Scenario::system, "The system under test.")
@@ -150,7 +150,7 @@ public final class ScenarioKeys {
                     scenario -> scenario.cpu().orElse(null),
                     "The CPU capacity of each server. Without this key, processing a message takes no time, so a"
                             + " busy server is as fast as an idle one.")
-            .defaultDescription("messages take no time")
+            .defaultDescription("unlimited CPU")
             .examples("{service-time: 1ms}", "{cores: 4, service-time: 200us, per-kilobyte: 10us, queue: 1000}")
             .readFirst()
             .provides((cpu, scope) -> scope.provide(Facts.CPU, cpu));
@@ -412,7 +412,7 @@ public final class ScenarioKeys {
             scope.problem(
                     ProblemCode.NEEDS_ANOTHER_KEY,
                     values.at(SYSTEM),
-                    "a server's 'cores' has no effect without 'cpu', because messages take no time: add 'cpu: {}'");
+                    "a server's 'cores' has no effect without 'cpu', because CPU is then unlimited: add 'cpu: {}'");
         }
     }
 
