@@ -258,7 +258,7 @@ final class MembershipChanges {
         Set<NodeId> voters = votersAfter(newcomers, members);
         String why = voters.isEmpty()
                 ? "no server would be left"
-                : "the new voters would be " + voters + " , of which " + server.self() + " can reach "
+                : "the new voters would be " + voters + ", of which " + server.self() + " can reach "
                         + reachable(voters) + ", but " + Configuration.majority(voters.size()) + " are needed";
         for (NodeId node : newcomers) {
             joining.remove(node);

@@ -77,7 +77,7 @@ final class Platter {
                     : 0;
         }
         if (total == 0) {
-            return "no synced byte to rot" + (only == null ? "" : " in " + only);
+            return "no synced bytes to corrupt" + (only == null ? "" : " in " + only);
         }
         TreeSet<Long> positions = new TreeSet<>();
         while (positions.size() < Math.min(bits, total)) {
