@@ -56,8 +56,8 @@ final class InsightTest {
 
         String page = Files.readString(Report.writePage(folder));
 
-        assertTrue(page.contains("shrunk.json is damaged"));
-        assertTrue(page.contains("explanation.json is damaged, so it is not shown: likelihood.tries is missing"), page);
+        assertTrue(page.contains("shrunk.json is corrupt"));
+        assertTrue(page.contains("explanation.json is corrupt, so it is not shown: likelihood.tries is missing"), page);
         assertFalse(page.contains("id=\"insight\""));
     }
 }

@@ -98,18 +98,18 @@ final class ReportTest {
         String page = page();
 
         assertContains(page, "All 4 checks pass, but clients got no response for up to 10.1\u202Fs.");
-        assertContains(page, " from 10\u202Fs on, during f1; it ended 7ms after n4 became leader.");
+        assertContains(page, " starting at 10\u202Fs, during f1; it ended 7ms after n4 became leader.");
     }
 
     @Test
     void leadersAtTheSameTimeAreMarkedIfTheyLeadOneGroup() throws Exception {
         assertFalse(page().contains("two nodes are leader at the same time"));
-        run.notices.add("n2 and n4 both called themselves leader for 9.11s, from 15.9s on");
+        run.notices.add("n2 and n4 both called themselves leader for 9.11s, starting at 15.9s");
 
         String page = page();
 
         assertContains(
-                page, "<p class=\"because\">n2 and n4 both called themselves leader for 9.11s, from 15.9s on.</p>");
+                page, "<p class=\"because\">n2 and n4 both called themselves leader for 9.11s, starting at 15.9s.</p>");
         assertContains(page, "two nodes are leader at the same time");
     }
 
@@ -217,7 +217,7 @@ final class ReportTest {
         assertContains(page, ">–</text>");
         assertContains(page, "Keys behind");
         assertContains(page, "n1: 0.1 requests per second");
-        assertContains(page, "n2: 75 % of the circle, new owner");
+        assertContains(page, "n2: 75 % of the ring, new owner");
     }
 
     @Test

@@ -43,7 +43,7 @@ final class SavedRunTest {
     void folderWithoutAResultIsRefused() throws IOException {
         Files.delete(folder.resolve("result.json"));
 
-        assertEquals(folder + " is not the folder of a run: it has no result.json", refusal());
+        assertEquals(folder + " is not a run directory: it has no result.json", refusal());
     }
 
     @Test
@@ -63,7 +63,7 @@ final class SavedRunTest {
 
         assertEquals(
                 "cannot read " + folder.resolve("result.json") + ": it has version 2, but this orrery reads version 1:"
-                        + " use the orrery that wrote it, or run the scenario again",
+                        + " use the version of orrery that wrote it, or run the scenario again",
                 refusal());
     }
 
@@ -82,7 +82,7 @@ final class SavedRunTest {
 
         SampleRun.small().writeTo(folder);
         replaceInResult("\"events\":1284311", "\"events\":\"many\"");
-        assertTrue(refusal().endsWith("result.json: events is not a whole number"), refusal());
+        assertTrue(refusal().endsWith("result.json: events is not an integer"), refusal());
 
         SampleRun.small().writeTo(folder);
         replaceInResult("\"verdict\":\"pass\",\"expect", "\"verdict\":\"perhaps\",\"expect");

@@ -590,7 +590,7 @@ public final class ProgramTrials {
         assertTrue(
                 String.valueOf(failure.getMessage())
                         .contains(
-                                "with status 10; its last lines: \"/lock exists\", \"java.lang.IllegalStateException: locked\"; until then, it had done so"),
+                                "with status 10; its last lines: \"/lock exists\", \"java.lang.IllegalStateException: locked\"; before that, it had exited"),
                 failure::toString);
     }
 

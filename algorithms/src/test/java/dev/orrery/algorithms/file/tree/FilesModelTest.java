@@ -32,14 +32,14 @@ final class FilesModelTest {
     @Test
     void historyRecordedOnLinuxIsLinearizable() throws IOException, UnreadableHistoryException {
         assertEquals(
-                "600 answered operations on 1 key have a legal order",
+                "600 completed operations on 1 key have a legal order",
                 check(recorded("ext4.edn")).message());
     }
 
     @Test
     void concurrentCallsWithDescriptorsRecordedOnLinuxAreLinearizable() throws IOException, UnreadableHistoryException {
         assertEquals(
-                "263 answered operations on 1 key have a legal order",
+                "263 completed operations on 1 key have a legal order",
                 check(recorded("ext4-open-files.edn")).message());
     }
 
@@ -47,7 +47,7 @@ final class FilesModelTest {
     @Test
     void aPathIsOpenedBeforeANegativeOffsetIsSeen() throws UnreadableHistoryException {
         assertEquals(
-                "3 answered operations on 1 key have a legal order", check("""
+                "3 completed operations on 1 key have a legal order", check("""
                 {:process 0, :type :invoke, :f :pwrite, :value ["/missing" -1 "x"]}
                 {:process 0, :type :ok, :f :pwrite, :value :enoent}
                 {:process 0, :type :invoke, :f :truncate, :value ["/missing" -1]}

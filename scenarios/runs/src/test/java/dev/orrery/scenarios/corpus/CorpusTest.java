@@ -115,7 +115,7 @@ final class CorpusTest {
         String text = saved("all-of-it");
         CaseReplay other = replay(text.replace("is broken", "is bent"));
         assertEquals(Outcome.NO_LONGER_APPLIES, other.outcome());
-        assertTrue(other.reason().startsWith("another failure: unbroken: <node> is broken"), other.reason());
+        assertTrue(other.reason().startsWith("a different failure: unbroken: <node> is broken"), other.reason());
         CaseReplay nothing = replay(text.replace("name: brittle,", "name: britle,"));
         assertEquals(Outcome.NO_LONGER_APPLIES, nothing.outcome());
         assertTrue(nothing.reason().contains("britle"), nothing.reason());

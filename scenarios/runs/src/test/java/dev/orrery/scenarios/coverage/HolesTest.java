@@ -61,7 +61,7 @@ final class HolesTest {
 
         assertEquals(
                 List.of("heartbeat with snapshot-after"),
-                hole(Holes.of(coverage, DURATION_NANOS), "pairs of options")
+                hole(Holes.of(coverage, DURATION_NANOS), "option pairs")
                         .orElseThrow()
                         .names());
     }
@@ -70,12 +70,12 @@ final class HolesTest {
     void eachProposedFaultTriesTheFirstName() throws IOException {
         int tried = 0;
         for (Hole hole : holes(QUIET)) {
-            if (hole.remedy().startsWith("- ") && !hole.what().equals("late messages")) {
+            if (hole.remedy().startsWith("- ") && !hole.what().equals("delayed messages")) {
                 String cured = QUIET + "faults:\n  " + hole.remedy() + "\n";
                 String first = hole.names().get(0);
                 assertTrue(
                         !names(cured, hole.what()).contains(first)
-                                || hole.what().equals("faults of clients"),
+                                || hole.what().equals("client faults"),
                         () -> hole + " remains");
                 tried++;
             }
@@ -87,8 +87,8 @@ final class HolesTest {
     void killedLeaderIsNoHoleOfLeaders() throws IOException {
         String killed = QUIET + "faults: [{kill: {target: {role: leader}, restart-after: 100ms}, at: 1s}]\n";
         assertEquals(List.of("stop", "pause", "slow"), names(killed, "crash or pause"));
-        assertTrue(names(killed, "faults of roles").contains("kill of a follower"));
-        assertTrue(!names(killed, "faults of roles").contains("kill of a leader"));
+        assertTrue(names(killed, "faults targeting roles").contains("kill of a follower"));
+        assertTrue(!names(killed, "faults targeting roles").contains("kill of a leader"));
     }
 
     @Test
@@ -134,7 +134,7 @@ final class HolesTest {
 
     @Test
     void answerToAnEarlierLeadershipIsLate() throws IOException {
-        assertTrue(names(QUIET, "late messages").contains("AppendEntriesReply to a later leader"));
+        assertTrue(names(QUIET, "delayed messages").contains("AppendEntriesReply to a later leader"));
     }
 
     @Test

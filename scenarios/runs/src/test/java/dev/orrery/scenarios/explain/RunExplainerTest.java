@@ -137,7 +137,7 @@ final class RunExplainerTest {
                                 """), new Seed(0))
                 .orElseThrow();
         assertEquals("linearizable", explanation.signature().check());
-        assertTrue(explanation.meaning().startsWith("For each key there is one order"), explanation::meaning);
+        assertTrue(explanation.meaning().startsWith("For each key, a single order"), explanation::meaning);
         List<String> chain = explanation.past().chain().stream()
                 .map(CausalPast.Event::toString)
                 .toList();

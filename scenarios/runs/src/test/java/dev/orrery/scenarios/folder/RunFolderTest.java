@@ -173,9 +173,9 @@ final class RunFolderTest {
         assertEquals(List.of("shrunk-1.yaml", "shrunk-2.yaml"), names(run));
         assertEquals(
                 List.of(
-                        "the shrunk case of another scenario of this name was renamed to "
+                        "the shrunk case of a different scenario with the same name was renamed to "
                                 + run.resolve("shrunk-2.yaml"),
-                        "replaced the run of a scenario of the same name with other values; --set keeps both"),
+                        "replaced a run of a different scenario with the same name; use --set to keep both"),
                 another.notices());
     }
 
@@ -216,7 +216,7 @@ final class RunFolderTest {
         Files.writeString(base.resolve("notebook"), "mine");
         FolderException refused = assertThrows(FolderException.class, () -> RunFolder.begin(base, "notebook", SEED));
         assertEquals(
-                "cannot create the folder " + base.resolve("notebook/0x2A") + ": there is a file of that name",
+                "cannot create the directory " + base.resolve("notebook/0x2A") + ": a file with that name exists",
                 refused.getMessage());
     }
 

@@ -152,8 +152,7 @@ final class ReplayTest {
     void traceWithAnotherFormatVersionIsRejected() throws Exception {
         Files.writeString(trace, Files.readString(trace).replaceFirst("\"v\":1", "\"v\":2"));
         UnreadableRunException refused = assertThrows(UnreadableRunException.class, () -> TraceFile.read(trace));
-        assertEquals(
-                trace + " has version 2 of the format; this version of orrery reads version 1", refused.getMessage());
+        assertEquals(trace + " has format version 2, but this version of orrery reads version 1", refused.getMessage());
     }
 
     private static TraceFile.End assertNotNullEnd(TraceFile file) {

@@ -70,7 +70,7 @@ class CapacityReportTest {
     void kindThatNoServerReceivesIsNoticed() {
         RunResult result = run(HOT_KEY.formatted(10) + "cpu: {kinds: {Raed: 1ms, read: 1ms}}\n");
         assertTrue(
-                result.notices().contains("'cpu.kinds' names Raed, but no server received such a message"),
+                result.notices().contains("'cpu.kinds' lists Raed, but no server received such a message"),
                 result.notices()::toString);
     }
 
@@ -87,7 +87,7 @@ class CapacityReportTest {
     void tooFewClientsForTheRateAreNamed() {
         assertEquals(
                 List.of(
-                        "5 clients cannot send 2,000/s: latency includes their waiting",
+                        "5 clients cannot send 2,000/s: latency includes client-side queueing",
                         "p50 is mostly queueing in 5 clients; once sent: p50 6.08ms, p99 6.08ms, max 6.08ms"),
                 run(BUSY_CLIENTS.formatted(5)).capacity().latencyRemarks());
         assertEquals(List.of(), run(BUSY_CLIENTS.formatted(50)).capacity().latencyRemarks());
@@ -121,7 +121,7 @@ class CapacityReportTest {
         assertTrue(
                 remarks.get(0)
                         .matches(
-                                "leaves out the warm-up of 500ms, in which \\d+ operations failed or had no known result"),
+                                "excludes the warm-up of 500ms, in which \\d+ operations failed or had an unknown result"),
                 remarks::toString);
     }
 
@@ -142,7 +142,7 @@ class CapacityReportTest {
                 duration: 5s
                 """);
         assertEquals(
-                List.of("includes the start, with no answer until 174ms: with 'warm-up: 300ms', p99 is 5.02ms"),
+                List.of("includes startup, with no response until 174ms: with 'warm-up: 300ms', p99 is 5.02ms"),
                 result.capacity().latencyRemarks());
     }
 }

@@ -38,7 +38,7 @@ final class FaultWarningTest {
             idle  | {delay: {by: 1s, target: N2}, at: 1s, for: 1s}          | no message was sent over its links
             idle  | {bandwidth: {rate: 1kB/s, target: N2}, at: 1s, for: 1s} | no message was sent over its links
             idle  | {clog: {target: N2}, at: 1s, for: 1s}                   | no message was sent over its links
-            idle  | {kill: {target: N2, moment: unsynced-write}, at: 1s}    | n2 never reached the moment unsynced-write
+            idle  | {kill: {target: N2, moment: unsynced-write}, at: 1s}    | n2 never reached the crash point unsynced-write
             idle  | {pause: {target: N2}, at: 1s, for: 1s}                  | no message or timer on n2 had to wait
             idle  | {slow: {target: N2, factor: 9}, at: 1s, for: 1s}        | no message or timer on n2 had to wait
             raft  | {timeout: {target: N2, timer: lease}, at: 1s}           | no timer 'lease' was set on n2, only

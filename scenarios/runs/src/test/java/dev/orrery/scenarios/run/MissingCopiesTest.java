@@ -33,7 +33,7 @@ final class MissingCopiesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1ms, no block lacked a copy for long.*", "2s, 'some blocks lacked a copy for 1\\.8.*'"})
+    @CsvSource({"1ms, no block was under-replicated for long.*", "2s, 'some blocks were under-replicated for 1\\.8.*'"})
     void copiesAreMissingWhileTheirServerIsDown(String downtime, String expected) {
         String evidence = evidence(downtime);
         assertTrue(evidence.matches(expected), evidence);

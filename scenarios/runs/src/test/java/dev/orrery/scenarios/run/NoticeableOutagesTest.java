@@ -189,7 +189,7 @@ class NoticeableOutagesTest {
     void outageOfALockIsExplainedByItsDeadHolder() throws IOException {
         String reason =
                 reasonOfALock("kill: {target: {reporter: true}}, when: {event: lock-acquired, fence: \">= 20\"}");
-        assertTrue(reason.matches("c[0-9] was killed at .*s, while it held the lock, whose lease is .*s"), reason);
+        assertTrue(reason.matches("c[0-9] was killed at .*s while it held the lock, whose lease is .*s"), reason);
     }
 
     @Test
@@ -203,8 +203,8 @@ class NoticeableOutagesTest {
             """).get(0).reason();
         assertTrue(
                 reason.matches(
-                        "c2 was paused from .* on, with a request for the lock that stays valid until a lease of 4s has"
-                                + " ended"),
+                        "c2 was paused from .* on, with a pending request for the lock that stays valid until a lease of 4s"
+                                + " expires"),
                 reason);
     }
 

@@ -26,7 +26,7 @@ final class PrimaryCopyTest {
     @Test
     void primaryThatConfirmsAloneLosesTheWritesOfAPartition() throws IOException {
         String message = failure("copies-lost-writes", 1).orElseThrow().message();
-        assertTrue(message.matches("n1 discarded [0-9]+ confirmed writes that n3 never had, .*"), message);
+        assertTrue(message.matches("n1 discarded [0-9]+ acknowledged writes that n3 never received, .*"), message);
     }
 
     @Test

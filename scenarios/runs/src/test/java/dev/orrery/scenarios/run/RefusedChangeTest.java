@@ -34,8 +34,8 @@ final class RefusedChangeTest {
     void serverNeededForAMajorityIsNotRemoved() throws IOException {
         assertEquals(
                 List.of(
-                        "f2: remove-node n3 was refused 40 times: of the voters [n1, n2] that there would be, n3 reaches 1,"
-                                + " and 2 are needed"),
+                        "f2: remove-node n3 was rejected 40 times: the new voters would be [n1, n2], of which n3 can reach 1,"
+                                + " but 2 are needed"),
                 notFired(
                         3,
                         "[{kill: {target: {nodes: [n2]}}, at: 3s}, {remove-node: {target: {nodes: [n3]}, leave-after: 1m}, at: 5s}]"));
@@ -44,7 +44,7 @@ final class RefusedChangeTest {
     @Test
     void lastServerIsNotRemoved() throws IOException {
         assertEquals(
-                List.of("f1: remove-node n1 was refused once: it is the last server"),
+                List.of("f1: remove-node n1 was rejected once: it is the last server"),
                 notFired(1, "[{remove-node: {target: {nodes: [n1]}, leave-after: 1m}, at: 5s}]"));
     }
 }

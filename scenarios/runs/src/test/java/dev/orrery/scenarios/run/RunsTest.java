@@ -82,7 +82,7 @@ final class RunsTest {
         notebooks.load = new Load.Closed(1, Distribution.constant(10 * Notebooks.SECOND));
         RunResult result = run(1);
         assertEquals(Verdict.INCONCLUSIVE, result.outcome().verdict());
-        assertEquals("no operation was answered", result.outcome().reason());
+        assertEquals("no operation succeeded", result.outcome().reason());
     }
 
     @Test
@@ -90,7 +90,7 @@ final class RunsTest {
         notebooks.thresholds = List.of(limit("op-latency.p99", Measure.PERCENTILE, Comparison.LESS, 1));
         RunResult result = run(1);
         assertEquals(Verdict.FAIL, result.outcome().verdict());
-        assertEquals("op-latency.p99 is beyond its limit", result.outcome().reason());
+        assertEquals("op-latency.p99 missed its threshold", result.outcome().reason());
         assertEquals("< 1ns", result.thresholds().get(0).limit());
         assertEquals(
                 Durations.format(result.latency().get(0).p99()),
@@ -122,7 +122,7 @@ final class RunsTest {
             thresholds: {leader-changed: "<= 1", election-started: ">= 2"}
             """;
         RunResult result = run(text, RunOptions.LEAN).result();
-        assertEquals("leader-changed is beyond its limit", result.outcome().reason());
+        assertEquals("leader-changed missed its threshold", result.outcome().reason());
         assertEquals("2", result.thresholds().get(0).value());
     }
 
@@ -185,7 +185,7 @@ final class RunsTest {
             faults: [{kill: {target: {nodes: [n1, n2]}, restart-after: 10s}, at: 0s}]
             """;
         assertEquals(
-                List.of("most operations were not answered: no server answered in time"),
+                List.of("most operations did not succeed: no server answered in time"),
                 run(text, RunOptions.DEFAULT).result().notices());
     }
 

@@ -172,6 +172,6 @@ final class ScheduledJobTest {
     void takeoverThresholdNamesItsWorkload() {
         RunResult result = schedule(CENTRAL, 2, "length: 1s", "thresholds: {takeover: \"< 1s\"}");
         assertEquals(
-                "needs the workload leader-election", result.thresholds().get(0).value());
+                "needs the leader-election workload", result.thresholds().get(0).value());
     }
 }

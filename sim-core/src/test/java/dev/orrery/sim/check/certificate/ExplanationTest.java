@@ -132,7 +132,7 @@ final class ExplanationTest {
         CheckResult result = check("register");
 
         assertEquals("  #0  client 0  write 1: no response yet  from 0s on", lines(result, 1, 2));
-        assertEquals("  #2  client 1  read: nothing              from 1ns to 2ns", lines(result, 3, 4));
+        assertEquals("  #2  client 1  read: nothing             from 1ns to 2ns", lines(result, 3, 4));
         assertEquals(List.of(0), explain("register").pending());
     }
 

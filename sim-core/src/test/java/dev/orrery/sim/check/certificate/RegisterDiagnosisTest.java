@@ -293,7 +293,7 @@ final class RegisterDiagnosisTest {
         assertEquals("""
                 txn #1 by client 1 read x as 1, which txn #0 by client 0 wrote, but y as nil, although that transaction also wrote y as 1
                   #0  client 0  txn w x 1, w y 1: no response yet  from 0s on
-                  #1  client 1  txn r x 1, r y nil                  from 0s to 1ns
+                  #1  client 1  txn r x 1, r y nil                 from 0s to 1ns
                 no order explains all their responses:
                   after txn #0 the state is {x=1, y=1}: txn #1 could not have returned r x 1, r y nil""", history.message(new MultiRegisterModel()));
     }

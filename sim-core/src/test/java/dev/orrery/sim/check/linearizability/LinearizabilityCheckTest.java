@@ -166,7 +166,7 @@ class LinearizabilityCheckTest {
         swap(1, 1, 2, true);
         swap(2, 1, 3, true);
 
-        assertViolation(2, "cas #2 by client 2", "returned true", "it is 2");
+        assertViolation(2, "cas #2 by client 2", "returned true", "the state is 2");
     }
 
     @Test
@@ -174,7 +174,7 @@ class LinearizabilityCheckTest {
         write(0, 1);
         swap(1, 1, 2, false);
 
-        assertViolation(1, "returned false", "it is 1: cas #1 should have returned true");
+        assertViolation(1, "returned false", "the state is 1: cas #1 should have returned true");
     }
 
     @Test
@@ -187,7 +187,7 @@ class LinearizabilityCheckTest {
         history.ok(one, null, ++now);
         history.ok(two, null, ++now);
 
-        assertViolation(4, "returned 1", "it is 2");
+        assertViolation(4, "returned 1", "the state is 2");
     }
 
     @Test
@@ -228,7 +228,7 @@ class LinearizabilityCheckTest {
 
         write(1, 3);
         read(1, 1);
-        assertViolation(5, "returned 1", "it is 3");
+        assertViolation(5, "returned 1", "the state is 3");
     }
 
     @Test

@@ -39,7 +39,7 @@ final class StaleReadsTest {
 
         execute(1, "r", "x", List.of(1L));
         assertEquals(
-                "operation 3 of client 1 found a stale value, r x [1], although operation 1 of client 0 had already committed append x 2 before",
+                "operation 3 of client 1 found a stale value, r x [1], although operation 1 of client 0 had already committed append x 2",
                 check().message());
     }
 

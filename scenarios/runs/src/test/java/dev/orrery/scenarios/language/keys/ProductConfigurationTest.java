@@ -55,8 +55,8 @@ final class ProductConfigurationTest {
         assertEquals(List.of("system.like=etcd-3.5", "system.options.election-timeout=3s..6s"), configuration.values());
         assertEquals(
                 List.of(
-                        "file:3: '?' cannot be read",
-                        "file:2: 'fast' is not a whole number, so heartbeat is that of etcd-3.5",
+                        "file:3: '?' cannot be parsed",
+                        "file:2: 'fast' is not an integer, so heartbeat keeps the default of etcd-3.5",
                         "file: not simulated: name, data-dir"),
                 configuration.notes());
     }
@@ -71,7 +71,7 @@ final class ProductConfigurationTest {
     @Test
     void lineWithoutItsColonIsNotTakenForASetting() {
         assertEquals(
-                List.of("file:3: 'snapshot-count 5000' cannot be read"),
+                List.of("file:3: 'snapshot-count 5000' cannot be parsed"),
                 read("pre-vote: true\nelection-timeout: 3000\nsnapshot-count 5000\n")
                         .notes());
     }
@@ -91,7 +91,7 @@ final class ProductConfigurationTest {
     void fileWithoutAKnownSettingNamesTheProducts() {
         assertEquals(
                 List.of(
-                        "file has no setting that is simulated; known are files of etcd-3.5, consul-1.20, zookeeper-3.9, cassandra-4.1,"
+                        "file has no setting that Orrery simulates; configuration files are supported for etcd-3.5, consul-1.20, zookeeper-3.9, cassandra-4.1,"
                                 + " postgres-patroni, redis-sentinel, mongodb-7, kafka-3.9"),
                 read("server = true\n").notes());
     }

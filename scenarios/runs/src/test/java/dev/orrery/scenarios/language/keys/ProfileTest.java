@@ -74,7 +74,7 @@ final class ProfileTest {
         Reading reading = read(CLUSTER.replace("4", "{count: 4, zones: [k, l, m, n]}"));
         Problem problem = reading.problems().get(0);
         assertEquals(
-                "the servers are in 4 zones, and this profile has 3: use fewer zones, or write 'network' yourself",
+                "the servers are in 4 zones, but this profile has 3: use fewer zones, or configure 'network' yourself",
                 problem.message());
         assertEquals(3, problem.line());
     }

@@ -83,7 +83,7 @@ final class ScenarioReaderTest {
     void nearestNameOfAServerIsSuggested() {
         assertEquals(
                 List.of(
-                        "2:33 S029 a name has at most 64 lower-case letters, digits and hyphens, and begins with a letter"
+                        "2:33 S029 a name has at most 64 lower-case letters, digits and hyphens, and starts with a letter"
                                 + " (db-1)"),
                 problems("name: x\nsystem: {name: raft-kv, nodes: [db_1]}\nworkload: {name: register}"));
     }
@@ -92,14 +92,14 @@ final class ScenarioReaderTest {
     void allErrorsAreReportedInTheOrderOfTheFile() {
         assertEquals(
                 List.of(
-                        "1:7 S029 a name has at most 64 lower-case letters, digits and hyphens, and begins with a"
+                        "1:7 S029 a name has at most 64 lower-case letters, digits and hyphens, and starts with a"
                                 + " letter (bad-name)",
                         "2:31 S020 '0' is out of range: it must be from 1 to 10000",
                         "3:1 S014 unknown key 'duratoin' (duration)",
-                        "4:34 S022 '200' is not a rate: write a whole number, a slash and a unit of time, such as"
-                                + " 200/s, or 30/m for a slow one (200/s)",
+                        "4:34 S022 '200' is not a rate: use an integer, a slash and a time unit, such as"
+                                + " 200/s, or 30/m for a low rate (200/s)",
                         "6:5 S039 unknown fault 'partion' (partition)",
-                        "7:9 S019 '5' has no unit: write one of ns us ms s m h, such as 5ms or 5s"),
+                        "7:9 S019 '5' has no unit: add one of ns us ms s m h, such as 5ms or 5s"),
                 problems("""
                         name: Bad Name
                         system: {name: raft-kv,nodes: 0}
@@ -146,7 +146,7 @@ final class ScenarioReaderTest {
     @Test
     void keysThatBelongToAnOuterMappingAreReportedWithTheirPlace() {
         assertEquals(
-                List.of("7:7 S014 'at' and 'for' belong beside 'partition': indent them by 2 spaces less"),
+                List.of("7:7 S014 'at' and 'for' belong at the same level as 'partition': unindent them by 2 spaces"),
                 problems(MINIMAL + """
                         faults:
                           - partition:
@@ -155,21 +155,21 @@ final class ScenarioReaderTest {
                               for: 1s
                         """));
         assertEquals(
-                List.of("3:28 S014 'duration' belongs beside 'workload', not in it"),
+                List.of("3:28 S014 'duration' belongs at the same level as 'workload', not inside it"),
                 problems("name: least\nsystem: {name: raft-kv}\nworkload: {name: register, duration: 5s}\n"));
     }
 
     @Test
     void keyThatBelongsToAnInnerMappingIsReportedWithItsPlace() {
         assertEquals(
-                List.of("4:1 S014 'clients' belongs to 'workload': write it there"),
+                List.of("4:1 S014 'clients' belongs under 'workload': move it there"),
                 problems(MINIMAL + "clients: 5\n"));
     }
 
     @Test
     void descriptionCutAtNumberSignGivesWarning() {
         assertEquals(
-                List.of("4:14 W008 the description ends here, because # begins a comment: put the text in quotes"),
+                List.of("4:14 W008 the description ends here, because # starts a comment: put the string in quotes"),
                 problems(MINIMAL + "description: Ticket #123\n"));
         assertEquals(List.of(), problems(MINIMAL + "description: Ticket # 123\n"));
         assertEquals(List.of(), problems(MINIMAL + "description: \"Ticket #123\"\n"));
@@ -185,9 +185,10 @@ final class ScenarioReaderTest {
     @Test
     void durationsOutOfRangeAreRefused() {
         assertEquals(
-                List.of("4:11 S019 '-5s' is negative: a duration is at least 0"), problems(MINIMAL + "duration: -5s"));
+                List.of("4:11 S019 '-5s' is negative: a duration must be at least 0"),
+                problems(MINIMAL + "duration: -5s"));
         assertEquals(
-                List.of("4:11 S019 '300000000000h' is too long: at most 9223372036.854775807s, 292 years"),
+                List.of("4:11 S019 '300000000000h' is too long: the maximum is 9223372036.854775807s (292 years)"),
                 problems(MINIMAL + "duration: 300000000000h"));
         assertEquals(
                 List.of("4:11 S019 'duration' must be at most 720h, not 1000h"), problems(MINIMAL + "duration: 1000h"));
@@ -241,7 +242,7 @@ final class ScenarioReaderTest {
                 List.of("2:35 S038 unknown option of the system 'heartbeats' (heartbeat)"),
                 problems("name: x\nsystem: {name: raft-kv, options: {heartbeats: 1s}}\nworkload: {name: register}"));
         assertEquals(
-                List.of("2:46 S048 heartbeat: '1' has no unit: write one of ns us ms s m h, such as 1ms or 1s"),
+                List.of("2:46 S048 heartbeat: '1' has no unit: add one of ns us ms s m h, such as 1ms or 1s"),
                 problems("name: x\nsystem: {name: raft-kv, options: {heartbeat: 1}}\nworkload: {name: register}"));
     }
 
@@ -266,7 +267,7 @@ final class ScenarioReaderTest {
         assertEquals(List.of("3:34 S032 unknown zone 'west'; known: a, b"), withClients("zone: west", ""));
         assertEquals(
                 List.of(
-                        "4:22 W012 no distance between a and b, b and west: these messages take network.latency, which is 1ms"),
+                        "4:22 W012 no distance between a and b, b and west: these messages use network.latency, which is 1ms"),
                 withClients("zone: west", "network: {distances: [{between: [west, a], latency: 9ms}]}"));
         assertEquals(
                 List.of(),
@@ -274,36 +275,37 @@ final class ScenarioReaderTest {
                         "zone: west", "faults: [{partition: {shape: zone, target: {zone: west}}, at: 1s, for: 1s}]"));
         assertEquals(
                 List.of(
-                        "4:10 S051 the zone 'west' has only clients, which only a partition of the shape zone cuts off"),
+                        "4:10 S051 the zone 'west' has only clients, so only a partition with the shape zone can affect it"),
                 withClients("zone: west", "faults: [{kill: {target: {zone: west}, restart-after: 1s}, at: 1s}]"));
     }
 
     @Test
     void isolatedServersOfAZoneWithClientsGiveAWarning() {
         assertEquals(
-                List.of("4:22 W009 clients still reach the servers of zone 'a', which are also cut off from each other:"
-                        + " write shape: zone to cut off the zone as a whole"),
+                List.of(
+                        "4:22 W009 clients can still reach the servers in zone 'a', which are also partitioned from each other:"
+                                + " write shape: zone to isolate the whole zone"),
                 withClients("zone: a", "faults: [{partition: {target: {zone: a}}, at: 1s, for: 1s}]"));
     }
 
     @Test
     void numbersOfClientsInZonesMustFit() {
         assertEquals(
-                List.of("3:35 S020 the zones have 6 clients together, but 'clients' is 8: correct one of them, or leave"
-                        + " out 'clients'"),
+                List.of("3:35 S020 the zones have 6 clients in total, but 'clients' is 8: correct one of them, or"
+                        + " omit 'clients'"),
                 withClients("zones: {a: 4, b: 2}, clients: 8", ""));
         assertEquals(
-                List.of("3:47 S020 'clients' is 1, too few for 2 zones: raise it, or name fewer zones"),
+                List.of("3:47 S020 'clients' is 1, too few for 2 zones: increase it, or list fewer zones"),
                 withClients("clients: 1, zones: [a, b]", ""));
         assertEquals(
-                List.of("3:35 S020 the zones have 120000 clients together, and the maximum is 100000"),
+                List.of("3:35 S020 the zones have 120000 clients in total, but the maximum is 100000"),
                 withClients("zones: {a: 60000, b: 60000}", ""));
     }
 
     @Test
     void driverSettingsThatASystemDoesNotSupportAreRefused() {
         assertEquals(
-                List.of("3:53 S048 'hedging' has no use with raft-kv, where only the leader answers: remove it"),
+                List.of("3:53 S048 'hedging' has no effect with raft-kv, where only the leader responds: remove it"),
                 withDriver("raft-kv", "hedging: {delay: 5ms}"));
         assertEquals(
                 List.of("3:69 S048 dynamo-kv has no leader: write random, round-robin, sticky or nearest"),
@@ -318,7 +320,7 @@ final class ScenarioReaderTest {
     @Test
     void driverSettingsWithoutEffectAreRefused() {
         assertEquals(
-                List.of("3:52 S019 the delay of 'hedging' must be less than the timeout of the request, 500ms, not 2s"),
+                List.of("3:52 S019 the 'hedging' delay must be less than the request timeout, 500ms, not 2s"),
                 withDriver("dynamo-kv", "hedging: {delay: 2s}"));
         assertEquals(
                 List.of("3:69 S021 '0%' must be greater than 0%: write max-attempts: 1 for no retries"),
@@ -341,7 +343,8 @@ final class ScenarioReaderTest {
     @Test
     void missingIndentationIsReported() {
         assertEquals(
-                List.of("6:5 S014 'target' belongs to 'partition': indent it further, or write partition: {target: …}"),
+                List.of(
+                        "6:5 S014 'target' belongs under 'partition': indent it further, or write partition: {target: …}"),
                 problems(MINIMAL + """
                         faults:
                           - partition:
@@ -354,10 +357,10 @@ final class ScenarioReaderTest {
     @Test
     void targetAsSingleWordGetsASuggestion() {
         assertEquals(
-                List.of("S017 expected a mapping, found a text: write {role: leader}"),
+                List.of("S017 expected a mapping, found a string: write {role: leader}"),
                 codes(fault("{kill: {target: leader}, at: 1s}")));
         assertEquals(
-                List.of("S017 expected a mapping, found a text: write {nodes: [n1]}"),
+                List.of("S017 expected a mapping, found a string: write {nodes: [n1]}"),
                 codes(fault("{kill: {target: n1}, at: 1s}")));
     }
 
@@ -384,18 +387,18 @@ final class ScenarioReaderTest {
                 List.of("S014 unknown key 'trem' (term)"),
                 codes(fault("{pause: {}, for: 1s, when: {event: leader-elected, trem: '>= 2'}}")));
         assertEquals(
-                List.of("S050 '>= two' is not a comparison: write a whole number, or a comparison in quotes, such as"
+                List.of("S050 '>= two' is not a comparison: write an integer, or a comparison in quotes, such as"
                         + " \">= 2\""),
                 codes(fault("{pause: {}, for: 1s, when: {event: leader-elected, term: '>= two'}}")));
         assertEquals(
-                List.of("S018 one of these keys is missing: event, role, state"),
+                List.of("S018 one of these keys is required: event, role, state"),
                 codes(fault("{pause: {}, for: 1s, when: {after: 1s}}")));
     }
 
     @Test
     void partitionThatCutsNoLinkIsRefused() {
         assertEquals(
-                List.of("S045 one group with all servers cuts no link"),
+                List.of("S045 a single group with all servers does not partition anything"),
                 codes(fault("{partition: {shape: groups, groups: [[n1, n2, n3, n4, n5]]}, at: 1s, for: 1s}")));
         assertEquals(
                 List.of("S040 '[n1]' is given twice"),
@@ -412,23 +415,23 @@ final class ScenarioReaderTest {
     @Test
     void faultOrHealAfterTheEndIsRefused() {
         assertEquals(
-                List.of("S044 2m is not before the end of the run, which is at 1m"),
+                List.of("S044 2m is not before the end of the run at 1m"),
                 codes(fault("{pause: {}, at: 120s, for: 1s}")));
         assertEquals(
-                List.of("S044 the first one would begin after 2m, but the run ends at 1m"),
+                List.of("S044 the first occurrence would be at 2m, but the run ends at 1m"),
                 codes(fault("{pause: {}, every: 2m, for: 1s}")));
         assertEquals(
                 List.of("S044 30s is after the heal, which is at 20s"),
                 codes(problems(MINIMAL + "heal: {at: 20s}\nfaults: [{pause: {}, at: 30s, for: 1s}]")));
         assertEquals(
-                List.of("S044 1m is not before the end of the run, which is at 1m"),
+                List.of("S044 1m is not before the end of the run at 1m"),
                 codes(problems(MINIMAL + "heal: {at: 60s}")));
     }
 
     @Test
     void keyWithoutEffectIsRefused() {
         assertEquals(
-                List.of("S043 'for' has no effect: the fault 'rolling' happens at once"),
+                List.of("S043 'for' has no effect: the fault 'rolling' is instantaneous"),
                 codes(fault("{rolling: {}, at: 1s, for: 1s}")));
         assertEquals(
                 List.of("S043 'groups' has an effect only with the shape groups"),
@@ -437,23 +440,23 @@ final class ScenarioReaderTest {
                 List.of("S043 'value' has an effect only with the mode fixed or fixed-percent"),
                 codes(fault("{pause: {target: {value: 2}}, at: 1s, for: 1s}")));
         assertEquals(
-                List.of("S043 'hot' has an effect only with the distribution hotspot"),
+                List.of("S043 'hot' has an effect only with the hotspot distribution"),
                 codes(problems("name: x\nsystem: {name: raft-kv}\nworkload: {name: register, keys: {hot: 2}}")));
         assertEquals(
-                List.of("S043 the target 'reporter' needs 'when': only then is there a report"),
+                List.of("S043 the target 'reporter' requires 'when', which selects the event to be reported"),
                 codes(fault("{pause: {target: {reporter: true}}, at: 1s, for: 1s}")));
     }
 
     @Test
     void keysThatExcludeEachOtherAreRefused() {
         assertEquals(
-                List.of("S042 'every' and 'at' exclude each other"),
+                List.of("S042 'every' and 'at' are mutually exclusive"),
                 codes(fault("{pause: {}, at: 1s, every: 5s, for: 1s}")));
         assertEquals(
-                List.of("S042 'think' and 'rate' exclude each other"),
+                List.of("S042 'think' and 'rate' are mutually exclusive"),
                 codes(problems("name: x\nsystem: {name: raft-kv}\nworkload: {name: register, rate: 1/s, think: 1s}")));
         assertEquals(
-                List.of("S018 one of these keys is missing: at, every, when"), codes(fault("{pause: {}, for: 1s}")));
+                List.of("S018 one of these keys is required: at, every, when"), codes(fault("{pause: {}, for: 1s}")));
     }
 
     @Test
@@ -490,7 +493,7 @@ final class ScenarioReaderTest {
                 List.of("S047 '500ms' is not a limit: write a comparison and a limit in quotes, such as \"< 500ms\""),
                 codes(problems(MINIMAL + "thresholds: {op-latency.p99: 500ms}")));
         assertEquals(
-                List.of("S047 '5' has no unit: write one of ns us ms s m h, such as 5ms or 5s"),
+                List.of("S047 '5' has no unit: add one of ns us ms s m h, such as 5ms or 5s"),
                 codes(problems(MINIMAL + "thresholds: {unavailable: '< 5'}")));
         assertEquals(
                 List.of("S047 unknown measure 'op-latency.p9' (op-latency.p90)"),
@@ -554,7 +557,7 @@ final class ScenarioReaderTest {
                 workload: {name: register, stages: [{rate: 9/s, for: %s}, {rate: 5/s, for: 1s}]}
                 """;
         assertEquals(
-                List.of("4:59 W006 the run ends at 5s, before this stage begins"), problems(stages.formatted("5s")));
+                List.of("4:59 W006 the run ends at 5s, before this stage starts"), problems(stages.formatted("5s")));
         assertEquals(List.of(), problems(stages.formatted("4s")));
     }
 
@@ -564,8 +567,8 @@ final class ScenarioReaderTest {
             String options =
                     "name: x\nsystem: {name: " + system + ", options: {heartbeat: %s}}\nworkload: {name: register}";
             assertEquals(
-                    List.of("W007 with a heartbeat every 2s and an election-timeout of 150ms..300ms, servers stand for"
-                            + " election while their leader is well"),
+                    List.of("W007 with a heartbeat every 2s and an election-timeout of 150ms..300ms, servers start"
+                            + " elections while their leader is healthy"),
                     codes(problems(options.formatted("2s"))));
             assertEquals(List.of(), problems(options.formatted("149ms")));
         }
@@ -580,17 +583,17 @@ final class ScenarioReaderTest {
                 workload: {name: bank}
                 """;
         String warning =
-                ", but the system relies on an error of at most 20ms (clock-bound): a violation is then not its fault";
+                ", but the system assumes an error of at most 20ms (clock-bound): a violation may not be a bug in the system";
 
         assertEquals(
-                List.of("W010 clocks may be wrong by 21ms" + warning),
+                List.of("W010 clocks may be off by 21ms" + warning),
                 codes(problems(hybrid + "clock: {skew: 20ms, drift: 100ppm}")));
         assertEquals(
-                List.of("W010 'clock-jump' makes clocks wrong" + warning),
+                List.of("W010 'clock-jump' introduces clock errors" + warning),
                 codes(problems(
                         hybrid + "faults: [{clock-jump: {by: -21ms}, at: 1s}, {clock-jump: {by: 20ms}, at: 2s}]")));
         assertEquals(
-                List.of("W010 this nemesis makes clocks wrong" + warning),
+                List.of("W010 this nemesis introduces clock errors" + warning),
                 codes(problems(hybrid + "nemesis: clocks\nheal: {at: 4s}")));
         assertEquals(List.of(), problems(hybrid + "clock: {skew: 19ms, drift: 100ppm}"));
     }
@@ -620,10 +623,10 @@ final class ScenarioReaderTest {
                 List.of("S018 'write' needs 'value', such as value: 7"),
                 codes(problems(scenario.formatted("f: write, key: 3"))));
         assertEquals(
-                List.of("S053 'value' of 'write' must be like 7"),
+                List.of("S053 'value' of 'write' must have the same form as 7"),
                 codes(problems(scenario.formatted("f: write, key: 3, value: seven"))));
         assertEquals(
-                List.of("S043 'read' has no 'value': leave it out"),
+                List.of("S043 'read' takes no 'value': remove it"),
                 codes(problems(scenario.formatted("f: read, key: 3, value: 7"))));
     }
 

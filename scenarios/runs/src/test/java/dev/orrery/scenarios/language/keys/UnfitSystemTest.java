@@ -32,7 +32,7 @@ final class UnfitSystemTest {
     @Test
     void unservedOperationNamesTheWorkloadsThatTheSystemServes() {
         assertTrue(problem("name: x\nsystem: {name: dynamo-kv}\nworkload: {name: register}")
-                .contains("it serves the workloads mv-register"));
+                .contains("it supports the workloads mv-register"));
     }
 
     @Test
@@ -53,7 +53,7 @@ final class UnfitSystemTest {
     void oneElectionTimeoutForAllServersGivesAWarning() {
         String scenario = "name: x\nsystem: {name: %s, options: {election-timeout: %s}}\nworkload: {name: register}";
         for (String system : List.of("raft-kv", "multi-paxos-kv")) {
-            assertTrue(problem(scenario.formatted(system, "1s..1s")).contains("stand for election at the same moment"));
+            assertTrue(problem(scenario.formatted(system, "1s..1s")).contains("start elections simultaneously"));
             assertEquals(List.of(), problems(scenario.formatted(system, "1s")));
         }
     }
