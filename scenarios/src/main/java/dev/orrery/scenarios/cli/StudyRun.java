@@ -17,6 +17,7 @@ import dev.orrery.scenarios.study.StudyProvider;
 import dev.orrery.scenarios.version.Version;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,8 +46,9 @@ record StudyRun(StudySpec spec, Seed seed, RunFolder folder, Reproduction reprod
         } finally {
             display.end();
         }
-        String document = document(study);
-        save(study, document);
+        StudyLabels labels = new StudyLabels(spec.provider().name());
+        String document = document(study, labels);
+        save(study, labels, document);
         if (output.json()) {
             output.printDocument(document);
             return ExitCode.OK;
@@ -70,13 +72,18 @@ record StudyRun(StudySpec spec, Seed seed, RunFolder folder, Reproduction reprod
     }
 
     /** Writes the files; the document last, so that a folder that contains it is complete. */
-    private void save(Study study, String document) throws FolderException {
+    private void save(Study study, StudyLabels labels, String document) throws FolderException {
         for (Table table : study.tables()) {
-            folder.write(table.name() + ".csv", text -> text.append(table.csv()));
+            folder.write(table.name() + ".csv", text -> text.append(labels.csv(table.csv())));
         }
         for (Map.Entry<String, byte[]> file :
                 PlotFiles.of(study.plots(), Figure.WIDTH).entrySet()) {
-            folder.writeBytes(file.getKey(), bytes -> bytes.write(file.getValue()));
+            if (file.getKey().endsWith(".csv")) {
+                String csv = new String(file.getValue(), StandardCharsets.UTF_8);
+                folder.write(file.getKey(), text -> text.append(labels.csv(csv)));
+            } else {
+                folder.writeBytes(file.getKey(), bytes -> bytes.write(file.getValue()));
+            }
         }
         String page = new StudyPage(
                         spec.name(),
@@ -92,7 +99,7 @@ record StudyRun(StudySpec spec, Seed seed, RunFolder folder, Reproduction reprod
         folder.link();
     }
 
-    private String document(Study study) {
+    private String document(Study study, StudyLabels labels) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("format", "orrery-study");
         json.put("v", 2);
@@ -103,18 +110,18 @@ record StudyRun(StudySpec spec, Seed seed, RunFolder folder, Reproduction reprod
         json.put("options", spec.options().texts());
         json.put("settings", study.settings());
         Map<String, Object> tables = new LinkedHashMap<>();
-        study.tables().forEach(table -> tables.put(table.name(), rows(table)));
+        study.tables().forEach(table -> tables.put(table.name(), rows(table, labels)));
         json.put("tables", tables);
         return JsonText.of(json);
     }
 
-    /** Returns each row as an object, with the titles of the columns as keys. */
-    private static List<Map<String, String>> rows(Table table) {
+    /** Returns each row as an object, with the released column headings as keys. */
+    private static List<Map<String, String>> rows(Table table, StudyLabels labels) {
         List<Map<String, String>> rows = new ArrayList<>();
         for (List<String> row : table.rows()) {
             Map<String, String> cells = new LinkedHashMap<>();
             for (int column = 0; column < row.size(); column++) {
-                cells.put(table.columns().get(column), row.get(column));
+                cells.put(labels.released(table.columns().get(column)), labels.released(row.get(column)));
             }
             rows.add(cells);
         }

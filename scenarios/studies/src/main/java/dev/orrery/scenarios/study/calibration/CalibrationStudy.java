@@ -127,7 +127,7 @@ public final class CalibrationStudy implements StudyProvider {
                 List.of(new Table(
                         "calibration",
                         "Measured and simulated",
-                        List.of("situation", "measured", "simulated", "difference"),
+                        List.of("measurement", "measured", "simulated", "difference"),
                         rows)),
                 List.of());
     }

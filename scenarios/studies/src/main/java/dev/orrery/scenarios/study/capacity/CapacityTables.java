@@ -28,7 +28,7 @@ final class CapacityTables {
         return new Table(
                 "loads",
                 "Latency by load",
-                List.of("requests/s", "answered/s", "median", "p99", "busiest CPU"),
+                List.of("requests/s", "responses/s", "median", "p99", "busiest CPU"),
                 points.values().stream()
                         .map(point -> List.of(
                                 count(point.rate()),

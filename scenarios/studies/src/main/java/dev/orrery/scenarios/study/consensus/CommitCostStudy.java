@@ -66,7 +66,7 @@ public final class CommitCostStudy implements StudyProvider {
         return new Table(
                 "databases",
                 "Message delays until the client learns the outcome",
-                List.of("way to commit", "delays", "delays in theory"),
+                List.of("commit protocol", "delays", "delays in theory"),
                 TransactionDelays.ALL.stream()
                         .map(each -> List.of(each.name(), "" + each.measure(seed), "" + each.delays()))
                         .toList());
@@ -92,7 +92,7 @@ public final class CommitCostStudy implements StudyProvider {
                 title + ", " + managers + " managers",
                 List.of(
                         "protocol",
-                        "failures survived",
+                        "failures tolerated",
                         "messages",
                         "messages in theory",
                         "delays",

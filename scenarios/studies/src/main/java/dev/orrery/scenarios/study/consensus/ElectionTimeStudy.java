@@ -147,7 +147,7 @@ public final class ElectionTimeStudy implements StudyProvider {
                         "election-time",
                         "Time without a leader after a leader crash in a five-server cluster",
                         Axis.logarithmic("time without leader (ms)"),
-                        Axis.percent("of the trials (%)"),
+                        Axis.percent("trials (%)"),
                         lines,
                         List.of())));
     }

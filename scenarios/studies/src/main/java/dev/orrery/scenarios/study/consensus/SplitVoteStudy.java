@@ -216,8 +216,8 @@ public final class SplitVoteStudy implements StudyProvider {
         return new LinePlot(
                 "split-votes-" + servers,
                 "Frequency of split votes with " + servers + " servers",
-                Axis.linear("latency, in % of the range of election timeouts"),
-                Axis.linear("split votes, in % of the elections"),
+                Axis.linear("latency (% of election timeout range)"),
+                Axis.linear("split votes (% of elections)"),
                 lines,
                 bands);
     }

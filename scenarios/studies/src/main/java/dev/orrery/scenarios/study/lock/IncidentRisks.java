@@ -87,7 +87,7 @@ record IncidentRisks(String name, String title, String what, List<Risk> all) {
                 name + "-risk",
                 title,
                 Axis.linear(what + " (ms)"),
-                Axis.percent("of the trials (%)"),
+                Axis.percent("trials (%)"),
                 List.of(
                         line("two holders", Risk::holder),
                         line("lost update", Risk::resource),

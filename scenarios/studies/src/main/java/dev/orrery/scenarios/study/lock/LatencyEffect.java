@@ -52,7 +52,7 @@ record LatencyEffect(List<Long> latencies, List<LockCost> costs) {
         return new Table(
                 "distance",
                 "Ricart-Agrawala lock with " + CLIENTS + " peers, by one-way latency",
-                List.of("one way", "wait p50 (ms)", "p99", "entries/s", "expected"),
+                List.of("one way", "wait p50 (ms)", "p99", "acquisitions/s", "expected"),
                 costs.stream()
                         .map(cost -> List.of(
                                 Durations.format(latencies.get(costs.indexOf(cost))),
@@ -67,8 +67,8 @@ record LatencyEffect(List<Long> latencies, List<LockCost> costs) {
         return new LinePlot(
                 "throughput-by-distance",
                 "Throughput of the Ricart-Agrawala lock by latency",
-                Axis.logarithmic("latency of a message (ms)"),
-                Axis.logarithmic("entries a second"),
+                Axis.logarithmic("message latency (ms)"),
+                Axis.logarithmic("acquisitions per second"),
                 List.of(
                         new Line(
                                 "measured",

@@ -91,7 +91,7 @@ public final class LockContentionStudy implements StudyProvider {
                         "throughput-by-contention",
                         "Throughput by contention",
                         Axis.linear("contention (k²n/D)"),
-                        Axis.linear("commits in the time of one action"),
+                        Axis.linear("commits per action time"),
                         IntStream.range(0, policies)
                                 .mapToObj(i -> line(i, rows))
                                 .toList(),

@@ -68,11 +68,11 @@ record LockCostTables(List<Integer> clients, List<LockCost> light, List<LockCost
                         "lock",
                         "messages: light",
                         "heavy",
-                        "said",
+                        "published",
                         "delay (T)",
                         "wait p50 (ms)",
                         "p99",
-                        "entries/s",
+                        "acquisitions/s",
                         "fairness"),
                 rows);
     }
@@ -102,14 +102,14 @@ record LockCostTables(List<Integer> clients, List<LockCost> light, List<LockCost
                 plot(
                         "throughput",
                         "Lock acquisitions by all clients",
-                        Axis.linear("entries a second"),
+                        Axis.linear("acquisitions per second"),
                         LockCost::throughput),
                 bars(
                         "delay",
                         "Synchronization delay, from a release to the next acquisition",
-                        "times of a message",
+                        "message latencies",
                         LockCost::delay),
-                bars("fairness", "Fairness between clients", "Jain's index (1: alike)", LockCost::fairness));
+                bars("fairness", "Fairness between clients", "Jain's index (1: equal)", LockCost::fairness));
     }
 
     /**
@@ -142,7 +142,7 @@ record LockCostTables(List<Integer> clients, List<LockCost> light, List<LockCost
                 "messages",
                 "Messages per acquisition under heavy load, compared with the papers",
                 Axis.linear("clients, each with a peer"),
-                Axis.linear("messages an entry"),
+                Axis.linear("messages per acquisition"),
                 lines,
                 bands);
     }

@@ -118,14 +118,14 @@ public final class LockWaitStudy implements StudyProvider {
                                 "locks",
                                 "waits",
                                 "in theory",
-                                "deadlocks in a million",
+                                "deadlocks per million",
                                 "deadlocks in theory",
                                 "by Gray et al."),
                         rows.stream().map(Row::cells).toList())),
                 List.of(new LinePlot(
                         "waits-by-locks",
                         "Waits and deadlocks by number of locks",
-                        Axis.logarithmic("locks of a transaction"),
+                        Axis.logarithmic("locks per transaction"),
                         Axis.logarithmic("a transaction"),
                         List.of(
                                 line("waits", LinePlot.Stroke.MEASURED, rows, Row::waits),

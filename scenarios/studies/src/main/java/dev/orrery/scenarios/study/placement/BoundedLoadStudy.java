@@ -145,7 +145,7 @@ public final class BoundedLoadStudy implements StudyProvider {
         return new Table(
                 "bounds",
                 "Effect of the bound",
-                List.of("above the mean", "greatest share", "passed on", "moved / fewest"),
+                List.of("above the mean", "max/mean", "forwarded", "moved / minimum"),
                 rows);
     }
 
@@ -153,8 +153,8 @@ public final class BoundedLoadStudy implements StudyProvider {
         return new LinePlot(
                 "shares",
                 "Maximum node load",
-                Axis.logarithmic("allowed above the mean (%)"),
-                Axis.linear("greatest share (1: fair)"),
+                Axis.logarithmic("bound above the mean (%)"),
+                Axis.linear("max/mean load"),
                 List.of(
                         line("with a bound", Stroke.MEASURED, effects, Effect::max),
                         line("the bound", Stroke.EXPECTED, effects, effect -> 1 + effect.percent / 100.0),
@@ -166,8 +166,8 @@ public final class BoundedLoadStudy implements StudyProvider {
         return new LinePlot(
                 "passed-on",
                 "Requests forwarded by the first node",
-                Axis.logarithmic("allowed above the mean (%)"),
-                Axis.linear("passed on (%)"),
+                Axis.logarithmic("bound above the mean (%)"),
+                Axis.linear("forwarded (%)"),
                 List.of(line("forwarded", Stroke.MEASURED, effects, effect -> 100 * effect.forwarded)),
                 List.of());
     }
@@ -176,8 +176,8 @@ public final class BoundedLoadStudy implements StudyProvider {
         return new LinePlot(
                 "moved",
                 "Requests moved when a node leaves, compared with the minimum",
-                Axis.logarithmic("allowed above the mean (%)"),
-                Axis.linear("moved / fewest"),
+                Axis.logarithmic("bound above the mean (%)"),
+                Axis.linear("moved / minimum"),
                 List.of(
                         line("with a bound", Stroke.MEASURED, effects, Effect::moved),
                         line("without a bound", Stroke.EXPECTED, effects, effect -> 1)),

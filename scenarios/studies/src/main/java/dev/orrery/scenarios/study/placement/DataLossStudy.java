@@ -174,7 +174,7 @@ public final class DataLossStudy implements StudyProvider {
         return new Table(
                 "dead-" + dead,
                 dead + " of " + nodes + " nodes fail simultaneously",
-                List.of("placement", "sets of owners", "data lost", "from", "to", "theory", "keys lost then"),
+                List.of("placement", "replica sets", "data lost", "from", "to", "theory", "keys lost per incident"),
                 losses.stream()
                         .filter(loss -> loss.dead == dead)
                         .map(loss -> List.of(
@@ -211,7 +211,7 @@ public final class DataLossStudy implements StudyProvider {
         return new LinePlot(
                 "data-loss",
                 "Probability of data loss when several nodes fail simultaneously",
-                Axis.logarithmic("virtual nodes per server"),
+                Axis.logarithmic("virtual nodes per node"),
                 Axis.logarithmic("probability (%)"),
                 lines,
                 List.of());

@@ -70,7 +70,7 @@ public final class DisruptionStudy implements StudyProvider {
                         "disruption",
                         "Keys moved, compared with the minimum",
                         Axis.linear("change"),
-                        Axis.logarithmic("moved / fewest"),
+                        Axis.logarithmic("moved / minimum"),
                         IntStream.range(0, algorithms.size())
                                 .mapToObj(i -> line(algorithms.get(i), ratios.get(i)))
                                 .toList(),
@@ -116,7 +116,7 @@ public final class DisruptionStudy implements StudyProvider {
                     TableNumbers.threeDigits(sorted.get(sorted.size() - 1))));
         }
         return new Table(
-                "excess", "Keys moved, compared with the minimum", List.of("algorithm", "least", "mean", "most"), rows);
+                "excess", "Keys moved, compared with the minimum", List.of("algorithm", "min", "mean", "max"), rows);
     }
 
     private static Line line(Algorithm algorithm, List<Double> ratios) {

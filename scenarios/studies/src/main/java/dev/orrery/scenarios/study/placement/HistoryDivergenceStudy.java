@@ -72,7 +72,7 @@ public final class HistoryDivergenceStudy implements StudyProvider {
                 List.of(new Table(
                         "disputed-keys",
                         "Keys mapped to different nodes",
-                        List.of("algorithm", "halfway", "in the end"),
+                        List.of("algorithm", "halfway", "at the end"),
                         IntStream.range(0, algorithms.size())
                                 .mapToObj(i -> List.of(
                                         algorithms.get(i).toString(),
@@ -83,7 +83,7 @@ public final class HistoryDivergenceStudy implements StudyProvider {
                         "disagreement",
                         "Keys that two observers with the same membership map differently",
                         Axis.linear("round"),
-                        Axis.linear("of the keys (%)"),
+                        Axis.linear("keys (%)"),
                         IntStream.range(0, algorithms.size())
                                 .mapToObj(i -> line(algorithms.get(i), shares.get(i)))
                                 .toList(),

@@ -157,10 +157,10 @@ public final class PlacementTableStudy implements StudyProvider {
                         "algorithm",
                         "first leaves",
                         "last leaves",
-                        "joins amid",
+                        "joins middle",
                         "joins last",
                         "weight x3",
-                        "replicas, joins amid"),
+                        "replicas, joins middle"),
                 rows);
     }
 
@@ -168,7 +168,7 @@ public final class PlacementTableStudy implements StudyProvider {
         return new Table(
                 "promises",
                 "Supported changes, and what affects placement",
-                List.of("algorithm", "any may leave", "history", "order", "weight off by", "replicas differ"),
+                List.of("algorithm", "any can leave", "history", "order", "weight error", "replicas differ"),
                 rows);
     }
 
@@ -176,14 +176,14 @@ public final class PlacementTableStudy implements StudyProvider {
         return new Table(
                 "shares",
                 "Node load relative to the mean, and memory",
-                List.of("algorithm", "greatest", "least", "deviation", "over theory", "bytes a member"),
+                List.of("algorithm", "max/mean", "min/mean", "std dev", "vs theory", "bytes per node"),
                 rows);
     }
 
     /** Measures one algorithm after the other, so that they do not affect each other. */
     private static Table speed(List<Algorithm> algorithms, List<Long> sizes, int changed, ParallelSteps steps) {
         List<String> columns = new ArrayList<>(List.of("algorithm"));
-        sizes.forEach(size -> columns.add(Counted.of(size, "member")));
+        sizes.forEach(size -> columns.add(Counted.of(size, "node")));
         columns.add("a change of " + changed + " (us)");
         List<List<String>> rows = new ArrayList<>();
         for (Algorithm algorithm : algorithms) {
@@ -213,7 +213,7 @@ public final class PlacementTableStudy implements StudyProvider {
         return new BarPlot(
                 "moves",
                 "Keys moved, compared with the minimum",
-                Axis.logarithmic("moved / fewest"),
+                Axis.logarithmic("moved / minimum"),
                 algorithms.stream().map(Algorithm::toString).toList(),
                 List.of(
                         new BarPlot.Group(

@@ -76,17 +76,11 @@ public final class RemovalOrderStudy implements StudyProvider {
                         bars(
                                 "moves",
                                 "Keys moved, compared with the minimum",
-                                "moved / fewest",
+                                "moved / minimum",
                                 algorithms,
                                 all,
                                 Departures::moveRatio),
-                        bars(
-                                "shares",
-                                "Final maximum node load",
-                                "share (1: fair)",
-                                algorithms,
-                                all,
-                                Departures::max)));
+                        bars("shares", "Final maximum node load", "load / mean", algorithms, all, Departures::max)));
     }
 
     private static List<Member> order(String order, Members members, Seed seed) {
@@ -129,11 +123,11 @@ public final class RemovalOrderStudy implements StudyProvider {
                 List.of(
                         "algorithm",
                         "moved: last first",
-                        "moved: anybody",
-                        "moved: first first",
-                        "share: last first",
-                        "share: anybody",
-                        "share: first first"),
+                        "moved: random",
+                        "moved: in order",
+                        "max load: last first",
+                        "max load: random",
+                        "max load: in order"),
                 rows);
     }
 

@@ -55,7 +55,7 @@ public final class StarvationStudy implements StudyProvider {
                 List.of(new Table(
                         "extremes",
                         "Maximum and minimum node load relative to the mean",
-                        List.of("algorithm", "greatest", "least", "deviation"),
+                        List.of("algorithm", "max/mean", "min/mean", "std dev"),
                         IntStream.range(0, algorithms.size())
                                 .mapToObj(i -> List.of(
                                         algorithms.get(i).toString(),
@@ -66,7 +66,7 @@ public final class StarvationStudy implements StudyProvider {
                 List.of(new BarPlot(
                         "shares",
                         "Maximum and minimum node load relative to the mean",
-                        Axis.linear("share (1: fair)"),
+                        Axis.linear("load / mean"),
                         algorithms.stream().map(Algorithm::toString).toList(),
                         List.of(
                                 new BarPlot.Group(

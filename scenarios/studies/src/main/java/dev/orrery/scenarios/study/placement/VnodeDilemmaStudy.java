@@ -85,8 +85,7 @@ public final class VnodeDilemmaStudy implements StudyProvider {
         int crashes = crashesForQuorumLoss(replicas);
         return new Study(
                 List.of(
-                        nodes + " nodes, " + replicas + " replicas; " + trials
-                                + " rings for each number of points (vnodes per node)",
+                        nodes + " nodes, " + replicas + " replicas; " + trials + " rings for each vnode count",
                         "a quorum is lost if " + crashes
                                 + " random nodes that share a range are down, and data is lost if " + replicas
                                 + " are",
@@ -145,7 +144,7 @@ public final class VnodeDilemmaStudy implements StudyProvider {
         return new Table(
                 "dilemma",
                 "Benefits and costs of more vnodes",
-                List.of("points", "greatest share", "helpers", "theory", "repair time", "quorum lost", "data lost"),
+                List.of("vnodes", "max/mean", "helpers", "theory", "repair time", "quorum lost", "data lost"),
                 rows.stream()
                         .map(row -> List.of(
                                 Integer.toString(row.vnodes),
@@ -162,8 +161,8 @@ public final class VnodeDilemmaStudy implements StudyProvider {
         return new LinePlot(
                 "risks",
                 "Probability that random crashes take down a quorum, or all replicas, of some range",
-                Axis.logarithmic("virtual nodes per server"),
-                Axis.percent("of the rings (%)"),
+                Axis.logarithmic("virtual nodes per node"),
+                Axis.percent("rings (%)"),
                 List.of(
                         line("a quorum is lost", rows, row -> 100 * row.quorumLost),
                         line("data is lost", rows, row -> 100 * row.dataLost)),
@@ -174,7 +173,7 @@ public final class VnodeDilemmaStudy implements StudyProvider {
         return new LinePlot(
                 "gains",
                 "Maximum load above the mean, and repair time",
-                Axis.logarithmic("virtual nodes per server"),
+                Axis.logarithmic("virtual nodes per node"),
                 Axis.logarithmic("%"),
                 List.of(
                         line("maximum load above the mean", rows, row -> 100 * (row.max - 1)),

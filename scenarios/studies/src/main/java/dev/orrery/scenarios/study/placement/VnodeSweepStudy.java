@@ -77,8 +77,7 @@ public final class VnodeSweepStudy implements StudyProvider {
         }
         return new Study(
                 List.of(
-                        nodes + " nodes of equal weight; " + rings
-                                + " rings for each number of points (vnodes per node)",
+                        nodes + " nodes of equal weight; " + rings + " rings for each vnode count",
                         "load is the fraction of the hash space that a node owns, divided by the mean;"
                                 + " 1.0 is perfectly balanced",
                         "p5 and p95 are quantiles over the rings; theory assumes random vnode positions"
@@ -114,16 +113,16 @@ public final class VnodeSweepStudy implements StudyProvider {
                 "extremes",
                 "Maximum and minimum node load relative to the mean",
                 List.of(
-                        "points",
-                        "most",
+                        "vnodes",
+                        "max/mean",
                         "p5",
                         "p95",
-                        "most in theory",
-                        "least",
-                        "least in theory",
-                        "deviation",
-                        "deviation in theory",
-                        "bytes a point"),
+                        "max in theory",
+                        "min/mean",
+                        "min in theory",
+                        "std dev",
+                        "std dev in theory",
+                        "bytes per vnode"),
                 rows.stream()
                         .map(row -> List.of(
                                 Integer.toString(row.vnodes),
@@ -143,8 +142,8 @@ public final class VnodeSweepStudy implements StudyProvider {
         return new LinePlot(
                 "shares",
                 "Maximum and minimum node load relative to the mean (shaded: theoretical 90% interval)",
-                Axis.logarithmic("virtual nodes per server"),
-                Axis.linear("share of the keys (1: fair)"),
+                Axis.logarithmic("virtual nodes per node"),
+                Axis.linear("load / mean"),
                 List.of(
                         line("maximum", Stroke.MEASURED, rows, row -> mean(row.max)),
                         line("maximum, in theory", Stroke.EXPECTED, rows, row -> row.theory.max()),
@@ -184,8 +183,8 @@ public final class VnodeSweepStudy implements StudyProvider {
         return new LinePlot(
                 "memory",
                 "Load balance by ring memory",
-                Axis.logarithmic("memory of the ring (KB)"),
-                Axis.linear("greatest share (1: fair)"),
+                Axis.logarithmic("ring memory (KB)"),
+                Axis.linear("max/mean load"),
                 List.of(new Line(
                         "maximum",
                         Stroke.MEASURED,
