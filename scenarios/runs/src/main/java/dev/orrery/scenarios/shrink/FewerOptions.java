@@ -4,6 +4,7 @@ import dev.orrery.scenarios.ClientZones;
 import dev.orrery.scenarios.NodeRemoval;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.WorkloadSpec;
+import dev.orrery.sim.check.Check;
 import dev.orrery.sim.driver.DriverConfig;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
@@ -34,14 +35,24 @@ final class FewerOptions implements Reduction {
                 scenario.system().provider().options(),
                 scenario.system().options(),
                 options -> scenario.withSystem(scenario.system().withOptions(options)),
-                oracle);
+                oracle::fails);
         return withoutClientSettings(
                 reduce(
                         least.workload().provider().options(),
                         least.workload().options(),
                         options -> least.withWorkload(least.workload().withOptions(options)),
-                        oracle),
+                        candidate -> workloadChecks(candidate).containsAll(workloadChecks(least))
+                                && oracle.fails(candidate)),
                 oracle);
+    }
+
+    /** Returns the scenario's checks that its workload offers. A scenario file is invalid without the options that enable them. */
+    private static List<String> workloadChecks(Scenario scenario) {
+        List<String> chosen = scenario.checks().stream().map(Check::name).toList();
+        return scenario.workload().provider().checks(scenario.workload().options()).stream()
+                .map(Check::name)
+                .filter(chosen::contains)
+                .toList();
     }
 
     /** Resets the driver and the zones of the clients. */
@@ -57,7 +68,7 @@ final class FewerOptions implements Reduction {
     }
 
     private static Scenario reduce(
-            List<Option<?>> known, Options options, Function<Options, Scenario> with, Oracle oracle) {
+            List<Option<?>> known, Options options, Function<Options, Scenario> with, Predicate<Scenario> fails) {
         Map<String, String> texts = options.texts();
         List<String> chosen = new ArrayList<>();
         for (Option<?> option : known) {
@@ -70,7 +81,7 @@ final class FewerOptions implements Reduction {
             names.forEach(name -> kept.put(name, String.valueOf(texts.get(name))));
             return with.apply(Options.of(known, kept));
         };
-        return keeping.apply(least(chosen, names -> oracle.fails(keeping.apply(names))));
+        return keeping.apply(least(chosen, names -> fails.test(keeping.apply(names))));
     }
 
     private static List<String> least(List<String> chosen, Predicate<List<String>> fails) {
