@@ -11,7 +11,7 @@ workload:
   name: files
   clients: 2
   think: 1h
-  options: {programs: 100}   # for the check closed-lasts
+  options: {programs: 100}   # for the check closed-data-durable
   operations:
     - {client: c1, at: 500ms, f: create, key: 1, value: /log}
     - {client: c1, at: 600ms, f: open, key: 1, value: /log}

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 /** The planted bugs of the store. */
 public final class DynamoMutants {
     private static final String LOST = "no-lost-writes";
-    private static final String COPIES = "copies-last";
+    private static final String COPIES = "replicas-durable";
 
     /** All planted bugs, ordered by code. */
     public static final Mutants<DynamoRules> ALL = new Mutants<>(

@@ -162,7 +162,7 @@ public final class FileMutants {
                             "F20",
                             "An fsync makes data durable, but the file length only changes on close.",
                             "Mohan et al., 2018",
-                            "fsynced-lasts",
+                            "fsynced-data-durable",
                             () -> new FileRules() {
                                 @Override
                                 boolean syncsLength() {

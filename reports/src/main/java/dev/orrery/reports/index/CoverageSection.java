@@ -3,6 +3,7 @@ package dev.orrery.reports.index;
 import dev.orrery.reports.page.PlainPage;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
+import dev.orrery.scenarios.document.ReleasedNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,7 @@ final class CoverageSection {
         for (Object each : holes) {
             if (each instanceof Map<?, ?> hole && hole.get("names") instanceof List<?> names) {
                 Markup row = page.row();
-                page.cell(String.valueOf(hole.get("what")));
+                page.cell(ReleasedNames.GAPS.current(String.valueOf(hole.get("what"))));
                 page.cell(String.join(", ", names.stream().map(String::valueOf).toList()));
                 row.open("td")
                         .element("code", String.valueOf(hole.get("remedy")))

@@ -6,6 +6,7 @@ import dev.orrery.reports.page.PlainPage;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
+import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.RunResult.Threshold;
@@ -187,8 +188,9 @@ public final class IndexPage {
                 for (Object each : signatures) {
                     if (each instanceof Map<?, ?> signature) {
                         String count = text(signature, "count");
-                        String line = text(signature, "check") + ": " + count + (count.equals("1") ? " seed" : " seeds")
-                                + ", smallest " + text(signature, "smallestSeed");
+                        String line = ReleasedNames.CHECKS.current(text(signature, "check")) + ": " + count
+                                + (count.equals("1") ? " seed" : " seeds") + ", smallest "
+                                + text(signature, "smallestSeed");
                         row.element("div", line, "title", text(signature, "message"));
                     }
                 }
@@ -249,7 +251,10 @@ public final class IndexPage {
                             .element("code", text(mutant, correct ? "family" : "mutant"))
                             .close();
                     boolean found = Boolean.TRUE.equals(mutant.get("found"));
-                    page.cell(found ? text(mutant, "check") : correct ? "nothing found" : "not found");
+                    page.cell(
+                            found
+                                    ? ReleasedNames.CHECKS.current(text(mutant, "check"))
+                                    : correct ? "nothing found" : "not found");
                     page.cell(text(mutant, "scenario"));
                     page.cell(text(mutant, "seed"));
                     page.number(mutant.get("runs") instanceof Long runs ? Format.count(runs) : "");

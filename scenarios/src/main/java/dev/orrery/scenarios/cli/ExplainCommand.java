@@ -11,6 +11,7 @@ import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.ExplanationSummary;
 import dev.orrery.scenarios.cli.output.Terminal;
+import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.explain.Explanation;
 import dev.orrery.scenarios.explain.RunExplainer;
 import dev.orrery.scenarios.explore.PathTrace;
@@ -136,7 +137,7 @@ final class ExplainCommand implements Callable<Integer> {
             RecordedPath path = file == null ? null : file.counterexample();
             return file == null || path == null ? explainRun() : explainCounterexample(file, path);
         }
-        List<String> explanations = WordExplanation.of(word, Terminal.textWidth());
+        List<String> explanations = WordExplanation.of(ReleasedNames.CHECKS.current(word), Terminal.textWidth());
         if (Library.has(word) && (seed != null || explanations.isEmpty())) {
             return explainRun();
         }

@@ -9,6 +9,7 @@ import dev.orrery.scenarios.cli.output.Suggestions;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.cli.output.TextLayout;
 import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.scenarios.document.ReleasedNames;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -91,7 +93,7 @@ final class ListCommand implements Runnable {
         } else if (words.isEmpty()) {
             Listing listing = kind.orElse(Listing.SCENARIOS);
             if (json) {
-                out.print(JsonText.of(listing.all()));
+                out.print(JsonText.of(withReleasedNames(listing.all())));
             } else {
                 List<Map<String, Object>> all = listing.all();
                 List<Map<String, Object>> shown = withoutCampaign(all);
@@ -102,6 +104,21 @@ final class ListCommand implements Runnable {
             search(kind.map(List::of).orElse(List.of(Listing.values())), words, out);
         }
         out.flush();
+    }
+
+    /** Returns a JSON value in which each check and topic has its released name. */
+    private static @Nullable Object withReleasedNames(@Nullable Object value) {
+        if (value instanceof Map<?, ?> item) {
+            Map<Object, @Nullable Object> released = new LinkedHashMap<>();
+            item.forEach((key, inner) -> released.put(key, withReleasedNames(inner)));
+            return released;
+        }
+        if (value instanceof List<?> items) {
+            return items.stream().map(ListCommand::withReleasedNames).toList();
+        }
+        return value instanceof String name
+                ? ReleasedNames.TOPICS.released(ReleasedNames.CHECKS.released(name))
+                : value;
     }
 
     private static Optional<Listing> kind(String word) {
@@ -131,7 +148,8 @@ final class ListCommand implements Runnable {
                                     + String.join(" and ", words));
         }
         if (json) {
-            out.print(JsonText.of(found.values().stream().flatMap(List::stream).toList()));
+            out.print(JsonText.of(withReleasedNames(
+                    found.values().stream().flatMap(List::stream).toList())));
             return;
         }
         boolean wantsCampaign =
@@ -175,7 +193,8 @@ final class ListCommand implements Runnable {
     private static boolean mentions(Map<String, Object> item, List<String> words) {
         String text = (item.get("name") + " " + item.get("description") + " " + item.getOrDefault("topic", ""))
                 .toLowerCase(Locale.ROOT);
-        return words.stream().allMatch(word -> text.contains(word.toLowerCase(Locale.ROOT)));
+        return words.stream()
+                .allMatch(word -> text.contains(ReleasedNames.CHECKS.current(word.toLowerCase(Locale.ROOT))));
     }
 
     /** Prints all items of a kind, those with topics below headings. */

@@ -3,6 +3,7 @@ package dev.orrery.scenarios.compare;
 import dev.orrery.scenarios.compare.Comparison.Difference;
 import dev.orrery.scenarios.compare.Comparison.Result;
 import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.scenarios.document.ReleasedNames;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.LinkedHashMap;
@@ -66,14 +67,21 @@ public final class ComparisonJson {
         return json;
     }
 
+    /** Returns the name of a metric. The metric of a check starts with the check's released name. */
+    private static String name(Difference difference) {
+        String name = difference.measure().name();
+        String first = name.split(" ", 2)[0];
+        return ReleasedNames.CHECKS.released(first) + name.substring(first.length());
+    }
+
     private static List<String> names(List<Difference> differences) {
-        return differences.stream().map(each -> each.measure().name()).toList();
+        return differences.stream().map(ComparisonJson::name).toList();
     }
 
     private static Map<String, Object> measure(Difference difference) {
         PairedDifference figures = difference.figures();
         Map<String, Object> json = new LinkedHashMap<>();
-        json.put("name", difference.measure().name());
+        json.put("name", name(difference));
         json.put("result", difference.words());
         json.put(
                 "certainty",

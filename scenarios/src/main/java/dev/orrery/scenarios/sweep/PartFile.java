@@ -13,6 +13,7 @@ import dev.orrery.scenarios.coverage.Coverage;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.document.Document;
 import dev.orrery.scenarios.document.Keys;
+import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.seeds.Ending;
@@ -73,7 +74,7 @@ public final class PartFile {
                 keys.key("overrides", SweepPlan::overrides, list(TEXT), List.of()),
                 keys.key("sha256", SweepPlan::sha256, TEXT),
                 keys.key("version", SweepPlan::version, TEXT),
-                keys.key("expect", SweepPlan::expect, TEXT),
+                keys.key("expect", SweepPlan::expect, ReleasedNames.CHECKS.codec()),
                 keys.key("goals", SweepPlan::goals, list(TEXT)),
                 keys.key("seeds", SweepPlan::seeds, TEXT.as(SeedRange::toString, SeedRange::parse)),
                 keys.key("part", SweepPlan::part, INDEX),
@@ -134,7 +135,7 @@ public final class PartFile {
                 keys.key("situations", Results::situations, object(PartFile::hashes)),
                 keys.key("thresholds", Results::thresholds, map(object(PartFile::limit)), Map.of()),
                 keys.key("coverage", Results::coverage, Coverage.CODEC, new Coverage()),
-                keys.key("exercise", Results::exercise, map(TEXT), Map.of()),
+                keys.key("exercise", Results::exercise, ReleasedNames.CHECKS.keysOf(TEXT), Map.of()),
                 keys.key("faultWarnings", Results::faultWarnings, list(object(PartFile::faultWarning)), List.of()));
     }
 
@@ -182,7 +183,7 @@ public final class PartFile {
                 keys.part(
                         Group::signature,
                         signature -> new Signature(
-                                signature.key("check", Signature::check, TEXT),
+                                signature.key("check", Signature::check, ReleasedNames.CHECKS.codec()),
                                 signature.key("shape", Signature::shape, TEXT))),
                 keys.key("count", Group::count, NUMBER),
                 keys.key("seeds", Group::seeds, list(SEED)),

@@ -15,6 +15,7 @@ import dev.orrery.scenarios.coverage.Holes;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.document.Document;
 import dev.orrery.scenarios.document.Keys;
+import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.result.ResultJson;
 import java.io.Writer;
 import java.util.LinkedHashMap;
@@ -92,7 +93,7 @@ public final class SummaryJson {
         keys.written("passed", Summary::passed, NUMBER);
         keys.written("failed", Summary::failed, NUMBER);
         keys.written("inconclusive", Summary::inconclusive, NUMBER);
-        keys.written("expect", Summary::expect, TEXT);
+        keys.written("expect", Summary::expect, ReleasedNames.CHECKS.codec());
         keys.written("shown", Summary::shown, NUMBER);
         keys.written("events", summary -> summary.tally().sums().events(), NUMBER);
         keys.written("virtualNanos", summary -> summary.tally().sums().virtualNanos(), NUMBER);
@@ -106,7 +107,7 @@ public final class SummaryJson {
         keys.written("goals", summary -> goals(summary, Tally.Goal::times), Codec.map(NUMBER));
         keys.written("goalSeeds", summary -> goals(summary, Tally.Goal::runs), Codec.map(NUMBER));
         keys.written("goalsMissed", Summary::goalsMissed, list(TEXT));
-        keys.written("notExercised", Summary::notExercised, Codec.map(TEXT));
+        keys.written("notExercised", Summary::notExercised, ReleasedNames.CHECKS.keysOf(TEXT));
         keys.written("faultWarnings", Summary::faultWarnings, list(ResultJson.FAULT_WARNING));
         keys.written("thresholds", Summary::thresholds, list(object(SummaryJson::threshold)));
         keys.written("faults", summary -> faults(summary, row -> !row.isPair()), list(object(SummaryJson::fault)));
@@ -128,7 +129,7 @@ public final class SummaryJson {
     }
 
     private static Group group(Keys<Group> keys) {
-        keys.written("check", group -> group.signature().check(), TEXT);
+        keys.written("check", group -> group.signature().check(), ReleasedNames.CHECKS.codec());
         keys.written("shape", group -> group.signature().shape(), TEXT);
         keys.written("count", Group::count, NUMBER);
         keys.written("smallestSeed", Group::smallest, SEED);
@@ -169,7 +170,7 @@ public final class SummaryJson {
     }
 
     private static Holes.Hole hole(Keys<Holes.Hole> keys) {
-        keys.written("what", Holes.Hole::what, TEXT);
+        keys.written("what", Holes.Hole::what, ReleasedNames.GAPS.codec());
         keys.written("names", Holes.Hole::names, list(TEXT));
         keys.written("remedy", Holes.Hole::remedy, TEXT);
         return keys.whole();

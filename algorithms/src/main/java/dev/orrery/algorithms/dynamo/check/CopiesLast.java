@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An acknowledged write is stored on W servers, even after crashes. */
 final class CopiesLast implements Invariant {
-    static final String NAME = "copies-last";
+    static final String NAME = "replicas-durable";
 
     /** The last incarnation of each server that recovered its disk; the next one should have the same data. */
     private final Map<NodeId, DynamoServer> servers = new TreeMap<>();

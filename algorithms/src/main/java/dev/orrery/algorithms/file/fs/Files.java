@@ -38,7 +38,7 @@ public final class Files implements WorkloadProvider {
             100,
             "Percentage of operations that start a short program instead of following the mix. In a program, a"
                     + " client opens a file, writes at random offsets, truncates or extends it, syncs and closes it,"
-                    + " or reads it back. The closed-lasts and fsynced-lasts checks verify these programs.");
+                    + " or reads it back. The closed-data-durable and fsynced-data-durable checks verify these programs.");
     private static final Option<Long> STEPS = Option.count(
             "linearizable-steps",
             2_000_000,
@@ -110,17 +110,17 @@ public final class Files implements WorkloadProvider {
         return List.of(
                 linearizable(options),
                 new Check.OnHistory(
-                        "closed-lasts",
+                        "closed-data-durable",
                         "Once a close is acknowledged, later reads return what the client wrote to the file, unless"
                                 + " another operation may have changed it. A violation reports the bytes that were"
                                 + " lost or reappeared.",
-                        () -> new ConfirmedData("closed-lasts", "close")),
+                        () -> new ConfirmedData("closed-data-durable", "close")),
                 new Check.OnHistory(
-                        "fsynced-lasts",
+                        "fsynced-data-durable",
                         "Once an fsync is acknowledged, later reads return what the client wrote to the file, even"
                                 + " if the client has crashed, unless another operation may have changed it. This"
                                 + " includes the file's name and length.",
-                        () -> new ConfirmedData("fsynced-lasts", "fsync")));
+                        () -> new ConfirmedData("fsynced-data-durable", "fsync")));
     }
 
     private static Check linearizable(Options options) {

@@ -20,7 +20,7 @@ final class JointEnds extends RaftInvariant<JointEnds.Memory> {
     }
 
     JointEnds() {
-        super("joint-ends", RaftChanges.ROLE | RaftChanges.COMMIT, Memory::new);
+        super("joint-consensus-completes", RaftChanges.ROLE | RaftChanges.COMMIT, Memory::new);
     }
 
     @Override

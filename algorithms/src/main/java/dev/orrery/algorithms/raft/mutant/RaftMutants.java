@@ -208,7 +208,7 @@ public final class RaftMutants {
                             "R68",
                             "a new leader does not complete the joint configuration of an earlier leader",
                             "etcd #12136",
-                            "joint-ends",
+                            "joint-consensus-completes",
                             MembershipBugs.LeavesChangesToOthers::new),
                     mutant(
                             "R69",

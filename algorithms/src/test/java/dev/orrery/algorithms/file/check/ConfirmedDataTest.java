@@ -15,7 +15,7 @@ final class ConfirmedDataTest {
             edn.append("{:process %s, :type :invoke, :f :%s, :value %s}%n".formatted(words[0], words[1], words[2]));
             edn.append("{:process %s, :type :ok, :f :%s, :value %s}%n".formatted(words[0], words[1], words[3]));
         }
-        return new ConfirmedData("fsynced-lasts", "fsync")
+        return new ConfirmedData("fsynced-data-durable", "fsync")
                 .check(EdnReader.read(edn.toString()))
                 .toString();
     }
@@ -27,7 +27,7 @@ final class ConfirmedDataTest {
     @Test
     void readThatMissesSyncedBytesIsAViolation() throws UnreadableHistoryException {
         assertEquals(
-                "fsynced-lasts FAIL: pread #3 by client 1 found the end of the file at byte 4. There was [[7, 0, 100]] in"
+                "fsynced-data-durable FAIL: pread #3 by client 1 found the end of the file at byte 4. There was [[7, 0, 100]] in"
                         + " /log when client 0 synced it (fsync #2), and no operation has changed it since.",
                 check(OPEN, WRITE, SYNC, "1 / pread / [\"/log\" 0 200] / [[nil 0 4]]"));
     }
@@ -38,10 +38,10 @@ final class ConfirmedDataTest {
             OPEN, "0 / pwrite / [1 0 \"safe\"] / nil", SYNC, "0 / pwrite / [1 4 \" or not\"] / nil", ""
         };
         operations[4] = "1 / read / \"/log\" / \"safe or\"";
-        assertEquals("fsynced-lasts PASS: 1 acknowledged fsync, 1 later read of that data", check(operations));
+        assertEquals("fsynced-data-durable PASS: 1 acknowledged fsync, 1 later read of that data", check(operations));
         operations[4] = "1 / read / \"/log\" / \"sa\"";
         assertEquals(
-                "fsynced-lasts FAIL: read #4 by client 1 found \"sa\" at byte 0. There was \"safe\" in /log when client 0"
+                "fsynced-data-durable FAIL: read #4 by client 1 found \"sa\" at byte 0. There was \"safe\" in /log when client 0"
                         + " synced it (fsync #2), and no operation has changed it since.",
                 check(operations));
     }
@@ -49,14 +49,14 @@ final class ConfirmedDataTest {
     @Test
     void missingNameOfASyncedFileIsAViolation() throws UnreadableHistoryException {
         assertEquals(
-                "fsynced-lasts FAIL: pread #3 by client 1 failed with :enoent. The file existed in /log when client 0"
+                "fsynced-data-durable FAIL: pread #3 by client 1 failed with :enoent. The file existed in /log when client 0"
                         + " synced it (fsync #2), and no operation has changed it since.",
                 check(OPEN, WRITE, SYNC, "1 / pread / [\"/log\" 0 200] / :enoent"));
     }
 
     @Test
     void bytesAreNotJudgedOnceAnotherOperationMayHaveChangedThem() throws UnreadableHistoryException {
-        String passed = "fsynced-lasts PASS: 1 acknowledged fsync, 1 later read of that data";
+        String passed = "fsynced-data-durable PASS: 1 acknowledged fsync, 1 later read of that data";
         assertEquals(
                 passed,
                 check(OPEN, WRITE, SYNC, "0 / truncate / [1 0] / nil", "1 / pread / [\"/log\" 0 200] / [[nil 0 4]]"));
@@ -81,7 +81,7 @@ final class ConfirmedDataTest {
     @Test
     void writeThroughADescriptorOfARenamedFileMayChangeAnyFile() throws UnreadableHistoryException {
         assertEquals(
-                "fsynced-lasts PASS: 1 acknowledged fsync, 1 later read of that data",
+                "fsynced-data-durable PASS: 1 acknowledged fsync, 1 later read of that data",
                 check(
                         "2 / open / \"/other\" / 2",
                         "2 / rename / [\"/other\" \"/log\"] / nil",
@@ -95,7 +95,7 @@ final class ConfirmedDataTest {
     @Test
     void unsyncedBytesMayBeLost() throws UnreadableHistoryException {
         assertEquals(
-                "fsynced-lasts PASS: 0 acknowledged fsyncs, 0 later reads of that data",
+                "fsynced-data-durable PASS: 0 acknowledged fsyncs, 0 later reads of that data",
                 check(OPEN, WRITE, "1 / pread / [\"/log\" 0 200] / []"));
     }
 }

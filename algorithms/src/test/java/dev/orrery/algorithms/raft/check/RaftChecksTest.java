@@ -612,7 +612,7 @@ final class RaftChecksTest {
                         "term-monotonic",
                         "commit-monotonic",
                         "lease-safety",
-                        "joint-ends",
+                        "joint-consensus-completes",
                         "steady-leader",
                         "replica-equality",
                         "replicas-catch-up",

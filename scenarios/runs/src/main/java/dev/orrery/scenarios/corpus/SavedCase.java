@@ -2,6 +2,7 @@ package dev.orrery.scenarios.corpus;
 
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.document.Codec;
+import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.language.Problem;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.result.Signature;
@@ -109,7 +110,7 @@ public record SavedCase(
                 scenario == null ? null : Subject.of(scenario, text),
                 scenario == null ? problem(reading.errors()) : "",
                 scenario == null ? new Seed(0) : scenario.seed().orElse(new Seed(0)),
-                new Signature(check, signature),
+                new Signature(ReleasedNames.CHECKS.current(check), signature),
                 digest.split(" ", 2)[0],
                 digest.replaceFirst(".*, orrery (\\S+)\\)|.*", "$1"),
                 story);

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.coverage;
 
+import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.language.keys.FaultKeys;
 import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.result.FaultFamily;
@@ -50,7 +51,7 @@ public final class Holes {
         /** Returns the keys of its JSON object. */
         public Map<String, Object> json() {
             Map<String, Object> json = new LinkedHashMap<>();
-            json.put("what", what);
+            json.put("what", ReleasedNames.GAPS.released(what));
             json.put("names", names);
             json.put("remedy", remedy);
             return json;

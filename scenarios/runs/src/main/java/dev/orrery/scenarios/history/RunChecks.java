@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.history;
 
+import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.check.CheckProvider;
 import dev.orrery.sim.check.HistoryCheck;
@@ -67,7 +68,12 @@ public final class RunChecks {
         for (WorkloadProvider workload : ServiceLoader.load(WorkloadProvider.class)) {
             if (workload.name().equals(run.workload()) && !run.checks().isEmpty()) {
                 try {
-                    HistoryChecker checker = checker(workload, run.options(), run.checks());
+                    HistoryChecker checker = checker(
+                            workload,
+                            run.options(),
+                            run.checks().stream()
+                                    .map(ReleasedNames.CHECKS::current)
+                                    .toList());
                     checker.levels().forEach(level -> checker.maker().check(level, SearchBudget.of(1)));
                     return Optional.of(checker);
                 } catch (IllegalArgumentException unknown) {

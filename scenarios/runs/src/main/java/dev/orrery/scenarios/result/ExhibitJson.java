@@ -11,6 +11,7 @@ import static dev.orrery.scenarios.document.Codec.pair;
 
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.document.Keys;
+import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.exhibit.Exhibit.Arc;
 import dev.orrery.sim.exhibit.Exhibit.Bars;
@@ -40,7 +41,7 @@ final class ExhibitJson {
             keys -> new Group(keys.key("name", Group::name, TEXT), keys.key("values", Group::values, list(ROUNDED))));
 
     private static final Codec<Curve> CURVE = object(keys -> new Curve(
-            keys.key("name", Curve::name, TEXT),
+            keys.key("name", Curve::name, ReleasedNames.EXHIBITS.codec()),
             keys.key("points", Curve::points, list(pair(NUMBER, Point::at, Point::value, Point::new)))));
 
     private static final Codec<Row> ROW =
@@ -99,7 +100,7 @@ final class ExhibitJson {
         return new Bars(
                 name,
                 title,
-                keys.key("unit", Bars::unit, TEXT),
+                keys.key("unit", Bars::unit, ReleasedNames.EXHIBITS.codec()),
                 keys.key("things", Bars::things, list(TEXT)),
                 keys.key("groups", Bars::groups, list(GROUP)),
                 keys.nullable("expected", Bars::expected, EXPECTED));
@@ -107,7 +108,10 @@ final class ExhibitJson {
 
     private static Curves curves(String name, String title, Keys<Curves> keys) {
         return new Curves(
-                name, title, keys.key("unit", Curves::unit, TEXT), keys.key("curves", Curves::curves, list(CURVE)));
+                name,
+                title,
+                keys.key("unit", Curves::unit, ReleasedNames.EXHIBITS.codec()),
+                keys.key("curves", Curves::curves, list(CURVE)));
     }
 
     private static HeatMap heatMap(String name, String title, Keys<HeatMap> keys) {

@@ -14,6 +14,7 @@ import static dev.orrery.scenarios.document.Codec.pair;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.document.Document;
 import dev.orrery.scenarios.document.Keys;
+import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.result.CapacityFigures.HotKey;
 import dev.orrery.scenarios.result.CapacityFigures.ServerLoad;
 import dev.orrery.scenarios.result.ExecutedPlan.Step;
@@ -189,7 +190,7 @@ public final class ResultJson {
     private static RunOutcome outcome(Keys<RunOutcome> keys) {
         return new RunOutcome(
                 keys.key("verdict", RunOutcome::verdict, VERDICT),
-                keys.key("expect", RunOutcome::expect, TEXT),
+                keys.key("expect", RunOutcome::expect, ReleasedNames.CHECKS.codec()),
                 keys.key("expected", RunOutcome::expected, FLAG),
                 keys.key("words", RunOutcome::reason, TEXT),
                 keys.key("interrupted", RunOutcome::interrupted, FLAG));
@@ -213,7 +214,7 @@ public final class ResultJson {
 
     private static CheckVerdict check(Keys<CheckVerdict> keys) {
         return new CheckVerdict(
-                keys.key("name", CheckVerdict::name, TEXT),
+                keys.key("name", CheckVerdict::name, ReleasedNames.CHECKS.codec()),
                 keys.key("verdict", CheckVerdict::verdict, VERDICT),
                 keys.key("message", CheckVerdict::message, TEXT),
                 keys.nullable("event", CheckVerdict::event, NUMBER),

@@ -21,4 +21,4 @@ faults:
     at: 230.686964ms
   - kill: {target: {nodes: [n1, n3, n4]}, restart-after: 510.154925ms}
     at: 828.419566ms
-checks: [copies-last]
+checks: [replicas-durable]

@@ -11,6 +11,7 @@ import dev.orrery.scenarios.assess.Assessment.Help;
 import dev.orrery.scenarios.assess.Breach;
 import dev.orrery.scenarios.assess.Remedy;
 import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.time.Durations;
@@ -228,19 +229,21 @@ public record AssessmentSummary(Assessment assessment, Function<Breach, String> 
 
     private static Map<String, Object> json(Finding finding) {
         Map<String, Object> json = new LinkedHashMap<>();
-        json.put("if", finding.variant().name());
+        json.put("if", ReleasedNames.FAILURE_MODES.released(finding.variant().name()));
         json.put("set", finding.variant().subject().overrides().arguments());
         json.put("unavailableNanos", nanos(finding.unavailable()));
         json.put("longestNanos", nanos(finding.longest()));
         json.put("p99Nanos", nanos(finding.latency()));
         json.put("errors", finding.errors());
-        json.put("broken", finding.broken());
+        json.put(
+                "broken",
+                finding.broken().stream().map(ReleasedNames.CHECKS::released).toList());
         return json;
     }
 
     private Map<String, Object> json(Breach breach) {
         Map<String, Object> json = new LinkedHashMap<>();
-        json.put("if", breach.situation());
+        json.put("if", ReleasedNames.FAILURE_MODES.released(breach.situation()));
         json.put("seeds", breach.failure().seeds());
         json.put("reasons", breach.reasons());
         json.put("reproduce", reproduction.apply(breach));
@@ -249,7 +252,9 @@ public record AssessmentSummary(Assessment assessment, Function<Breach, String> 
 
     private static Map<String, Object> json(Help help) {
         Map<String, Object> json = new LinkedHashMap<>();
-        json.put("if", help.without().variant().name());
+        json.put(
+                "if",
+                ReleasedNames.FAILURE_MODES.released(help.without().variant().name()));
         json.put("set", help.remedy().set());
         json.put("setting", help.remedy().setting());
         json.put("unavailableNanos", nanos(help.with().unavailable()));

@@ -7,6 +7,7 @@ import dev.orrery.scenarios.diff.RunDifference.EventDifference;
 import dev.orrery.scenarios.diff.RunDifference.Pair;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -163,7 +164,7 @@ public final class DifferenceSummary {
         List<Object> all = new ArrayList<>();
         for (Pair<T> pair : pairs) {
             Map<String, Object> json = new LinkedHashMap<>();
-            json.put("name", pair.name());
+            json.put("name", ReleasedNames.CHECKS.released(pair.name()));
             json.put("a", pair.first() == null ? null : form.apply(pair.first()));
             json.put("b", pair.second() == null ? null : form.apply(pair.second()));
             all.add(json);

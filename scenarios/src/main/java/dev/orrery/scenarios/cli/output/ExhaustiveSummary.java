@@ -2,6 +2,7 @@ package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.explore.PathTrace;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.Verdict;
@@ -204,15 +205,19 @@ public final class ExhaustiveSummary {
         json.put("omission", found.omission());
         json.put("wallNanos", nanos);
         json.put("bounds", json(bounds));
-        json.put("watched", found.pathInvariants());
-        json.put("notExercised", found.notExercised());
-        json.put("glanced", found.stateInvariants());
+        json.put("watched", released(found.pathInvariants()));
+        json.put("notExercised", released(found.notExercised()));
+        json.put("glanced", released(found.stateInvariants()));
         Counterexample counterexample = found.counterexample();
         if (counterexample != null) {
             json.put("counterexample", json(counterexample));
         }
         json.put("reproduce", reproduce);
         return JsonText.of(json);
+    }
+
+    private static List<String> released(List<String> checks) {
+        return checks.stream().map(ReleasedNames.CHECKS::released).toList();
     }
 
     private static Map<String, Object> json(Bounds bounds) {
@@ -231,7 +236,7 @@ public final class ExhaustiveSummary {
 
     private static Map<String, Object> json(Counterexample counterexample) {
         Map<String, Object> json = new LinkedHashMap<>();
-        json.put("check", counterexample.invariant());
+        json.put("check", ReleasedNames.CHECKS.released(counterexample.invariant()));
         json.put("message", counterexample.message());
         json.put("way", counterexample.way().stream().map(Step::text).toList());
         return json;

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.explain.Ablation;
 import dev.orrery.scenarios.explain.CausalPast;
 import dev.orrery.scenarios.explain.CausalPast.Event;
@@ -320,7 +321,7 @@ public final class ExplanationSummary {
         json.put("v", 1);
         json.put("scenario", result.source().scenario());
         json.put("seed", result.source().seed().toString());
-        json.put("check", explanation.signature().check());
+        json.put("check", ReleasedNames.CHECKS.released(explanation.signature().check()));
         json.put("signature", explanation.signature().shape());
         json.put(
                 "message",

@@ -5,6 +5,7 @@ import dev.orrery.scenarios.campaign.ChosenHoles;
 import dev.orrery.scenarios.campaign.MutantFamily;
 import dev.orrery.scenarios.coverage.Holes.Hole;
 import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.shrink.ShrinkResult;
 import dev.orrery.sim.Progress;
 import java.nio.file.Path;
@@ -92,7 +93,11 @@ public final class MutantsTable {
         row.put("mutant", finding.mutant());
         row.put("family", family.toString());
         row.put("found", failure != null);
-        row.put("check", failure == null ? null : failure.signature().check());
+        row.put(
+                "check",
+                failure == null
+                        ? null
+                        : ReleasedNames.CHECKS.released(failure.signature().check()));
         row.put("scenario", failure == null ? null : failure.profile());
         row.put("variation", failure != null && failure.varied());
         row.put("seed", failure == null ? null : failure.seed().brief());

@@ -2,6 +2,7 @@ package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.shrink.RunSize;
 import dev.orrery.scenarios.shrink.ShrinkResult;
 import dev.orrery.sim.random.Seed;
@@ -87,7 +88,7 @@ public record ShrinkSummary(String scenario, ShrinkResult shrunk, Path file) {
         json.put("v", 1);
         json.put("scenario", scenario);
         json.put("seed", shrunk.seed().toString());
-        json.put("check", shrunk.signature().check());
+        json.put("check", ReleasedNames.CHECKS.released(shrunk.signature().check()));
         json.put("signature", shrunk.signature().shape());
         json.put("before", json(shrunk.before()));
         json.put("after", json(shrunk.after()));

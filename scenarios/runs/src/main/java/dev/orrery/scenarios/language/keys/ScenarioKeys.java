@@ -7,6 +7,7 @@ import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.WorkloadSpec;
+import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.form.ByKind;
@@ -235,7 +236,7 @@ public final class ScenarioKeys {
                     new TextForm<>(
                             "pass or a check name",
                             ProblemCode.EXPECT_NO_CHECK,
-                            text -> text,
+                            ReleasedNames.CHECKS::current,
                             text -> text,
                             Definitions.object("type", "string")),
                     scenario -> scenario.expectedFailure().orElse(PASS),
