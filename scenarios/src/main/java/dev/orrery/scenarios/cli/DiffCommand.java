@@ -84,6 +84,12 @@ final class DiffCommand implements Callable<Integer> {
         if (one == null || other == null) {
             return ExitCode.USAGE;
         }
+        if (!one.version().equals(other.version())) {
+            notes.add(
+                    "the runs come from different versions, so checks are compared by their verdicts and not by their messages");
+            one = one.withoutMessages();
+            other = other.withoutMessages();
+        }
         RunDifference difference = RunDifference.between(one, other);
         CommandOutput output = outputOptions.of(spec.commandLine(), json);
         DifferenceSummary summary = new DifferenceSummary(difference, notes);

@@ -4,9 +4,12 @@ import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.RunFolder.NewFile;
 import dev.orrery.scenarios.result.Signature;
+import dev.orrery.scenarios.run.RunOptions;
+import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.shrink.ShrinkResult;
 import dev.orrery.scenarios.shrink.Shrinker;
+import dev.orrery.scenarios.version.Version;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Mix;
 import dev.orrery.sim.random.Seed;
@@ -80,10 +83,22 @@ public final class Corpus {
 
     private static boolean hasSignature(Signature signature, Path file) throws IOException {
         try {
-            return read(file).signature().equals(signature);
+            SavedCase saved = read(file);
+            return saved.signature().equals(signature) || isReworded(saved, signature);
         } catch (InvalidCaseException otherFile) {
             return false;
         }
+    }
+
+    /** Returns whether a case from another version now fails with a signature. That version may have worded the failure differently. */
+    private static boolean isReworded(SavedCase saved, Signature signature) {
+        Subject subject = saved.subject();
+        return subject != null
+                && saved.signature().check().equals(signature.check())
+                && !saved.version().equals(Version.current().stamp())
+                && Signature.of(Runs.run(subject, saved.seed(), RunOptions.LEAN).result())
+                        .filter(signature::equals)
+                        .isPresent();
     }
 
     /** Returns the files of the cases, ordered by name. */

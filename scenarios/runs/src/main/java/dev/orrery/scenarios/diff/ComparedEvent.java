@@ -12,6 +12,13 @@ import dev.orrery.sim.time.Durations;
  * @param during the event that the node was handling; empty if that is unknown
  */
 public record ComparedEvent(String identity, String node, long at, String content, String during) {
+    /** The end of a violation's identity. */
+    static final String VIOLATED = " is violated";
+
+    /** Returns this event without its message if it is a violation. */
+    ComparedEvent withoutMessage() {
+        return identity.endsWith(VIOLATED) ? new ComparedEvent(identity, node, at, "", during) : this;
+    }
 
     /** Returns whether a message is sent, which is the first effect that other nodes can observe. */
     boolean isSending() {

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.diff;
 
+import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +74,12 @@ final class ComparedEventReader {
                 add(line, node, numbered(node + " notes " + line.path("event").asString()), text(line, "d"));
             case "fault" -> add(line, "", "fault " + line.path("id").asString() + " starts", text(line, "what"));
             case "heal" -> add(line, "", "fault " + line.path("id").asString() + " ends", "");
-            case "violation" -> add(line, "", line.path("prop").asString() + " is violated", text(line, "msg"));
+            case "violation" ->
+                add(
+                        line,
+                        "",
+                        ReleasedNames.CHECKS.current(line.path("prop").asString()) + ComparedEvent.VIOLATED,
+                        text(line, "msg"));
             default -> add(line, node, numbered(node + " " + kind), rest(line));
         }
     }

@@ -4,6 +4,7 @@ import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.sim.trace.Trace;
 import java.io.BufferedReader;
@@ -23,12 +24,15 @@ import java.util.Map;
  * @param faults the description of each executed fault, by its id
  * @param latency the latency of each kind of operation, by its name
  * @param events the traced events
+ * @param version the version of Orrery that wrote the result
  */
 public record ComparedRun(
         Map<String, String> checks,
         Map<String, String> faults,
         Map<String, Latency> latency,
-        List<ComparedEvent> events) {
+        List<ComparedEvent> events,
+        String version) {
+    private static final String NOT_EXERCISED = "not exercised: ";
 
     /** The median and the 99th percentile of a latency, in nanoseconds. */
     public record Latency(long p50, long p99) {}
@@ -60,7 +64,23 @@ public record ComparedRun(
     public ComparedRun withStored(String difference) {
         Map<String, String> all = new LinkedHashMap<>(checks);
         all.put("stored run, where it differs from its rerun", difference);
-        return new ComparedRun(all, faults, latency, events);
+        return new ComparedRun(all, faults, latency, events, version);
+    }
+
+    /** Returns this run with only the verdicts of its checks, for a comparison with another version, whose messages may be worded differently. */
+    public ComparedRun withoutMessages() {
+        Map<String, String> verdicts = new LinkedHashMap<>(checks);
+        // Only thresholds have a space in their name. Versions before 0.3.0 report a check that was not exercised as
+        // passed.
+        verdicts.replaceAll((name, text) -> name.contains(" ")
+                ? text
+                : text.startsWith(NOT_EXERCISED) ? Verdict.PASS.word() : text.split(": ", 2)[0]);
+        return new ComparedRun(
+                verdicts,
+                faults,
+                latency,
+                events.stream().map(ComparedEvent::withoutMessage).toList(),
+                version);
     }
 
     /** Returns the parts of a stored result, with the events of a rerun that has a trace in memory. */
@@ -80,7 +100,7 @@ public record ComparedRun(
                         check.name(),
                         check.notExercised() == null
                                 ? check.verdict().word() + ": " + check.message()
-                                : "not exercised: " + check.notExercised()));
+                                : NOT_EXERCISED + check.notExercised()));
         result.thresholds()
                 .forEach(threshold -> checks.put(
                         threshold.name() + " " + threshold.limit(),
@@ -89,6 +109,6 @@ public record ComparedRun(
         result.plan().steps().forEach(fault -> faults.put(fault.id(), fault.what()));
         Map<String, Latency> latency = new LinkedHashMap<>();
         result.latency().forEach(each -> latency.put(each.f(), new Latency(each.p50(), each.p99())));
-        return new ComparedRun(checks, faults, latency, events);
+        return new ComparedRun(checks, faults, latency, events, result.source().version());
     }
 }

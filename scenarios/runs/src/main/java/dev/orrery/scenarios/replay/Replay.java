@@ -85,7 +85,7 @@ public sealed interface Replay {
     }
 
     private static Replay upTo(long maxEvents, TraceFile file, Subject subject, Progress progress) throws IOException {
-        try (TraceComparison comparison = new TraceComparison(file.path())) {
+        try (TraceComparison comparison = TraceComparison.of(file)) {
             End end = file.end();
             FinishedRun run = Runs.run(
                     subject,
@@ -116,7 +116,7 @@ public sealed interface Replay {
 
     /** Repeats the steps of a counterexample. */
     private static Replay ofCounterexample(TraceFile file, RecordedPath path, Subject subject) throws IOException {
-        try (TraceComparison comparison = new TraceComparison(file.path())) {
+        try (TraceComparison comparison = TraceComparison.of(file)) {
             PathTrace again = new PathTrace(subject, file.seed(), path.extent(), path.steps());
             again.write(comparison);
             Different difference = comparison.difference();

@@ -1,6 +1,8 @@
 package dev.orrery.scenarios.replay;
 
+import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.replay.Replay.Different;
+import dev.orrery.scenarios.version.Version;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -10,6 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +26,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TraceComparison extends OutputStream {
     private static final String OMITTED = "\"k\":\"note\",\"event\":\"trace-cut\"";
+    private static final Pattern VIOLATION =
+            Pattern.compile("\"k\":\"violation\",\"prop\":\"([^\"]*)\",\"msg\":\"(?:[^\"\\\\]++|\\\\.)*+\"");
     private static final byte[] END = "\"k\":\"end\"".getBytes(StandardCharsets.US_ASCII);
 
     private final InputStream recorded;
+    private final boolean sameVersion;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private byte @Nullable [] expected;
     private boolean headerRead;
@@ -35,7 +42,18 @@ public final class TraceComparison extends OutputStream {
 
     /** Opens the recorded trace. */
     public TraceComparison(Path file) throws IOException {
+        this(file, true);
+    }
+
+    private TraceComparison(Path file, boolean sameVersion) throws IOException {
+        this.sameVersion = sameVersion;
         recorded = new BufferedInputStream(Files.newInputStream(file), 1 << 16);
+    }
+
+    /** Opens a recorded trace. If another version wrote it, the messages of violations are not compared, because their wording may change. */
+    static TraceComparison of(TraceFile file) throws IOException {
+        return new TraceComparison(
+                file.path(), file.orrery().equals(Version.current().stamp()));
     }
 
     /** Returns the first difference; null if there is none so far. */
@@ -99,13 +117,21 @@ public final class TraceComparison extends OutputStream {
             }
             return;
         }
-        if (!Arrays.equals(expected, replayed)) {
+        if (!Arrays.equals(expected, replayed)
+                && (sameVersion || !withoutWording(expected).equals(withoutWording(replayed)))) {
             difference = new Different(compared + 1, text(expected), text(replayed));
             return;
         }
         compared++;
         expected = readLine();
         exhausted = expected == null;
+    }
+
+    /** Returns a line in which a violation has the current name of its check and no message. */
+    private static String withoutWording(byte[] line) {
+        return VIOLATION
+                .matcher(text(line))
+                .replaceFirst(violation -> Matcher.quoteReplacement(ReleasedNames.CHECKS.current(violation.group(1))));
     }
 
     /** Returns whether a line is the last one of a trace: its kind follows two numbers, since it belongs to no node. */
