@@ -24,10 +24,7 @@ final class FirstReleaseFilesTest {
     @Test
     void reportIsCreatedForARunOfTheFirstRelease() throws IOException {
         files.succeeds("report", "runs/small/0x1");
-        String page = Files.readString(files.path("runs/small/0x1/report.html"));
-        assertTrue(
-                page.contains("linearizable") && !page.matches("(?s).*(cannot be read|is damaged).*"),
-                "the page shows all of the run");
+        files.assertCompleteReport("runs/small/0x1", "linearizable");
     }
 
     @Test
@@ -43,7 +40,7 @@ final class FirstReleaseFilesTest {
     void traceOfTheFirstReleaseIsReplayed() {
         for (String run : List.of("runs/small/0x1", BUG)) {
             Outcome replay = files.run("replay", run);
-            assertTrue(replay.out().contains("it was written by orrery 0.1.0+gf484743"), replay::toString);
+            assertTrue(replay.out().contains("recorded by orrery 0.1.0+gf484743"), replay::toString);
         }
     }
 

@@ -52,7 +52,7 @@ final class OfferedWordsTest {
     }
 
     /** Returns the paths of all fields of a document; the elements of an array share its path. */
-    private static Set<String> fields(JsonNode node, String path) {
+    static Set<String> fields(JsonNode node, String path) {
         Set<String> fields = new TreeSet<>(Set.of(path));
         node.properties().forEach(field -> fields.addAll(fields(field.getValue(), path + "." + field.getKey())));
         if (node.isArray()) {

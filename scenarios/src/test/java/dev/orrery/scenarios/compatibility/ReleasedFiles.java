@@ -2,6 +2,8 @@ package dev.orrery.scenarios.compatibility;
 
 import static dev.orrery.scenarios.cli.CommandLineRun.orrery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
 import java.io.IOException;
@@ -36,6 +38,15 @@ record ReleasedFiles(Path folder) {
         return folder.resolve(name);
     }
 
+    /** Asserts that a run's HTML report contains a string, and no notice about a file that it could not read. */
+    void assertCompleteReport(String run, String shown) throws IOException {
+        String report = Files.readString(path(run + "/report.html"));
+        assertTrue(report.contains(shown), shown);
+        assertFalse(
+                report.matches("(?s).*(cannot be read|is corrupt|or corrupt after).*"),
+                "the report omits a part of the run");
+    }
+
     Outcome succeeds(String... words) {
         Outcome outcome = run(words);
         assertEquals(0, outcome.exitCode(), outcome::toString);
@@ -47,7 +58,7 @@ record ReleasedFiles(Path folder) {
         List<String> paths = new ArrayList<>();
         for (String word : words) {
             boolean isPath = word.contains("/")
-                    || word.contains(".")
+                    || (word.contains(".") && !word.contains("="))
                     || List.of("cases", "cut", "merged").contains(word);
             paths.add(isPath ? path(word).toString() : word);
         }

@@ -28,10 +28,7 @@ final class SecondReleaseFilesTest {
     })
     void reportIsCreatedForARun(String run, String shown) throws IOException {
         files.succeeds("report", "runs/" + run);
-        String page = Files.readString(files.path("runs/" + run + "/report.html"));
-        assertTrue(
-                page.contains(shown) && !page.matches("(?s).*(cannot be read|is damaged).*"),
-                "the page shows all of the run");
+        files.assertCompleteReport("runs/" + run, shown);
     }
 
     @Test
@@ -45,7 +42,7 @@ final class SecondReleaseFilesTest {
     @Test
     void replayedTraceOfAFileSystemNamesItsVersion() {
         Outcome replay = files.run("replay", "runs/files/0x1");
-        assertTrue(replay.out().contains("it was written by orrery 0.1.0+g371baab"), replay::toString);
+        assertTrue(replay.out().contains("recorded by orrery 0.1.0+g371baab"), replay::toString);
     }
 
     @Test

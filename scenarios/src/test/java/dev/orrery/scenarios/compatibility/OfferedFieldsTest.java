@@ -1,0 +1,48 @@
+package dev.orrery.scenarios.compatibility;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Tests that each command still prints the JSON fields that 0.2.0 printed. Each paragraph of {@code offered-fields.txt} has a command, which
+ * runs on the files in {@code v1-4c7c561a}, followed by the paths of its fields.
+ */
+@Tag("long")
+final class OfferedFieldsTest {
+    static Stream<Arguments> commands() throws IOException {
+        try (InputStream file =
+                Objects.requireNonNull(OfferedFieldsTest.class.getResourceAsStream("offered-fields.txt"))) {
+            return Stream.of(new String(file.readAllBytes(), StandardCharsets.UTF_8).split("\n\n", -1))
+                    .map(paragraph -> paragraph.lines().toList())
+                    .map(lines -> Arguments.of(lines.get(0), lines.subList(1, lines.size())));
+        }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("commands")
+    void commandPrintsItsReleasedFields(String command, List<String> released, @TempDir Path directory)
+            throws IOException {
+        Outcome outcome = ReleasedFiles.copy("v1-4c7c561a", directory).run(command.split(" ", -1));
+        assertFalse(released.isEmpty());
+        Set<String> missing = new TreeSet<>(released);
+        missing.removeAll(OfferedWordsTest.fields(JsonMapper.shared().readTree(outcome.out()), ""));
+        assertEquals(Set.of(), missing, outcome::err);
+    }
+}
