@@ -26,7 +26,7 @@
         <configuration>
           <!-- Each test needs other libraries, so only the selected one is compiled. -->
           <testIncludes>
-            <testInclude>**/${test}.java</testInclude>
+            <testInclude>**/${selected}.java</testInclude>
           </testIncludes>
         </configuration>
       </plugin>
@@ -34,6 +34,9 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
+          <includes>
+            <include>**/${selected}.java</include>
+          </includes>
           <!-- Optional. Nodes reload their classes on every boot, so optimising the code costs more time than it saves. -->
           <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
           <!-- The output of the simulated nodes goes to target/surefire-reports. -->
@@ -47,7 +50,7 @@
     <profile>
       <id>curator-724</id>
       <properties>
-        <test>Curator724</test>
+        <selected>Curator724</selected>
         <product.version>5.7.1</product.version>
       </properties>
       <dependencies>
@@ -76,7 +79,7 @@
     <profile>
       <id>jgroups-raft-259</id>
       <properties>
-        <test>JGroupsRaft259</test>
+        <selected>JGroupsRaft259</selected>
         <product.version>1.0.12.Final</product.version>
       </properties>
       <dependencies>
@@ -90,7 +93,7 @@
     <profile>
       <id>jgroups-raft-resends</id>
       <properties>
-        <test>JGroupsRaftResends</test>
+        <selected>JGroupsRaftResends</selected>
         <product.version>1.1.4.Final</product.version>
       </properties>
       <dependencies>
@@ -104,7 +107,7 @@
     <profile>
       <id>ratis-2329</id>
       <properties>
-        <test>Ratis2329</test>
+        <selected>Ratis2329</selected>
         <product.version>3.2.0</product.version>
       </properties>
       <dependencies>
@@ -133,7 +136,7 @@
     <profile>
       <id>zookeeper-3642</id>
       <properties>
-        <test>ZooKeeper3642</test>
+        <selected>ZooKeeper3642</selected>
         <product.version>3.6.2</product.version>
       </properties>
       <dependencies>
@@ -157,7 +160,7 @@
     <profile>
       <id>zookeeper-4394</id>
       <properties>
-        <test>ZooKeeper4394</test>
+        <selected>ZooKeeper4394</selected>
         <product.version>3.9.2</product.version>
       </properties>
       <dependencies>
@@ -189,7 +192,7 @@
         <activeByDefault>true</activeByDefault>
       </activation>
       <properties>
-        <test>ZooKeeper4925</test>
+        <selected>ZooKeeper4925</selected>
         <product.version>3.9.3</product.version>
       </properties>
       <dependencies>

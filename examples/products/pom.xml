@@ -26,7 +26,7 @@
         <configuration>
           <!-- Each test needs other libraries, so only the selected one is compiled. -->
           <testIncludes>
-            <testInclude>**/${test}.java</testInclude>
+            <testInclude>**/${selected}.java</testInclude>
           </testIncludes>
           <!-- Micronaut generates code. -->
           <proc>full</proc>
@@ -36,6 +36,9 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
+          <includes>
+            <include>**/${selected}.java</include>
+          </includes>
           <!-- Optional. Nodes reload their classes on every boot, so optimising the code costs more time than it saves. -->
           <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
           <!-- The output of the simulated nodes goes to target/surefire-reports. -->
@@ -49,7 +52,7 @@
     <profile>
       <id>grpc</id>
       <properties>
-        <test>Grpc</test>
+        <selected>Grpc</selected>
         <product.version>1.86.0</product.version>
       </properties>
       <dependencies>
@@ -68,7 +71,7 @@
     <profile>
       <id>hazelcast</id>
       <properties>
-        <test>Hazelcast</test>
+        <selected>Hazelcast</selected>
         <product.version>5.7.0</product.version>
       </properties>
       <dependencies>
@@ -82,7 +85,7 @@
     <profile>
       <id>kafka</id>
       <properties>
-        <test>Kafka</test>
+        <selected>Kafka</selected>
         <product.version>4.4.0</product.version>
       </properties>
       <dependencies>
@@ -96,7 +99,7 @@
     <profile>
       <id>kafka-transactions</id>
       <properties>
-        <test>KafkaTransactions</test>
+        <selected>KafkaTransactions</selected>
         <product.version>4.4.0</product.version>
       </properties>
       <dependencies>
@@ -110,7 +113,7 @@
     <profile>
       <id>micronaut</id>
       <properties>
-        <test>Micronaut</test>
+        <selected>Micronaut</selected>
         <product.version>5.2.25</product.version>
       </properties>
       <dependencies>
@@ -139,7 +142,7 @@
     <profile>
       <id>spring-boot-3</id>
       <properties>
-        <test>SpringBoot3</test>
+        <selected>SpringBoot3</selected>
         <product.version>3.5.16</product.version>
       </properties>
       <dependencies>
@@ -163,7 +166,7 @@
     <profile>
       <id>spring-boot-4</id>
       <properties>
-        <test>SpringBoot4</test>
+        <selected>SpringBoot4</selected>
         <product.version>4.2.0</product.version>
       </properties>
       <dependencies>
@@ -192,7 +195,7 @@
     <profile>
       <id>spring-webflux</id>
       <properties>
-        <test>SpringWebFlux</test>
+        <selected>SpringWebFlux</selected>
         <product.version>4.2.0</product.version>
       </properties>
       <dependencies>
@@ -224,7 +227,7 @@
         <activeByDefault>true</activeByDefault>
       </activation>
       <properties>
-        <test>Vertx</test>
+        <selected>Vertx</selected>
         <product.version>5.2.3</product.version>
       </properties>
       <dependencies>
@@ -243,7 +246,7 @@
     <profile>
       <id>zookeeper</id>
       <properties>
-        <test>ZooKeeper</test>
+        <selected>ZooKeeper</selected>
         <product.version>3.9.7</product.version>
       </properties>
       <dependencies>

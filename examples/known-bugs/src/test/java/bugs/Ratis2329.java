@@ -31,7 +31,7 @@ import org.apache.ratis.util.TimeDuration;
 
 /** RATIS-2329: The leader keeps a connection on which all requests time out, so a follower receives no entries long after a partition has healed. */
 final class Ratis2329 {
-    @SimulationTest(seeds = 2)
+    @SimulationTest(seeds = 1, regressions = 1)
     void followerCatchesUp(Trial trial) {
         trial.servers(3, Program.server(Ratis2329::serve)::create)
                 .clients(1, Program.client(Ratis2329::client)::create)

@@ -19,7 +19,7 @@ import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
 /** ZOOKEEPER-4394: A follower that joins while clients are writing fails with a NullPointerException. */
 final class ZooKeeper4394 {
-    @SimulationTest(seeds = 2)
+    @SimulationTest(seeds = 1)
     void followerJoinsWithoutAnException(Trial trial) {
         trial.servers(3, Program.server(ZooKeeper4394::serve)::create)
                 .clients(8, Program.client(Client::new)::create)

@@ -60,6 +60,13 @@ final class SimulationTestExtension extends TrialResolver implements InvocationI
         }
     }
 
+    private static String passedBefore(long seeds) {
+        if (seeds == 1) {
+            return ", and the seed before it passes";
+        }
+        return seeds == 0 ? "" : ", and the " + seeds + " seeds before it pass";
+    }
+
     private static Throwable failed(Failure failure, TestMethod method) throws InterruptedException {
         Throwable thrown = failure.thrown();
         if (thrown instanceof BrokenRuleError
@@ -69,7 +76,7 @@ final class SimulationTestExtension extends TrialResolver implements InvocationI
         }
         List<String> lines = new ArrayList<>();
         lines.add("seed " + failure.seed().brief() + " fails"
-                + (failure.index() == 0 ? "" : ", and the " + failure.index() + " seeds before it pass") + ": "
+                + passedBefore(failure.index()) + ": "
                 + (thrown instanceof AssertionError ? thrown.getMessage() : thrown));
         List<String> run = new FailedRun(method, failure.seed(), trial -> trial, Settings.shrinkNanos()).describe();
         if (run.isEmpty() && thrown instanceof RuntimeException) {

@@ -22,7 +22,6 @@ import java.util.stream.Stream;
  */
 record Product(String name, Path source, List<String> artifacts) {
     private static final Path ROOT = Path.of("../..");
-    private static final Path PRODUCTS = ROOT.resolve("examples/products");
     private static final Path SHOP = ROOT.resolve("examples/spring-boot");
     private static final Path POMS = Path.of("target/products");
 
@@ -56,14 +55,23 @@ record Product(String name, Path source, List<String> artifacts) {
         return Stream.concat(MANY_CLASSES.stream(), Stream.of(more)).toList();
     }
 
-    /** Returns the tests in {@code examples/products}, one for each Maven profile. */
+    /** Returns the tests in {@code examples/products}. */
     static List<Product> all() throws IOException {
+        return profiles(ROOT.resolve("examples/products"), "products");
+    }
+
+    /** Returns the tests in {@code examples/known-bugs}, each with the version that has the bug. */
+    static List<Product> bugs() throws IOException {
+        return profiles(ROOT.resolve("examples/known-bugs"), "bugs");
+    }
+
+    private static List<Product> profiles(Path project, String inPackage) throws IOException {
         return matches(
-                        Files.readString(PRODUCTS.resolve("pom.xml")),
-                        "(?s)<test>(.+?)</test>\\s*<product.version>(.+?)<(.+?)</profile>")
+                        Files.readString(project.resolve("pom.xml")),
+                        "(?s)<selected>(.+?)</selected>\\s*<product.version>(.+?)<(.+?)</profile>")
                 .map(profile -> of(
-                        PRODUCTS,
-                        "products." + profile.group(1),
+                        project,
+                        inPackage + "." + profile.group(1),
                         profile.group(3).replace("${product.version}", profile.group(2))))
                 .toList();
     }
@@ -103,6 +111,17 @@ record Product(String name, Path source, List<String> artifacts) {
     /** Returns the rest of this comment. */
     String description() throws IOException {
         return find("^/\\*\\* .+?: (.+)\\. \\*/$");
+    }
+
+    /** Returns this test with another version of the product, and of the other artifacts in its group. */
+    Product with(String version) {
+        String group = artifacts.get(0).split(":", -1)[0] + ":";
+        return new Product(
+                name,
+                source,
+                artifacts.stream()
+                        .map(each -> each.startsWith(group) ? each.replaceFirst("[^:]+$", version) : each)
+                        .toList());
     }
 
     String version() {
@@ -173,7 +192,7 @@ record Product(String name, Path source, List<String> artifacts) {
                         "-nowarn",
                         "-proc:full",
                         "-sourcepath",
-                        PRODUCTS.resolve("src/test/java") + File.pathSeparator + SHOP.resolve("src/main/java"),
+                        source.resolve("../..").normalize() + File.pathSeparator + SHOP.resolve("src/main/java"),
                         "-d",
                         classes.toString(),
                         "-cp",

@@ -6,16 +6,21 @@ import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.sim.random.Seed;
 import java.io.File;
 import java.io.PrintStream;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the trial of a {@link Product} with some seeds, and prints a line for each. */
 final class ProductRuns {
@@ -41,15 +46,20 @@ final class ProductRuns {
         });
     }
 
-    /** Expects a class path, the name of a class with a static method {@code run(Trial)}, and seeds. */
+    /** Expects a class path, the name of a class with one method that takes a trial, and seeds. */
     public static void main(String[] arguments) throws Exception {
         PrintStream results = new PrintStream(System.err, true, StandardCharsets.UTF_8);
         Class<?> type = Class.forName(arguments[1], true, loader(arguments[0]));
-        Method run = type.getDeclaredMethod("run", Trial.class);
+        Method run = Arrays.stream(type.getDeclaredMethods())
+                .filter(method -> Arrays.equals(method.getParameterTypes(), new Class<?>[] {Trial.class}))
+                // If a test calls a method that returns the result, this is that method.
+                .min(Comparator.comparing(method -> method.getReturnType() == void.class))
+                .orElseThrow();
         run.setAccessible(true);
+        Object test = Modifier.isStatic(run.getModifiers()) ? null : create(type);
         for (String seed : List.of(arguments).subList(2, arguments.length)) {
             long before = processorMillis();
-            String outcome = outcome(run, Trial.of("product", Seed.parse(seed)));
+            String outcome = outcome(test, run, Trial.of("product", Seed.parse(seed)));
             results.println("seed " + seed + ", " + (processorMillis() - before) + " ms: " + outcome);
         }
         // Nothing that a library has left behind keeps the process.
@@ -65,9 +75,18 @@ final class ProductRuns {
                 .toMillis();
     }
 
-    private static String outcome(Method run, Trial trial) throws Exception {
+    private static Object create(Class<?> type) throws ReflectiveOperationException {
+        Constructor<?> constructor = type.getDeclaredConstructor();
+        constructor.setAccessible(true);
+        return constructor.newInstance();
+    }
+
+    private static String outcome(@Nullable Object test, Method run, Trial trial) throws Exception {
         try {
-            RunResult result = (RunResult) run.invoke(null, trial);
+            @Nullable RunResult result = (RunResult) run.invoke(test, trial);
+            if (result == null) {
+                return "passed";
+            }
             return Long.toHexString(result.extent().digest()) + " "
                     + result.operations().ok() + " answers, "
                     + result.checks().stream().map(CheckVerdict::name).collect(Collectors.joining(" "));

@@ -48,12 +48,21 @@ final class ProductsTest {
     List<DynamicTest> productsRunAsThePagesSay() throws Exception {
         LaterJdk jdk = LaterJdk.find();
         List<Product> products = Product.all();
-        Product.resolve(products);
-        products.forEach(each -> paths.put(each, processes.submit(() -> each.compile(jdk))));
+        List<Product> bugs = Product.bugs();
+        List<Product> all = new ArrayList<>(products);
+        for (Product bug : bugs) {
+            all.add(bug);
+            all.addAll(fixed(bug));
+        }
+        Product.resolve(all);
+        all.forEach(each -> paths.put(each, processes.submit(() -> each.compile(jdk))));
 
         List<DynamicTest> tests = new ArrayList<>();
         for (Product product : products) {
             tests.add(repeatsItsRuns(product, jdk));
+        }
+        for (Product bug : bugs) {
+            tests.add(isFoundFromASeed(bug, jdk));
         }
         return tests;
     }
@@ -79,6 +88,40 @@ final class ProductsTest {
             requireOn(
                     PAGE, "| %s | %s | %s |".formatted(product.link("../"), product.version(), product.description()));
         });
+    }
+
+    /** Returns a test that the version with a bug fails with the seed on the page, and that the fixed version, if there is one, passes it. */
+    private DynamicTest isFoundFromASeed(Product bug, LaterJdk jdk) throws IOException {
+        List<String> seed = List.of(row(bug).get(1));
+        Future<List<Run>> failing = start(bug, jdk, Product.fast(), seed);
+        List<Future<List<Run>>> passing = new ArrayList<>();
+        for (Product each : fixed(bug)) {
+            passing.add(start(each, jdk, Product.fast(), seed));
+        }
+        return DynamicTest.dynamicTest(bug.name(), () -> {
+            String outcome = failing.get().get(0).outcome();
+            assertEquals(true, outcome.startsWith(FAILED), outcome);
+            for (Future<List<Run>> each : passing) {
+                each.get().forEach(ProductsTest::assertPassed);
+            }
+            assertEquals(bug.description() + " |", row(bug).get(2));
+        });
+    }
+
+    /** Returns the test of a bug with the version that fixes it; empty if there is none. */
+    private static List<Product> fixed(Product bug) throws IOException {
+        String version = row(bug).get(0);
+        return version.equals("none") ? List.of() : List.of(bug.with(version));
+    }
+
+    /** Returns the fixed version, the seed and the description in a bug's row on the page. */
+    private static List<String> row(Product bug) throws IOException {
+        String start = "| %s | %s | ".formatted(bug.link("../"), bug.version());
+        String row = Files.readAllLines(PAGE).stream()
+                .filter(line -> line.startsWith(start))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no row starts with " + start));
+        return List.of(row.substring(start.length()).split(" \\| ", 3));
     }
 
     private Future<List<Run>> start(Product product, LaterJdk jdk, List<String> options, List<String> seeds) {
