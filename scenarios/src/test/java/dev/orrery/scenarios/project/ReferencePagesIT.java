@@ -2,6 +2,7 @@ package dev.orrery.scenarios.project;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.golden.GoldenFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -67,7 +68,11 @@ final class ReferencePagesIT {
 
     private static String row(JsonNode entry, String description, String list) {
         String names = entry.get(list).valueStream().map(JsonNode::asString).collect(Collectors.joining(", "));
-        return "| `%s` | %s | %s |\n".formatted(entry.get("name").asString(), description.replace("|", "\\|"), names);
+        return "| `%s` | %s | %s |\n"
+                .formatted(
+                        ReleasedNames.CHECKS.current(entry.get("name").asString()),
+                        description.replace("|", "\\|"),
+                        names.isEmpty() ? "any" : names);
     }
 
     private static JsonNode list(String topic) throws IOException, InterruptedException {
