@@ -549,6 +549,14 @@
         <version>${javadoc-plugin.version}</version>
         <configuration>
           <sourcepath>${api.sources}</sourcepath>
+          <!-- The module's own jar has the internal classes that those sources refer to. -->
+          <additionalDependencies>
+            <additionalDependency>
+              <groupId>${project.groupId}</groupId>
+              <artifactId>${project.artifactId}</artifactId>
+              <version>${project.version}</version>
+            </additionalDependency>
+          </additionalDependencies>
           <!-- Missing comments are the compiler's and reviewers' concern; broken links are errors. -->
           <doclint>all,-missing</doclint>
           <quiet>true</quiet>

@@ -43,7 +43,7 @@ final class CloneTest {
     static void cloneAndInstall(@TempDir Path home) throws Exception {
         clone = Clone.create(home);
         firstStart = clone.succeeds(clone.sources(), "scenarios/orrery --version");
-        clone.succeeds(clone.sources(), INSTALL);
+        clone.succeeds(clone.sources(), INSTALL + " -Dmaven.javadoc.skip=false");
     }
 
     @AfterAll
@@ -72,6 +72,14 @@ final class CloneTest {
 
         assertEquals("raft-steady: valid\n", out);
         assertEquals(entries(ProjectFiles.jar()), entries(clone.home().resolve("all.jar")));
+    }
+
+    @Test
+    void javadocShowsOnlyMarkedTypes() throws Exception {
+        String pages = clone.succeeds(clone.repository(), "jar -tf dev/orrery/sim-core/*/sim-core-*-javadoc.jar")
+                .out();
+
+        assertTrue(pages.contains("sim/Simulation.html") && !pages.contains("EventLoop.html"), pages);
     }
 
     /** Runs the commands in the README of each example, in a copy of its directory. */
