@@ -68,7 +68,7 @@ record Findings(BalanceAnalysis analysis) {
                 skew.floor() > 1.005
                         ? "No algorithm can get below " + times(skew.floor()) + ", which is " + percent(unavoidable())
                                 + " of the imbalance."
-                        : "No key exceeds a node's fair share, so the lower bound for any placement is 1.00x.");
+                        : "Every key fits within the largest fair share, so the lower bound for any placement is 1.00x.");
     }
 
     List<String> changes() {

@@ -28,6 +28,7 @@ final class Recommendation {
     private static final double LARGE_MOVE = 0.25;
     private static final int MAX_POINTS = 2_000_000;
     private static final int NGINX_POINTS_PER_WEIGHT = 160;
+    private static final String DISRUPTION = "Plan changes with care: ";
     private static final int SAMPLE_PER_NODE = 20_000;
 
     /** Four standard errors of a node's load in that sample. */
@@ -54,7 +55,22 @@ final class Recommendation {
 
     /** Returns the advice for reaching a max/mean of requests. */
     static String of(BalanceAnalysis analysis, double target, List<Threshold.Verdict> verdicts) {
-        return new Recommendation(analysis, target).sentence(verdicts);
+        return new Recommendation(analysis, target).advice(verdicts);
+    }
+
+    private String advice(List<Threshold.Verdict> verdicts) {
+        String advice = sentence(verdicts);
+        if (analysis.input.assumed()) {
+            return "These nodes do not use hashing now, so this report does not describe their current load. If you switch to hashing: "
+                    + advice;
+        }
+        return analysis.changes.stream()
+                .filter(change -> analysis.input.then() != null
+                        && change.movement().isDisruptive()
+                        && !advice.startsWith(DISRUPTION))
+                .findFirst()
+                .map(change -> advice + " Also, " + disruption(change))
+                .orElse(advice);
     }
 
     private String sentence(List<Threshold.Verdict> verdicts) {
@@ -86,7 +102,8 @@ final class Recommendation {
                         .findFirst()
                         .map(verdict -> "Check the exceeded threshold: " + balanced + ", but " + verdict.text() + "."))
                 .orElseGet(() -> planned == null
-                        ? "Keep this setup: " + balanced + ", which is within the target of " + times(target) + "."
+                        ? (analysis.input.assumed() ? "The load would be even: " : "Keep this setup: ") + balanced
+                                + ", which is within the target of " + times(target) + "."
                         : "The planned change keeps the load within the target of " + times(target)
                                 + ", so you only need to prepare for the "
                                 + percent(analysis.changes.get(0).movement().fractionOfKeys()) + " of keys that move.");
@@ -99,7 +116,11 @@ final class Recommendation {
     }
 
     private String aboutDisruption(String balanced, WhatIf change) {
-        return "Plan changes with care: " + balanced + ", but the change '" + change.name() + "' moves "
+        return DISRUPTION + balanced + ", but " + disruption(change);
+    }
+
+    private String disruption(WhatIf change) {
+        return "the change '" + change.name() + "' moves "
                 + percent(change.movement().fractionOfKeys()) + " of the keys where consistent hashing would move "
                 + percent(change.movement().minimum())
                 + (analysis.input.algorithm() == Algorithm.HAPROXY

@@ -18,6 +18,14 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Reports an error in the command line in two lines: the error, with a suggestion, and the command for help. */
 final class UsageErrorHandler implements IParameterExceptionHandler {
+    /** Advice for options that users expect, by command and option. */
+    private static final Map<String, String> ADVICE = Map.of(
+            "sweep --runs", "use --seeds",
+            "run --duration", "use --set, such as --set duration=30s",
+            "replay --seed", "to reproduce a seed, use orrery run SCENARIO --seed N",
+            "new --system", "use --template with a scenario from orrery list scenarios",
+            "balance --log", "use --keys");
+
     private static final String SERVE =
             "there is no results server: each run writes an HTML report, which you can open with 'orrery view"
                     + " runs/latest'";
@@ -84,6 +92,10 @@ final class UsageErrorHandler implements IParameterExceptionHandler {
         List<PositionalParamSpec> arguments = command.getCommandSpec().positionalParameters();
         if (!word.startsWith("-") && !arguments.isEmpty() && isUnknownChoice(arguments.get(0), word)) {
             return unknownChoice(arguments.get(0), word);
+        }
+        String advice = ADVICE.get(command.getCommandName() + " " + word.replaceFirst("=.*", ""));
+        if (advice != null) {
+            return "unknown option '" + word + "': " + advice;
         }
         List<String> known = new ArrayList<>();
         String what;

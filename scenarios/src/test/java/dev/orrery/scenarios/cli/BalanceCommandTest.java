@@ -183,6 +183,27 @@ final class BalanceCommandTest {
     }
 
     @Test
+    void adviceForRoundRobinDoesNotApproveTheCurrentSetup() throws IOException {
+        String advice = json(
+                        UNIFORM,
+                        "-n @" + Files.writeString(directory.resolve("nodes"), "upstream u { server a; server b; }"))
+                .get("recommendation")
+                .asString();
+        assertTrue(
+                advice.startsWith("These nodes do not use hashing now") && !advice.contains("Keep this setup"), advice);
+    }
+
+    @Test
+    void aDisruptivePlannedChangeIsMentionedBesideHotKeys() throws IOException {
+        String advice = json(UNIFORM + "hot\n".repeat(10_000), "-a modulo -n a,b,c,d,e,f --then a,b,c,d,e")
+                .get("recommendation")
+                .asString();
+        assertTrue(
+                advice.startsWith("Spread the hot keys") && advice.contains("Also, the change 'remove f' moves"),
+                advice);
+    }
+
+    @Test
     void aPlannedChangeThatMissesTheTargetIsNotRecommended() throws IOException {
         String out = balance(TABLE, REDIS + " --no-ranking --no-charts --then a,b,c,d --threshold 1.6")
                 .out();

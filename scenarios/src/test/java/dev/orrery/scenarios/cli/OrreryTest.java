@@ -53,6 +53,13 @@ final class OrreryTest {
     }
 
     @Test
+    void expectedOptionGetsAdvice() {
+        assertEquals(
+                usageError("unknown option '--runs': use --seeds", "orrery sweep --help"),
+                orrery("sweep", "raft-steady", "--runs", "5"));
+    }
+
+    @Test
     void unexpectedArgumentIsNamed() {
         assertEquals(
                 usageError("unexpected argument 'S002'", "orrery explain --help"), orrery("explain", "S001", "S002"));

@@ -140,6 +140,9 @@ public final class Durations {
                 return unit;
             }
         }
+        if (word.endsWith("..")) {
+            throw bad(text, "is a range, but only a single duration is allowed here");
+        }
         throw bad(text, "has the unknown unit '" + word + "': use one of ns us ms s m h");
     }
 

@@ -52,12 +52,12 @@ final class Staleness {
             measured.add(percent(reads == 0 ? 0 : (double) missed[k - 1] / reads));
             theory.add(percent(StrictMath.pow(expected(options), k)));
         }
-        return "of " + Counted.of(reads, "read") + ", " + String.join(", ", measured)
-                + " missed the latest 1, 2, 3 writes; if each write reached exactly W replicas, "
-                + String.join(", ", theory) + " would";
+        return "of " + Counted.of(reads, "read") + ", " + measured.get(0) + " missed the latest write, "
+                + measured.get(1) + " the latest two and " + measured.get(2) + " the latest three ("
+                + String.join(", ", theory) + " if each write reached only W replicas)";
     }
 
     private static String percent(double part) {
-        return String.format(Locale.ROOT, "%.1f %%", 100 * part);
+        return String.format(Locale.ROOT, "%.1f%%", 100 * part);
     }
 }

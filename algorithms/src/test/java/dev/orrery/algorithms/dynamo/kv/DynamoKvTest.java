@@ -256,7 +256,7 @@ final class DynamoKvTest {
                 .clients(30, 300);
         run.simulation.runUntil(4 * SECOND);
         String evidence = run.evidence("no-lost-writes");
-        Matcher numbers = Pattern.compile("of ([0-9,]+) reads?, ([0-9.]+) %").matcher(evidence);
+        Matcher numbers = Pattern.compile("of ([0-9,]+) reads?, ([0-9.]+)%").matcher(evidence);
         assertTrue(numbers.find(), evidence);
         double reads = Double.parseDouble(numbers.group(1).replace(",", ""));
         double missed = Double.parseDouble(numbers.group(2)) / 100;

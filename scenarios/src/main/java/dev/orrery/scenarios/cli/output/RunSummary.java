@@ -329,7 +329,7 @@ final class RunSummary {
             addFigure(
                     "attempts",
                     Numbers.count(attempts.operations() + attempts.retries()) + ", of which " + attempts.retryPercent()
-                            + "% were retries; " + attempts.retryPercent(worst) + "% at "
+                            + "% were retries, peaking at " + attempts.retryPercent(worst) + "% around "
                             + Durations.brief(worst * attempts.windowNanos()) + "; up to "
                             + Numbers.count(attempts.most()) + " per operation");
         }

@@ -83,7 +83,9 @@ public final class SessionCheck implements HistoryCheck {
                             .notExercisedIf(!hasPair(log), withoutPair());
         } catch (MalformedTransaction malformed) {
             return CheckResult.inconclusive(
-                    name(), "this is not a register or list history: " + malformed.getMessage());
+                    name(),
+                    "this check supports only lists and registers with a single value (no siblings): "
+                            + malformed.getMessage());
         }
     }
 

@@ -88,6 +88,21 @@ final class ForeignWords {
             counter                                             | pn-counter
             lock mutex                                          | critical-section
             linearizability linear knossos                      | linearizable
+            no-data-loss durability                             | no-lost-writes
+            no-data-loss durability                             | no-confirmed-write-lost
+            no-data-loss durability                             | linearizable
+            n replication-factor                                | replicas
+            r                                                   | read-quorum
+            w                                                   | write-quorum
+            sloppy-quorum hinted-handoff                        | sloppy
+            snapshot-every snapshot-count                       | snapshot-after
+            hold hold-time                                      | length
+            p50 median                                          | op-latency.p50
+            p90                                                 | op-latency.p90
+            p95                                                 | op-latency.p95
+            p99 latency                                         | op-latency.p99
+            error-rate errors                                   | failed
+            availability success-rate                           | answered
             """;
 
     /** Rows of a mapping or the noun of a choice ({@code *} for any), foreign words, and advice where no single word replaces them. */
@@ -117,6 +132,9 @@ final class ForeignWords {
             *        | stream | write direction: to (upstream) or direction: from (downstream) in the fault, with a target
             delay    | correlation | delays are independent of each other: remove the key
             bandwidth | buffer | there is no token bucket: remove the key, and limit the waiting bytes with queue
+            network  | jitter | write the latency as a range, such as latency: 1ms..3ms
+            workload | read-ratio write-ratio | write the weight of each operation, such as mix: {read: 80, write: 20}
+            workload | hold hold-time | write the time in the critical section as options: {length: 1s}
             target   | count | write mode: fixed, value: 2 for two nodes
             mode     | random-max-percent | write mode: fixed-percent, which always affects the percentage given by value
             """;

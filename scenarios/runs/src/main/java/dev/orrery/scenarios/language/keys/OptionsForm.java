@@ -52,7 +52,7 @@ record OptionsForm(String of, Function<Scope, Optional<List<Option<?>>>> known) 
 
     private Entries<String> entries(Optional<List<Option<?>>> table) {
         Vocabulary names = new Vocabulary(
-                "option of the " + of,
+                of + " option",
                 ProblemCode.UNKNOWN_OPTION,
                 scope -> table.map(options -> options.stream().map(Option::name).toList()));
         return new Entries<>(expected(), names, new OptionValue());

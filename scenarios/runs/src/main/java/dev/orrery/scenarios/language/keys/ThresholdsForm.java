@@ -134,7 +134,7 @@ final class ThresholdsForm implements Form<List<Threshold>> {
             String name = entry.key().text();
             Measure measure = measure(name, scope);
             if (measure == null) {
-                scope.unknown(ProblemCode.NOT_A_THRESHOLD, entry.key(), "measure", name, measures(scope));
+                scope.unknown(ProblemCode.NOT_A_THRESHOLD, entry.key(), "metric", name, measures(scope));
             } else if (entry.value() instanceof YamlNode.Sequence several
                     && !several.items().isEmpty()) {
                 several.items().forEach(one -> addThreshold(thresholds, name, measure, one, scope));

@@ -135,6 +135,21 @@ final class FirstGuessTest {
                 workload: {name: leader-election}
                 faults: [{kill: {role: «leader|holder»}, at: 6s}]
                 """,
+                // The Dynamo paper, and service-level objectives
+                """
+                name: quorum
+                system: {name: dynamo-kv, options: {«n|replicas»: 3, «r|read-quorum»: 2, «w|write-quorum»: 2, «hinted-handoff|sloppy»: true}}
+                workload: {name: mv-register, «read-ratio: 0.8|mix: {read: 80, write: 20}»}
+                network: {«latency: 2ms, jitter: 1ms|latency: 1ms..3ms»}
+                faults: [{kill: {}, at: «3s..6s|3s|is a range»}]
+                """,
+                """
+                name: objectives
+                system: {name: dynamo-kv}
+                workload: {name: mv-register}
+                checks: [«no-data-loss|no-lost-writes»]
+                thresholds: {«p99|op-latency.p99»: "< 500ms", «error-rate|failed»: "< 1%", «availability|answered»: "> 99%"}
+                """,
                 // No particular tool
                 faults(
                         "kill: «n3|{target: {nodes: [n3]}}», at: 1s",

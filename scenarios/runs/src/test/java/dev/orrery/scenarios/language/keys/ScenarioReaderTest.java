@@ -239,7 +239,7 @@ final class ScenarioReaderTest {
                 List.of("4:9 S034 unknown event 'leader-elect' (leader-elected)"),
                 problems(MINIMAL + "goals: [leader-elect]"));
         assertEquals(
-                List.of("2:35 S038 unknown option of the system 'heartbeats' (heartbeat)"),
+                List.of("2:35 S038 unknown system option 'heartbeats' (heartbeat)"),
                 problems("name: x\nsystem: {name: raft-kv, options: {heartbeats: 1s}}\nworkload: {name: register}"));
         assertEquals(
                 List.of("2:46 S048 heartbeat: '1' has no unit: add one of ns us ms s m h, such as 1ms or 1s"),
@@ -496,7 +496,7 @@ final class ScenarioReaderTest {
                 List.of("S047 '5' has no unit: add one of ns us ms s m h, such as 5ms or 5s"),
                 codes(problems(MINIMAL + "thresholds: {unavailable: '< 5'}")));
         assertEquals(
-                List.of("S047 unknown measure 'op-latency.p9' (op-latency.p90)"),
+                List.of("S047 unknown metric 'op-latency.p9' (op-latency.p90)"),
                 codes(problems(MINIMAL + "thresholds: {op-latency.p9: '< 5s'}")));
     }
 
