@@ -23,7 +23,7 @@ final class TextFileTest {
     void wrongByteIsNamedWithItsLineAndTheCure() {
         byte[] latin = "name: x\nplace: Köln\n".getBytes(StandardCharsets.ISO_8859_1);
         assertEquals(
-                "line 2: the byte 0xF6 is not UTF-8: save the file as UTF-8",
+                "line 2: the byte 0xF6 is not valid UTF-8: save the file as UTF-8",
                 assertThrows(CharacterCodingException.class, () -> TextFile.decode(latin))
                         .getMessage());
     }
