@@ -1,8 +1,13 @@
 package dev.orrery.algorithms.lock;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import org.apiguardian.api.API;
+
 import dev.orrery.sim.node.Clock;
 
 /** The decisions that the locks' safety and liveness depend on. A planted bug overrides one of them. */
+@API(status = INTERNAL)
 public class LockRules {
 
     /**

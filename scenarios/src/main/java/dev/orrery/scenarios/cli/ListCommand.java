@@ -3,7 +3,6 @@ package dev.orrery.scenarios.cli;
 import dev.orrery.scenarios.cli.options.Listing;
 import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.ListingDetails;
-import dev.orrery.scenarios.cli.output.ListingOverview;
 import dev.orrery.scenarios.cli.output.Numbers;
 import dev.orrery.scenarios.cli.output.Suggestions;
 import dev.orrery.scenarios.cli.output.Terminal;

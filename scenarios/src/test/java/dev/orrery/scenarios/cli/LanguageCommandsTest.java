@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.StandingCheck;
+import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
 import dev.orrery.scenarios.cli.options.Listing;
 import dev.orrery.scenarios.history.HistoryChecker;
@@ -262,7 +263,8 @@ final class LanguageCommandsTest {
         listed.forEach(thing -> {
             assertFalse(thing.get("name").stringValue().isEmpty());
             assertFalse(thing.get("description").stringValue().isEmpty());
-            assertTrue(shown.contains(thing.get("name").stringValue()));
+            assertTrue(shown.contains(
+                    ReleasedNames.CHECKS.current(thing.get("name").stringValue())));
         });
         return listed;
     }

@@ -1,11 +1,12 @@
-package dev.orrery.scenarios.cli.output;
+package dev.orrery.scenarios.cli;
 
 import dev.orrery.scenarios.cli.options.Listing;
+import dev.orrery.scenarios.cli.output.TextLayout;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The one-screen output of {@code orrery list} without arguments: the topics, and a few scenarios to start with. */
-public final class ListingOverview {
+final class ListingOverview {
     /** The column at which a description starts, after the indentation. */
     private static final int COLUMN = 34;
 
@@ -35,7 +36,7 @@ public final class ListingOverview {
     private ListingOverview() {}
 
     /** Returns the lines of the overview, for a width in columns. Reads no scenario. */
-    public static List<String> lines(int width) {
+    static List<String> lines(int width) {
         List<Entry> topics = new ArrayList<>();
         for (Listing topic : Listing.values()) {
             topics.add(new Entry("orrery list " + topic, describe(topic)));
