@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.StandingCheck;
-import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
 import dev.orrery.scenarios.cli.options.Listing;
+import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.history.HistoryChecker;
 import dev.orrery.scenarios.history.format.HistoryFormat;
 import dev.orrery.scenarios.language.form.Key;
