@@ -160,11 +160,19 @@ public final class Volume {
 
     /** Reads the files of earlier incarnations, and then calls back. */
     public void load(Runnable then) {
-        load(new ArrayList<>(disk.files()), then);
+        List<String> files = new ArrayList<>(disk.files());
+        // A crash can leave marks behind. Writing one of those again would not change a name, so its sync would not
+        // cover earlier changes.
+        marks = files.stream()
+                .filter(name -> name.startsWith(MARK))
+                .mapToLong(name -> Long.parseLong(name.substring(MARK.length())))
+                .max()
+                .orElse(0);
+        files.removeIf(name -> name.startsWith(MARK));
+        load(files, then);
     }
 
     private void load(List<String> left, Runnable then) {
-        left.removeIf(name -> name.startsWith(MARK));
         if (left.isEmpty()) {
             then.run();
             return;
