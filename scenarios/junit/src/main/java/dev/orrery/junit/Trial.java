@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
+import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
@@ -32,6 +33,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -85,6 +88,7 @@ public final class Trial {
     record Played(Subject subject, FinishedRun run) {}
 
     private final String name;
+    private final Set<String> mayNeverSucceed = new TreeSet<>();
     private final Seed seed;
     private final RunOptions options;
     private final TrialScenario scenario;
@@ -366,7 +370,21 @@ public final class Trial {
         if (!run.result().outcome().expected() && !run.result().outcome().interrupted()) {
             throw FailureText.error(run);
         }
+        if (system.isGiven()
+                && run.result().outcome().verdict() == Verdict.PASS
+                && !run.result().outcome().interrupted()) {
+            SuccessfulOperations.require(run.history(), mayNeverSucceed);
+        }
         return run;
+    }
+
+    /**
+     * Allows all operations of the given kinds to fail. By default, a trial of your own servers fails if a kind of operation, such as {@code read},
+     * was tried at least ten times and never succeeded.
+     */
+    public Trial mayNeverSucceed(String... operations) {
+        mayNeverSucceed.addAll(List.of(operations));
+        return this;
     }
 
     private Subject subject() {
