@@ -17,6 +17,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,10 @@ public final class Program {
 
     /** The first part of a run, in nanoseconds, in which an exception counts as a mistake in the program or its test: no fault can have caused it yet. */
     private static final long BEGIN_NANOS = 1_000_000_000;
+
+    /** The first line of the stack trace of a failed assertion, which frameworks such as Spring's scheduler catch and log. */
+    private static final Pattern FAILED_ASSERTION =
+            Pattern.compile("(Caused by: )?(java\\.lang\\.AssertionError|org\\.opentest4j\\.\\w+Error)\\b");
 
     private final Main main;
     private final boolean isFine;
@@ -157,6 +162,9 @@ public final class Program {
             boolean isFrame = line.startsWith("at ") && line.endsWith(")");
             if (isFrame && !lastLine.startsWith("at ")) {
                 printedException = lastLine;
+                if (FAILED_ASSERTION.matcher(lastLine).lookingAt()) {
+                    throw new IllegalStateException("the program logged a failed assertion: " + lastLine + ", " + line);
+                }
             }
             lastLine = line;
             if (!line.startsWith("at ") && !line.startsWith("... ")) {

@@ -2,6 +2,7 @@ package dev.orrery.programs;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.orrery.programs.net.Network;
 import dev.orrery.programs.rewrite.ProgramAgent;
 import dev.orrery.programs.rewrite.ProgramLoader;
 import dev.orrery.sim.node.Host;
@@ -38,7 +39,7 @@ public final class ProgramClients {
     @API(status = STABLE, since = "0.2.0")
     public interface Calls {
         /**
-         * Executes an operation. Throwing a {@link ConnectException} means that the operation definitely had no effect. After any other
+         * Executes an operation. Throwing a {@link ConnectException} means that the operation definitely had no effect, unless a socket threw it after this operation had already sent data. After any other
          * exception, or a timeout, the outcome is unknown. In all these cases, the next operation uses a new {@code Calls} instance.
          *
          * @param f name of the operation, such as {@code write}
@@ -108,6 +109,7 @@ public final class ProgramClients {
         }
 
         private void execute(Invocation operation, long number, Once once) {
+            long sentBefore = machine.network.sentBytes();
             try {
                 Calls used = calls;
                 if (used == null) {
@@ -120,7 +122,15 @@ public final class ProgramClients {
                 machine.threads.afterwards(() -> once.complete(() -> once.completion.ok(result)));
             } catch (ConnectException refused) {
                 calls = null;
-                machine.threads.afterwards(() -> once.complete(() -> once.completion.fail(refused.toString())));
+                boolean isFromNetwork = Network.isFailedConnect(refused);
+                machine.threads.afterwards(() -> once.complete(() -> {
+                    // A library may have sent the request, lost its connection, and then failed to reconnect.
+                    if (isFromNetwork && machine.network.sentBytes() > sentBefore) {
+                        once.completion.info(refused.toString());
+                    } else {
+                        once.completion.fail(refused.toString());
+                    }
+                }));
             } catch (Exception failed) {
                 calls = null;
                 machine.threads.afterwards(() -> once.complete(() -> once.completion.info(failed.toString())));

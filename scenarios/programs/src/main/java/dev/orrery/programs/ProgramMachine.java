@@ -297,7 +297,7 @@ final class ProgramMachine extends Machine {
 
     @Override
     public long nanoTime() {
-        return threads.monotonic();
+        return threads.nanoTime();
     }
 
     @Override
@@ -319,6 +319,23 @@ final class ProgramMachine extends Machine {
     @Override
     public void keep(Object object) {
         kept.add(object);
+    }
+
+    // A program's object may have its own equals, and an identity hash would use up a random number.
+    @SuppressWarnings("ReferenceEquality")
+    @Override
+    public boolean isKept(Object object) {
+        for (Object each : kept) {
+            if (each == object) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public void assertionFailed(AssertionError failed) {
+        threads.assertionFailed(failed);
     }
 
     @Override

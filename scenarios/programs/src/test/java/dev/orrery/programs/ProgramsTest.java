@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import com.example.ProgramTrials;
+import com.example.VerdictTrials;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -60,6 +61,11 @@ final class ProgramsTest {
     @TestFactory
     List<DynamicTest> trialsOfProgramsOnALaterJdk() throws Exception {
         return run(ProgramTrials.class, /* minutes= */ 5);
+    }
+
+    @TestFactory
+    List<DynamicTest> verdictsOfProgramsOnALaterJdk() throws Exception {
+        return run(VerdictTrials.class, /* minutes= */ 5);
     }
 
     static List<DynamicTest> run(Class<?> trials, int minutes) throws Exception {

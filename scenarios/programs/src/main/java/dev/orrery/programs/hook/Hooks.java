@@ -391,6 +391,16 @@ public final class Hooks {
         }
     }
 
+    public static boolean isKept(Object object) {
+        return isSimulated() && CURRENT.get().isKept(object);
+    }
+
+    public static void taskFailed(@Nullable Throwable thrown) {
+        if (thrown instanceof AssertionError failed && isSimulated()) {
+            CURRENT.get().assertionFailed(failed);
+        }
+    }
+
     public static double random() {
         return (CURRENT.get().random() >>> 11) * 0x1.0p-53;
     }

@@ -135,6 +135,12 @@ public abstract class Machine {
     /** Keeps an object from being collected as garbage while the machine runs. */
     public abstract void keep(Object object);
 
+    /** Returns whether this machine keeps an object. */
+    public abstract boolean isKept(Object object);
+
+    /** Fails the run as soon as the current thread waits or ends. */
+    public abstract void assertionFailed(AssertionError failed);
+
     /** Returns this machine's common pool for parallel tasks. */
     public abstract Object commonPool();
 

@@ -46,6 +46,7 @@ final class Connection {
     private int peerWindow = BUFFER_BYTES;
     private int tries;
     private @Nullable Timer resend;
+    private @Nullable KeepAlive keepAlive;
 
     private final TreeMap<Long, Segment> early = new TreeMap<>();
     private long expected;
@@ -233,6 +234,7 @@ final class Connection {
     boolean remain() {
         waiting.clear();
         resend = null;
+        keepAlive = null;
         if (!unacknowledged.isEmpty()) {
             resendLater();
         }
@@ -314,6 +316,30 @@ final class Connection {
         resend.set(Math.min(MAX_RESEND_NANOS, FIRST_RESEND_NANOS << tries));
     }
 
+    /** Starts keep-alive with these settings, or stops it if they are null. */
+    void keepAlive(KeepAlive.@Nullable Settings settings) {
+        if (keepAlive == null && settings != null) {
+            keepAlive = new KeepAlive(network, this);
+        }
+        KeepAlive configured = keepAlive;
+        if (configured != null) {
+            threads.afterwards(() -> configured.configure(settings));
+        }
+    }
+
+    boolean isOpen() {
+        return !isClosed && failure == null;
+    }
+
+    /** Returns whether the connection is established, and the peer has acknowledged all segments. */
+    boolean isIdle() {
+        return isConnected && unacknowledged.isEmpty();
+    }
+
+    void probe() {
+        network.send(peer, Segment.of(localPort, peerPort, Kind.PROBE, 0, expected, window(), NOTHING));
+    }
+
     private void acknowledge() {
         Segment segment = Segment.of(localPort, peerPort, Kind.ACKNOWLEDGE, 0, expected, window(), NOTHING);
         threads.afterwards(() -> network.send(peer, segment));
@@ -327,6 +353,12 @@ final class Connection {
         }
         if (failure != null) {
             return;
+        }
+        if (keepAlive != null) {
+            keepAlive.restart();
+        }
+        if (segment.kind() == Kind.PROBE) {
+            acknowledge();
         }
         peerWindow = segment.window();
         boolean isNews = false;
@@ -368,7 +400,14 @@ final class Connection {
                 }
             }
             case END -> hasEnded = true;
-            case CONNECT, ACKNOWLEDGE, RESET -> {}
+            case CONNECT, ACKNOWLEDGE, PROBE, RESET -> {}
+        }
+    }
+
+    /** Handles an ICMP error. As on Linux, it ends an attempt to connect, but an established connection keeps retransmitting. */
+    void rejected() {
+        if (!isConnected) {
+            fail("No route to host");
         }
     }
 

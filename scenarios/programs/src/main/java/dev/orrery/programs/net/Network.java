@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class Network {
     private static final int FIRST_EPHEMERAL_PORT = 32_768;
     private static final int EPHEMERAL_PORTS = 28_232;
+    private static final int MAX_CAUSES = 20;
     private static final byte[] NOTHING = {};
     private static final byte[] LOOPBACK = {127, 0, 0, 1};
 
@@ -47,6 +49,7 @@ public final class Network {
     private final List<SimulatedThread> selecting = new ArrayList<>();
 
     private int nextPort;
+    private long sentBytes;
 
     /**
      * Creates a network without connections.
@@ -339,12 +342,27 @@ public final class Network {
         if (message instanceof Segment segment) {
             Connection connection = connections.get(key(to, segment.fromPort(), segment.toPort()));
             if (connection != null) {
-                connection.fail("No route to host");
+                connection.rejected();
             }
         }
     }
 
+    /** Returns the number of stream bytes that this incarnation has sent, including retransmissions. */
+    public long sentBytes() {
+        return sentBytes;
+    }
+
+    /** Returns whether an exception, or one of its causes, reports that this network could not establish a connection. */
+    public static boolean isFailedConnect(Throwable thrown) {
+        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .map(each -> String.valueOf(each.getMessage()))
+                .anyMatch(
+                        message -> message.startsWith("Connection refused") || message.startsWith("No route to host"));
+    }
+
     void send(NodeId to, Segment segment) {
+        sentBytes += segment.data().length;
         host.send(to, segment);
     }
 

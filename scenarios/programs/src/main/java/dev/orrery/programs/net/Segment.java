@@ -38,11 +38,14 @@ public record Segment(
         END,
         /** Only acknowledges; not numbered itself. */
         ACKNOWLEDGE,
+        /** Asks for an acknowledgement, to keep the connection alive; not numbered itself. */
+        PROBE,
+
         /** Breaks the connection, or says that there is none; not numbered itself. */
         RESET;
 
         boolean isNumbered() {
-            return this != ACKNOWLEDGE && this != RESET;
+            return this != ACKNOWLEDGE && this != PROBE && this != RESET;
         }
     }
 

@@ -85,6 +85,7 @@ public final class SimulatedSocket extends SocketImpl {
 
     void use(Connection connected) {
         connection = connected;
+        applyKeepAlive();
         address = network.shown(connected.peer);
         port = connected.peerPort;
         localport = connected.localPort;
@@ -254,6 +255,7 @@ public final class SimulatedSocket extends SocketImpl {
     @Override
     public void setOption(int option, Object value) {
         settings.set(option, value);
+        applyKeepAlive();
         if (option == SocketOptions.SO_TIMEOUT && value instanceof Integer millis) {
             timeoutNanos = millis * 1_000_000L;
         }
@@ -267,6 +269,7 @@ public final class SimulatedSocket extends SocketImpl {
     @Override
     protected <T> void setOption(SocketOption<T> option, T value) {
         settings.set(option, value);
+        applyKeepAlive();
     }
 
     @Override
@@ -286,5 +289,11 @@ public final class SimulatedSocket extends SocketImpl {
 
     long timeoutNanos() {
         return timeoutNanos;
+    }
+
+    void applyKeepAlive() {
+        if (connection != null) {
+            connection.keepAlive(settings.keepAlive());
+        }
     }
 }

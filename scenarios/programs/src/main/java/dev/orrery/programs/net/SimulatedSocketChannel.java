@@ -324,6 +324,7 @@ final class SimulatedSocketChannel extends SocketChannel implements SimulatedSel
     public <T> SocketChannel setOption(SocketOption<T> option, T value) throws IOException {
         requireOpen();
         impl.settings().set(option, value);
+        impl.applyKeepAlive();
         return this;
     }
 

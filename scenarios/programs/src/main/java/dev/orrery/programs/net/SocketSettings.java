@@ -8,10 +8,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
-/** The options of a socket, which have no effect, with the values that they have on Linux at first. */
+/** The options of a socket, most of which have no effect, with the values that they have on Linux at first. */
 final class SocketSettings {
     private static final int BUFFER_BYTES = 65_536;
 
@@ -124,6 +125,21 @@ final class SocketSettings {
                 ? values.getOrDefault(number, number == SocketOptions.SO_TIMEOUT ? (Object) 0 : false)
                 : get(option);
         return Objects.requireNonNull(value);
+    }
+
+    /** Returns the options for keep-alive; null if it is off. */
+    KeepAlive.@Nullable Settings keepAlive() {
+        if (!Boolean.TRUE.equals(values.get(StandardSocketOptions.SO_KEEPALIVE))) {
+            return null;
+        }
+        return new KeepAlive.Settings(
+                TimeUnit.SECONDS.toNanos(positive(ExtendedSocketOptions.TCP_KEEPIDLE)),
+                TimeUnit.SECONDS.toNanos(positive(ExtendedSocketOptions.TCP_KEEPINTERVAL)),
+                positive(ExtendedSocketOptions.TCP_KEEPCOUNT));
+    }
+
+    private int positive(SocketOption<Integer> option) {
+        return Math.max(1, Objects.requireNonNull(get(option)));
     }
 
     /** Returns whether closing breaks the connection at once. */

@@ -176,6 +176,7 @@ final class JdkChanges {
 
     /** The classes that ask objects for their hash codes. */
     private static final Set<String> HASHING = Set.of(
+            "java/io/ObjectOutputStream$HandleTable",
             "java/lang/Object",
             "java/util/AbstractList",
             "java/util/AbstractSet",
@@ -185,6 +186,12 @@ final class JdkChanges {
             "java/util/IdentityHashMap",
             "java/util/Objects",
             "java/util/WeakHashMap");
+
+    /** The methods that store a task's exception in its future, where a failed assertion could go unseen. The exception is their first parameter. */
+    static final Set<String> STORES_FAILURE = Set.of(
+            "java/util/concurrent/CompletableFuture.encodeThrowable",
+            "java/util/concurrent/ForkJoinTask.trySetThrown",
+            "java/util/concurrent/FutureTask.setException");
 
     /** The classes that print on the streams of the process. */
     private static final Set<String> USES_STREAMS = Set.of("java/lang/Throwable", "java/lang/ThreadGroup");

@@ -103,6 +103,13 @@ final class JdkRewriter implements ClassFileTransformer {
                         if (name.equals(HTTP_CLIENT + "HttpClientFacade") && method.equals("<init>")) {
                             return new KeptObject(next);
                         }
+                        if (name.equals("java/lang/ClassLoader") && method.equals("<init>")) {
+                            // This is how the machine knows the loaders that its program has created.
+                            return new KeptObject(next);
+                        }
+                        if (JdkChanges.STORES_FAILURE.contains(name + "." + method)) {
+                            return new BeforeFailure(next, access);
+                        }
                         String advice = JdkChanges.advice(name, method);
                         if (advice != null) {
                             return new Refusal(next, advice);
@@ -344,6 +351,23 @@ final class JdkRewriter implements ClassFileTransformer {
             }
             super.visitMethodInsn(
                     Opcodes.INVOKESTATIC, HOOKS, "beforeChange", "(Ljava/util/Map;Ljava/lang/Object;)V", false);
+        }
+    }
+
+    /** Shows the exception of a task to the machine before its future stores it. */
+    private static final class BeforeFailure extends MethodVisitor {
+        private final int variable;
+
+        BeforeFailure(MethodVisitor next, int access) {
+            super(Opcodes.ASM9, next);
+            variable = (access & Opcodes.ACC_STATIC) == 0 ? 1 : 0;
+        }
+
+        @Override
+        public void visitCode() {
+            super.visitCode();
+            super.visitVarInsn(Opcodes.ALOAD, variable);
+            super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "taskFailed", "(Ljava/lang/Throwable;)V", false);
         }
     }
 

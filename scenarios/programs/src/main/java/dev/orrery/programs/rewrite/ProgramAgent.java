@@ -23,9 +23,10 @@ import org.jspecify.annotations.Nullable;
  * has done so. It is for tests, and changes classes of the JDK, so never add it to a virtual machine that serves users.
  */
 public final class ProgramAgent {
+    private static final Set<Integer> TESTED_JDKS = Set.of(21, 25);
     private static final String HOOK_PACKAGE = "dev/orrery/programs/hook/";
     private static final List<String> HOOK_CLASSES =
-            List.of("Hooks", "IdentityHashes", "Machine", "Memory", "ThreadSwitch");
+            List.of("Hooks", "IdentityHashes", "Machine", "MapCalls", "Memory", "ThreadSwitch");
 
     private static volatile boolean isInstalled;
 
@@ -48,6 +49,11 @@ public final class ProgramAgent {
             System.err.println("orrery: simulated programs need JDK 21 or later; this is JDK "
                     + Runtime.version().feature() + ", so their tests will fail");
             return;
+        }
+        if (!TESTED_JDKS.contains(Runtime.version().feature())) {
+            System.err.println(
+                    "orrery: simulated programs are tested on JDK 21 and 25, and may behave differently on JDK "
+                            + Runtime.version().feature());
         }
         instrumentation.appendToBootstrapClassLoaderSearch(new JarFile(hooks().toFile()));
         // The class is not initialized yet, since it needs the packages that are opened here.
@@ -83,6 +89,7 @@ public final class ProgramAgent {
         // The rewriter must never be asked to rewrite a class that it needs itself.
         JdkRewriter.warmUp();
         instrumentation.addTransformer(rewriter, true);
+        instrumentation.addTransformer(new CustomLoaderRewriter());
         instrumentation.retransformClasses(Arrays.stream(instrumentation.getAllLoadedClasses())
                 .filter(loaded -> !loaded.isArray()
                         && JdkRewriter.isRewritten(

@@ -98,6 +98,17 @@ public final class ProgramLoader extends ClassLoader {
         throw Hooks.missingLibrary(name);
     }
 
+    /** Returns a class file as this program runs it. */
+    byte[] rewrite(byte[] original) {
+        long key = STORE.key(original, isFine);
+        byte[] bytes = STORE.find(key);
+        if (bytes == null) {
+            bytes = ProgramRewriter.rewrite(original, isFine);
+            STORE.add(key, bytes);
+        }
+        return bytes;
+    }
+
     private Rewritten rewrite(String name) throws ClassNotFoundException {
         String path = name.replace('.', '/') + ".class";
         URL url = getParent().getResource(path);
@@ -107,14 +118,7 @@ public final class ProgramLoader extends ClassLoader {
         try (InputStream in = url.openStream()) {
             String folder = url.toString().replace(path, "").replaceFirst("^jar:(.*)!/$", "$1");
             CodeSource source = new CodeSource(URI.create(folder).toURL(), (Certificate[]) null);
-            byte[] original = in.readAllBytes();
-            long key = STORE.key(original, isFine);
-            byte[] bytes = STORE.find(key);
-            if (bytes == null) {
-                bytes = ProgramRewriter.rewrite(original, isFine);
-                STORE.add(key, bytes);
-            }
-            return new Rewritten(bytes, new ProtectionDomain(source, null));
+            return new Rewritten(rewrite(in.readAllBytes()), new ProtectionDomain(source, null));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }

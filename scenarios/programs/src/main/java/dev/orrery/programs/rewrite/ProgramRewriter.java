@@ -14,7 +14,7 @@ import org.objectweb.asm.Opcodes;
  * Rewrites the classes of a program, so that its monitors are those of simulated threads.
  */
 final class ProgramRewriter {
-    private static final String MAP_CALLS = "dev/orrery/programs/thread/MapCalls";
+    private static final String MAP_CALLS = "dev/orrery/programs/hook/MapCalls";
 
     private static final Set<String> MAPS =
             Set.of("java/util/Map", "java/util/concurrent/ConcurrentMap", "java/util/concurrent/ConcurrentHashMap");

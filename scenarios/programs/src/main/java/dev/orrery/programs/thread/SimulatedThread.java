@@ -32,6 +32,9 @@ public final class SimulatedThread {
     @Nullable
     String place;
 
+    /** The virtual time in nanoseconds for which it has been reading the clock without any other wait. */
+    long spunNanos;
+
     boolean wasWoken;
     /** Whether it waits for input. */
     boolean isInInput;

@@ -43,6 +43,12 @@ public final class Threads {
 
     private static final long LOOK_NANOS = 10_000;
 
+    /** A loop that keeps reading the clock advances by this fraction of its time so far, so it overshoots a deadline by at most an eighth. */
+    private static final int LOOK_GROWTH = 8;
+
+    /** The longest such step. A loop that does real work, and only reads the clock in each turn, must not seem to pause. */
+    private static final long MAX_LOOK_NANOS = 1_000_000;
+
     /** The number of turns of a loop without a pause, after which other threads run. The JDK makes up to 128 before it parks a thread. */
     private static final int MAX_SPINS = 256;
 
@@ -147,6 +153,9 @@ public final class Threads {
 
     /** Does what the JDK does with an exception that ends a thread. */
     public void handle(Thread thread, Throwable thrown) {
+        if (thrown instanceof AssertionError failed) {
+            assertionFailed(failed);
+        }
         Thread.UncaughtExceptionHandler handler = thread.getUncaughtExceptionHandler();
         if (handler instanceof ThreadGroup && Thread.getDefaultUncaughtExceptionHandler() == null) {
             uncaught.accept(thrown);
@@ -157,6 +166,14 @@ public final class Threads {
             // As in the JDK, what a handler throws is lost.
             return;
         }
+    }
+
+    /** Fails the run as soon as the current thread waits or ends. */
+    public void assertionFailed(AssertionError failed) {
+        String message = "an assertion failed in thread '" + current() + "': " + failed;
+        afterwards(() -> {
+            throw new IllegalStateException(message, failed);
+        });
     }
 
     /** Runs a thread until it waits or ends. */
@@ -270,6 +287,7 @@ public final class Threads {
         waiting.state = state;
         waiting.limit = nanos;
         waiting.wasWoken = false;
+        waiting.spunNanos = 0;
         try {
             SWITCH.suspend();
         } catch (IllegalStateException refused) {
@@ -480,10 +498,19 @@ public final class Threads {
 
     /** Returns the monotonic clock. */
     public long monotonic() {
+        return monotonic(LOOK_NANOS);
+    }
+
+    /** Returns the monotonic clock to the program itself, which may be waiting for it in a loop. */
+    public long nanoTime() {
+        return monotonic(MAX_LOOK_NANOS);
+    }
+
+    private long monotonic(long maxStepNanos) {
         if (current == null) {
             return host.clock().monotonic();
         }
-        look();
+        look(maxStepNanos);
         return monotonic;
     }
 
@@ -492,14 +519,18 @@ public final class Threads {
         if (current == null) {
             return host.clock().wall();
         }
-        look();
+        look(MAX_LOOK_NANOS);
         return wall;
     }
 
-    private void look() {
+    private void look(long maxStepNanos) {
         if (++looks > MAX_LOOKS) {
+            SimulatedThread spinning = current();
+            long spun = spinning.spunNanos;
+            long step = Math.min(maxStepNanos, Math.max(LOOK_NANOS, spun / LOOK_GROWTH));
             try {
-                await(Thread.State.TIMED_WAITING, LOOK_NANOS);
+                await(Thread.State.TIMED_WAITING, step);
+                spinning.spunNanos = spun + step;
             } catch (PinnedException pinned) {
                 // Time stands still until it can wait again.
                 pinned.ignore();

@@ -1,6 +1,5 @@
-package dev.orrery.programs.thread;
+package dev.orrery.programs.hook;
 
-import dev.orrery.programs.hook.Hooks;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
