@@ -38,6 +38,8 @@ import jdk.net.ExtendedSocketOptions;
 import org.junit.jupiter.api.Test;
 
 /** Correct programs pass, and wrong programs fail. {@code ProgramsTest} runs these tests on a later JDK with the agent. */
+// A simulated host has one address.
+@SuppressWarnings("AddressSelection")
 public final class VerdictTrials {
     private static final int PORT = 7000;
 
