@@ -45,6 +45,21 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Only so that the API is checked before any file is written. -->
+    <dependency>
+      <groupId>dev.orrery</groupId>
+      <artifactId>orrery-acceptance</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- Compares the output that a page shows. -->
+    <dependency>
+      <groupId>dev.orrery</groupId>
+      <artifactId>runs</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- Runs programs in tests, and brings the reader of YAML. -->
     <dependency>
       <groupId>dev.orrery</groupId>
