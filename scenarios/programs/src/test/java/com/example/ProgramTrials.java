@@ -240,7 +240,7 @@ public final class ProgramTrials {
     @Test
     void machineHasTheNameAndAddressOfItsNode() {
         assertEquals(
-                List.of("n1/127.1.0.1 at eth0, n1, 0:0:0:0:0:0:0:1"),
+                List.of("n1/198.18.0.1 at eth0, n1, 0:0:0:0:0:0:0:1"),
                 run((self, all) -> stay(Facilities::names), SEED));
     }
 

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URL;
@@ -33,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.IntStream;
 import jdk.net.ExtendedSocketOptions;
 import org.junit.jupiter.api.Test;
@@ -286,6 +288,52 @@ public final class VerdictTrials {
     @Test
     void keepAliveSurvivesAShortPartition() {
         assertEquals(List.of(), keepAliveWith("[{partition: {target: {nodes: [n1]}}, at: 1s, for: 2500ms}]"));
+    }
+
+    @Test
+    void otherHostsAreNotLoopbackAddresses() {
+        trial(0, 2, (self, all) -> {
+                    Journal.add(InetAddress.getByName("n2").isLoopbackAddress() + " "
+                            + InetAddress.getLocalHost().isLoopbackAddress());
+                    stay();
+                })
+                .withoutFaults()
+                .run(Duration.ofSeconds(2));
+        assertEquals(List.of("false false", "false false"), Journal.take());
+    }
+
+    @Test
+    void nodesBootWithDifferentClocks() {
+        for (long seed = 0; seed < 5; seed++) {
+            trial(seed, 7, (self, all) -> {
+                        Journal.add("wall " + System.currentTimeMillis());
+                        Journal.add("monotonic " + System.nanoTime() / 1_000_000);
+                        stay();
+                    })
+                    .withoutFaults()
+                    .run(Duration.ofSeconds(2));
+            assertEquals(14, Journal.take().stream().distinct().count(), "seed " + seed);
+        }
+    }
+
+    @Test
+    void clientReleasesALockThatItAcquiredInAnEarlierOperation() {
+        FinishedRun run = Trial.of("verdict", new Seed(0))
+                .servers(1, Program.server((self, all) -> stay())::create)
+                .clients(1, Program.client(all -> {
+                    ReentrantLock lock = new ReentrantLock();
+                    return (f, key, value) -> {
+                        if (!lock.isLocked()) {
+                            return lock.tryLock() ? value : null;
+                        }
+                        lock.unlock();
+                        return value;
+                    };
+                })::create)
+                .workload("echo")
+                .withoutFaults()
+                .run(Duration.ofSeconds(1));
+        assertEquals(0, run.result().operations().info(), "seed 0");
     }
 
     /** A class that its host loads with a separate class loader. */

@@ -182,13 +182,16 @@ public final class Program {
         @Override
         public void start() {
             MethodHandle own = loader.here(main);
-            machine.volume.load(() -> machine.start("main", () -> {
-                try {
-                    own.invokeWithArguments(host.self().name(), names(servers));
-                } catch (Throwable thrown) {
-                    fail(thrown);
-                }
-            }));
+            machine.volume.load(() -> machine.start(
+                    "main",
+                    /* isDaemon= */ false,
+                    () -> {
+                        try {
+                            own.invokeWithArguments(host.self().name(), names(servers));
+                        } catch (Throwable thrown) {
+                            fail(thrown);
+                        }
+                    }));
         }
 
         /** Ends the run if the main method throws at the start. A later exception only ends the main thread. */

@@ -18,7 +18,7 @@ import java.util.List;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** Clients that run ordinary blocking code. Each operation is a method call on a thread of the client's node. */
+/** Clients that run ordinary blocking code. Each operation is a method call on the client's node. */
 @API(status = STABLE, since = "0.2.0")
 public final class ProgramClients {
     private final Factory factory;
@@ -34,7 +34,7 @@ public final class ProgramClients {
         return new ProgramClients(factory, other);
     }
 
-    /** The code that executes a client's operations, one at a time. */
+    /** The code that executes a client's operations, one at a time and all on the same thread. */
     @FunctionalInterface
     @API(status = STABLE, since = "0.2.0")
     public interface Calls {
@@ -51,7 +51,7 @@ public final class ProgramClients {
         Object call(String f, @Nullable Object key, @Nullable Object value) throws Exception;
     }
 
-    /** A factory for a client's {@link Calls}. It is called on one of the client's threads. */
+    /** A factory for a client's {@link Calls}. It is called on the thread that then executes the operations. */
     @FunctionalInterface
     @API(status = STABLE, since = "0.2.0")
     public interface Factory extends Serializable {
@@ -74,8 +74,7 @@ public final class ProgramClients {
         private final List<NodeId> servers;
         private final ProgramMachine machine;
         private final MethodHandle own;
-        private @Nullable Calls calls;
-        private long operations;
+        private @Nullable Session session;
 
         Calling(Host host, List<NodeId> servers) {
             this.host = host;
@@ -85,14 +84,31 @@ public final class ProgramClients {
             own = loader.here(factory);
         }
 
+        /** One {@code Calls} instance with its thread. */
+        private final class Session {
+            final Worker thread = new Worker(machine, "client", /* isDaemon= */ false);
+
+            @Nullable
+            Calls calls;
+
+            /** Makes the next operation use a new session. */
+            void end() {
+                thread.retire();
+                if (session == this) {
+                    session = null;
+                }
+            }
+        }
+
         @Override
         public void invoke(Invocation operation, long timeoutNanos, Completion completion) {
-            long number = ++operations;
+            Session used = session == null ? new Session() : session;
+            session = used;
             Once once = new Once(completion);
-            machine.start("operation", () -> execute(operation, number, once));
+            used.thread.execute(() -> execute(operation, used, once));
             host.after("operation-timeout", timeoutNanos, () -> {
                 if (!once.isComplete) {
-                    calls = null;
+                    used.end();
                     once.complete(() -> completion.info("no answer before the timeout"));
                 }
             });
@@ -108,20 +124,16 @@ public final class ProgramClients {
             }
         }
 
-        private void execute(Invocation operation, long number, Once once) {
+        private void execute(Invocation operation, Session used, Once once) {
             long sentBefore = machine.network.sentBytes();
             try {
-                Calls used = calls;
-                if (used == null) {
-                    used = create();
-                    if (number == operations) {
-                        calls = used;
-                    }
+                if (used.calls == null) {
+                    used.calls = create();
                 }
-                Object result = used.call(operation.f(), operation.key(), operation.value());
+                Object result = used.calls.call(operation.f(), operation.key(), operation.value());
                 machine.threads.afterwards(() -> once.complete(() -> once.completion.ok(result)));
             } catch (ConnectException refused) {
-                calls = null;
+                used.end();
                 boolean isFromNetwork = Network.isFailedConnect(refused);
                 machine.threads.afterwards(() -> once.complete(() -> {
                     // A library may have sent the request, lost its connection, and then failed to reconnect.
@@ -132,7 +144,7 @@ public final class ProgramClients {
                     }
                 }));
             } catch (Exception failed) {
-                calls = null;
+                used.end();
                 machine.threads.afterwards(() -> once.complete(() -> once.completion.info(failed.toString())));
             } catch (Error broken) {
                 // A missing class or method is a mistake in the client, not an answer of the system.

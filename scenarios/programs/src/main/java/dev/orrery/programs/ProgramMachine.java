@@ -82,13 +82,14 @@ final class ProgramMachine extends Machine {
             Pattern.compile("(?<=\\$\\$Lambda)/0x[0-9a-f]+|(?<=\\$Proxy)\\d+|(?<=jdk\\.proxy)\\d+");
 
     private static final int ACCESSES_BETWEEN_PAUSES = 16;
+    private static final long MAX_UPTIME_NANOS = 30 * 86_400_000_000_000L;
     private static final int MAX_PID = 32_000;
 
     final Threads threads;
     final Network network;
     final Volume volume;
-    private final SystemCalls files;
-    private final Host host;
+    final SystemCalls files;
+    final Host host;
     private final ClassLoader loader;
     private final Consumer<String> printed;
     private final @Nullable IntConsumer end;
@@ -103,6 +104,11 @@ final class ProgramMachine extends Machine {
     private final String hostName;
     private final ProcessCalls process;
     private final long startMillis;
+    /** The wall clock at virtual time 0, in nanoseconds since 1970. */
+    private final long wallOrigin;
+    /** The arbitrary value of {@code System.nanoTime} at virtual time 0. */
+    private final long nanoOrigin;
+
     private boolean isEnding;
     /** Whether the main thread ended by an exception, which decides the exit status if nothing else does. */
     boolean hasMainFailed;
@@ -146,13 +152,15 @@ final class ProgramMachine extends Machine {
         monitors = new Monitors(threads);
         chance = new RandomStream(threads.random().next());
         hashKey = host.random().next();
+        wallOrigin = START_NANOS + RunState.of(host).clockOffset(host);
+        nanoOrigin = host.random().below(MAX_UPTIME_NANOS);
         hostName = settings.hostName().isEmpty() ? host.self().name() : settings.hostName();
         network = new Network(host, threads, nodes, hostName);
         volume = new Volume(threads, host, this::epochNanos);
         volume.provide("/etc/hostname", hostName + "\n");
         volume.provide("/etc/hosts", network.hosts());
         files = new SystemCalls(volume);
-        startMillis = Math.floorDiv(START_NANOS + host.clock().wall(), 1_000_000L);
+        startMillis = Math.floorDiv(wallOrigin + host.clock().wall(), 1_000_000L);
         process = new ProcessCalls(threads, settings, pid(), startMillis);
     }
 
@@ -165,21 +173,22 @@ final class ProgramMachine extends Machine {
     }
 
     /** Starts a thread from outside of the program. */
-    void start(String name, Runnable body) {
+    Thread start(String name, boolean isDaemon, Runnable body) {
         Thread thread = new Thread(group, body, name, 0, /* inheritThreadLocals= */ false);
-        thread.setDaemon(false);
+        thread.setDaemon(isDaemon);
         thread.setContextClassLoader(loader);
         threads.start(thread, null);
+        return thread;
     }
 
     /** Asks the program to end, as {@code SIGTERM} does. */
     void terminate() {
-        start("SIGTERM", process::terminate);
+        start("SIGTERM", /* isDaemon= */ false, process::terminate);
     }
 
     private void end() {
         if (end != null) {
-            start("DestroyJavaVM", () -> exit(hasMainFailed ? 1 : 0, /* withHooks= */ true));
+            start("DestroyJavaVM", /* isDaemon= */ false, () -> exit(hasMainFailed ? 1 : 0, /* withHooks= */ true));
         }
     }
 
@@ -297,12 +306,12 @@ final class ProgramMachine extends Machine {
 
     @Override
     public long nanoTime() {
-        return threads.nanoTime();
+        return nanoOrigin + threads.nanoTime();
     }
 
     @Override
     public long epochNanos() {
-        return START_NANOS + threads.wall();
+        return wallOrigin + threads.wall();
     }
 
     @Override

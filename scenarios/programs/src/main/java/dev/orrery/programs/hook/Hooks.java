@@ -82,6 +82,11 @@ public final class Hooks {
         return CURRENT.get() != null;
     }
 
+    /** Returns the machine of the current thread; null if the thread is not simulated. */
+    public static @Nullable Machine current() {
+        return CURRENT.get();
+    }
+
     // --- Thread ---
 
     public static void start(Thread thread) {

@@ -40,7 +40,7 @@ public final class Network {
     private Host host;
     private final String hostName;
     private final Threads threads;
-    private final List<NodeId> nodes;
+    private final List<NodeId> named;
     private final SelectorProvider provider = new SimulatedSelectorProvider(this);
     private final Map<Integer, Listener> listeners = new TreeMap<>();
     private final Map<Long, Connection> connections = new TreeMap<>();
@@ -54,16 +54,14 @@ public final class Network {
     /**
      * Creates a network without connections.
      *
-     * @param nodes the nodes that have names
+     * @param nodes the nodes that have names; the list may grow during the run
      * @param hostName the name that this node knows itself by
      */
     public Network(Host host, Threads threads, List<NodeId> nodes, String hostName) {
         this.host = host;
         this.hostName = hostName;
         this.threads = threads;
-        // Clients are not among the given nodes, but have names too.
-        this.nodes =
-                Stream.concat(nodes.stream(), Stream.of(host.self())).distinct().toList();
+        this.named = nodes;
         // A random first port, so that late segments of an earlier incarnation do not reach new connections.
         nextPort = threads.random().below(EPHEMERAL_PORTS);
     }
@@ -110,12 +108,19 @@ public final class Network {
 
     // --- names and addresses ---
 
+    /** Returns the nodes that this one knows. A client is not among the named nodes, but knows itself. */
+    private List<NodeId> nodes() {
+        return named.contains(host.self())
+                ? named
+                : Stream.concat(named.stream(), Stream.of(host.self())).toList();
+    }
+
     /** Returns the addresses of a name. */
     public InetAddress[] resolve(String name) throws UnknownHostException {
         if (name.equals("localhost")) {
             return new InetAddress[] {InetAddress.getByAddress(name, LOOPBACK)};
         }
-        for (NodeId node : nodes) {
+        for (NodeId node : nodes()) {
             if (node.name().equals(name)) {
                 return new InetAddress[] {address(node)};
             }
@@ -123,21 +128,21 @@ public final class Network {
         if (name.equals(hostName)) {
             return new InetAddress[] {localHost()};
         }
-        throw new UnknownHostException(name + ": the hosts of this simulation are " + nodes);
+        throw new UnknownHostException(name + ": the hosts of this simulation are " + nodes());
     }
 
     /** Returns the names of all hosts in the form of the file {@code /etc/hosts}. */
     public String hosts() {
         return Stream.concat(
                         Stream.of("127.0.0.1 localhost\n"),
-                        nodes.stream().map(node -> addressOf(node).getHostAddress() + " " + node + "\n"))
+                        nodes().stream().map(node -> addressOf(node).getHostAddress() + " " + node + "\n"))
                 .collect(Collectors.joining());
     }
 
     /** Returns the name of a host by its address; the address as text if it is not in the simulation. */
     public String name(InetAddress address) {
         try {
-            return address.isLoopbackAddress() && address.getAddress()[1] == 0
+            return address.isLoopbackAddress()
                     ? "localhost"
                     : address.isAnyLocalAddress()
                             ? address.getHostAddress()
@@ -163,17 +168,17 @@ public final class Network {
                 SimulatedSocket.networkInterface("lo", 1, shown(host.self())));
     }
 
-    /** Returns the address of a node. All are loopback addresses, so that a packet that escapes the simulation stays on this machine. */
+    /** Returns the address of a node. RFC 2544 reserves this range for tests, so it is not routed to any real host. */
     static InetAddress address(NodeId node) throws UnknownHostException {
         int number = node.index() + 1;
-        return InetAddress.getByAddress(node.name(), new byte[] {127, 1, (byte) (number >> 8), (byte) number});
+        return InetAddress.getByAddress(node.name(), new byte[] {(byte) 198, 18, (byte) (number >> 8), (byte) number});
     }
 
     private NodeId node(InetAddress address) throws IOException {
-        if (address.isAnyLocalAddress() || address.equals(InetAddress.getByAddress(LOOPBACK))) {
+        if (address.isAnyLocalAddress() || address.isLoopbackAddress()) {
             return host.self();
         }
-        for (NodeId node : nodes) {
+        for (NodeId node : nodes()) {
             if (address(node).equals(address)) {
                 return node;
             }
@@ -288,7 +293,7 @@ public final class Network {
 
     /** Sends a packet to a host, or to all if it is for a group. */
     void send(InetAddress to, Datagram datagram) throws IOException {
-        List<NodeId> receivers = datagram.group().isEmpty() ? List.of(node(to)) : nodes;
+        List<NodeId> receivers = datagram.group().isEmpty() ? List.of(node(to)) : List.copyOf(nodes());
         threads.afterwards(() -> receivers.forEach(node -> host.send(node, datagram)));
     }
 
