@@ -26,8 +26,8 @@ final class Curator724 {
     /** n1 is ZooKeeper, and the others are services, of which one leads and answers. */
     @SimulationTest(seeds = 1)
     void serviceLeadsAgain(Trial trial) {
-        trial.servers(3, Program.server((self, all) -> serve(self))::create)
-                .clients(2, Program.client(Client::new)::create)
+        trial.servers(3, Program.server((self, all) -> serve(self)))
+                .clients(2, Program.client(Client::new))
                 .workload(
                         (client, ordinal, random) -> new Invocation("echo", null, client + "-" + ordinal),
                         new EchoModel())

@@ -23,8 +23,8 @@ import org.jgroups.raft.blocks.ReplicatedStateMachine;
 final class JGroupsRaft259 {
     @SimulationTest(seeds = 1, regressions = 7)
     void clusterElectsALeader(Trial trial) {
-        trial.servers(3, Program.server((self, servers) -> serve(self, servers, 20))::create)
-                .clients(3, Program.client(Client::new)::create)
+        trial.servers(3, Program.server((self, servers) -> serve(self, servers, 20)))
+                .clients(3, Program.client(Client::new))
                 .mix("write", 1)
                 .rate(5)
                 .latency(Duration.ofMillis(1), Duration.ofMillis(20))

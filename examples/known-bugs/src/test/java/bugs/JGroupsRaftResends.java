@@ -9,8 +9,8 @@ import java.time.Duration;
 final class JGroupsRaftResends {
     @SimulationTest(seeds = 1)
     void followerCatchesUp(Trial trial) {
-        trial.servers(3, Program.server((self, servers) -> JGroupsRaft259.serve(self, servers, 1_000))::create)
-                .clients(3, Program.client(JGroupsRaft259.Client::new)::create)
+        trial.servers(3, Program.server((self, servers) -> JGroupsRaft259.serve(self, servers, 1_000)))
+                .clients(3, Program.client(JGroupsRaft259.Client::new))
                 .mix("write", 1)
                 .rate(20)
                 .faults("[{kill: {disk: keep, restart-after: 1s..4s}, every: 2s..6s}]")

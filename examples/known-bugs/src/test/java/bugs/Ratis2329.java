@@ -33,8 +33,8 @@ import org.apache.ratis.util.TimeDuration;
 final class Ratis2329 {
     @SimulationTest(seeds = 1, regressions = 1)
     void followerCatchesUp(Trial trial) {
-        trial.servers(3, Program.server(Ratis2329::serve)::create)
-                .clients(1, Program.client(Ratis2329::client)::create)
+        trial.servers(3, Program.server(Ratis2329::serve))
+                .clients(1, Program.client(Ratis2329::client))
                 .workload((client, ordinal, random) -> new Invocation("echo", null, "" + ordinal), new EchoModel())
                 .rate(1)
                 .faults("[{partition: {}, every: 10s..40s, for: 10s..2m}]")

@@ -18,8 +18,8 @@ final class ZooKeeper3642 {
                         3,
                         Program.server(ZooKeeper3642::serve)
                                 .role("leader", "- LEADING")
-                                .role("sender", "Sending snapshot")::create)
-                .clients(3, Program.client(ZooKeeper4925.Client::new)::create)
+                                .role("sender", "Sending snapshot"))
+                .clients(3, Program.client(ZooKeeper4925.Client::new))
                 .rate(30)
                 .set("workload.keys.count", "50")
                 .yaml("""

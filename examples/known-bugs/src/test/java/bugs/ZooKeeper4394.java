@@ -21,8 +21,8 @@ import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 final class ZooKeeper4394 {
     @SimulationTest(seeds = 1)
     void followerJoinsWithoutAnException(Trial trial) {
-        trial.servers(3, Program.server(ZooKeeper4394::serve)::create)
-                .clients(8, Program.client(Client::new)::create)
+        trial.servers(3, Program.server(ZooKeeper4394::serve))
+                .clients(8, Program.client(Client::new))
                 .mix("write", 1)
                 .rate(600)
                 .faults("[{partition: {}, every: 1s..3s, for: 1s}]")

@@ -25,8 +25,8 @@ final class ZooKeeper4925 {
                         5,
                         Program.server(ZooKeeper4925::serve)
                                 .role("leader", "- LEADING")
-                                .role("looking", "- LOOKING")::create)
-                .clients(5, Program.client(Client::new)::create)
+                                .role("looking", "- LOOKING"))
+                .clients(5, Program.client(Client::new))
                 .rate(40)
                 .set("workload.keys.count", "200")
                 .yaml("""

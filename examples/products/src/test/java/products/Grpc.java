@@ -53,8 +53,8 @@ final class Grpc {
     }
 
     static RunResult run(Trial trial) {
-        return trial.servers(1, Program.server((self, all) -> serve())::create)
-                .clients(3, Program.client(Client::new)::create)
+        return trial.servers(1, Program.server((self, all) -> serve()))
+                .clients(3, Program.client(Client::new))
                 .workload(
                         (client, ordinal, random) -> new Invocation("echo", null, client + "-" + ordinal),
                         new EchoModel())

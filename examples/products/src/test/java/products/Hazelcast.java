@@ -23,8 +23,8 @@ final class Hazelcast {
     }
 
     static RunResult run(Trial trial) {
-        return trial.servers(2, Program.server(Hazelcast::serve)::create)
-                .clients(1, Program.client(Client::new)::create)
+        return trial.servers(2, Program.server(Hazelcast::serve))
+                .clients(1, Program.client(Client::new))
                 .workload(
                         (client, ordinal, random) -> new Invocation("echo", null, client + "-" + ordinal),
                         new EchoModel())

@@ -34,8 +34,8 @@ final class Kafka {
     }
 
     static RunResult run(Trial trial) {
-        return trial.servers(3, Program.server(Kafka::serve)::create)
-                .clients(2, Program.client(Client::new)::create)
+        return trial.servers(3, Program.server(Kafka::serve))
+                .clients(2, Program.client(Client::new))
                 .workload(
                         (client, ordinal, random) -> ordinal % 4 == 3
                                 ? new Invocation("read", null, null)

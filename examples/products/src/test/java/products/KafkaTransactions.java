@@ -31,11 +31,11 @@ final class KafkaTransactions {
 
     static RunResult run(Trial trial) {
         for (String broker : BROKERS) {
-            trial.program(broker, Program.server((self, all) -> Kafka.serve(self, BROKERS))::create);
+            trial.program(broker, Program.server((self, all) -> Kafka.serve(self, BROKERS)));
         }
-        return trial.program("copier1", Program.server((self, all) -> copy(self))::create)
-                .program("copier2", Program.server((self, all) -> copy(self))::create)
-                .clients(2, Program.client(servers -> new Client())::create)
+        return trial.program("copier1", Program.server((self, all) -> copy(self)))
+                .program("copier2", Program.server((self, all) -> copy(self)))
+                .clients(2, Program.client(servers -> new Client()))
                 .exactlyOnce("orders", "copies")
                 .rate(10)
                 .faults(

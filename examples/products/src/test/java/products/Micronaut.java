@@ -27,8 +27,8 @@ public class Micronaut {
 
     static RunResult run(Trial trial) {
         return trial.servers(
-                        1, Program.server((self, all) -> io.micronaut.runtime.Micronaut.run(Micronaut.class))::create)
-                .clients(3, Program.client(Client::new)::create)
+                        1, Program.server((self, all) -> io.micronaut.runtime.Micronaut.run(Micronaut.class)))
+                .clients(3, Program.client(Client::new))
                 .workload(
                         (client, ordinal, random) -> new Invocation("echo", null, client + "-" + ordinal),
                         new EchoModel())

@@ -34,8 +34,8 @@ public class SpringBoot3 {
     }
 
     static RunResult run(Trial trial) {
-        return trial.servers(1, Program.server((self, all) -> serve())::create)
-                .clients(2, Program.client(Client::new)::create)
+        return trial.servers(1, Program.server((self, all) -> serve()))
+                .clients(2, Program.client(Client::new))
                 .workload(
                         (client, ordinal, random) -> new Invocation("echo", null, client + "-" + ordinal),
                         new EchoModel())

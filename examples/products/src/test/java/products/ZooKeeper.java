@@ -24,8 +24,8 @@ final class ZooKeeper {
     }
 
     static RunResult run(Trial trial) {
-        return trial.servers(3, Program.server(ZooKeeper::serve)::create)
-                .clients(3, Program.client(Client::new)::create)
+        return trial.servers(3, Program.server(ZooKeeper::serve))
+                .clients(3, Program.client(Client::new))
                 .faults(
                         "[{kill: {disk: lose-unsynced, restart-after: 1s}, at: 4s}, {partition: {}, at: 6s, for: 1s}, {pause: {}, at: 8s, for: 500ms}]")
                 .run(Duration.ofSeconds(12))

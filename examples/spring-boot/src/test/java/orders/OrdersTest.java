@@ -16,9 +16,9 @@ public class OrdersTest {
     }
 
     public static void run(Trial trial, Program shop) {
-        trial.program("shop", shop::create)
-                .program("payment", Program.server((self, all) -> FlakyService.serve(8080, 10))::create)
-                .clients(2, Program.client(servers -> OrdersTest::call)::create)
+        trial.program("shop", shop)
+                .program("payment", Program.server((self, all) -> FlakyService.serve(8080, 10)))
+                .clients(2, Program.client(servers -> OrdersTest::call))
                 .exactlyOnce("shop", "payment")
                 .rate(10)
                 .faults("[{kill: {disk: keep, restart-after: 500ms}, every: 4s}]")

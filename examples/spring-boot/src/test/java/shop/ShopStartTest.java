@@ -19,8 +19,8 @@ final class ShopStartTest {
         return trial.servers(
                         1,
                         Program.server((self, all) ->
-                                Shop.main(new String[] {"--spring.datasource.url=jdbc:h2:./shop"}))::create)
-                .clients(1, Program.client(servers -> ShopStartTest::read)::create)
+                                Shop.main(new String[] {"--spring.datasource.url=jdbc:h2:./shop"})))
+                .clients(1, Program.client(servers -> ShopStartTest::read))
                 .mix("read", 1)
                 .rate(2)
                 .withoutFaults()

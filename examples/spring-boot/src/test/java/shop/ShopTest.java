@@ -13,8 +13,8 @@ class ShopTest {
         trial.servers(
                         1,
                         Program.server((self, all) ->
-                                Shop.main(new String[] {"--spring.datasource.url=jdbc:h2:./shop"}))::create)
-                .clients(2, Program.client(Customer::new)::create)
+                                Shop.main(new String[] {"--spring.datasource.url=jdbc:h2:./shop"})))
+                .clients(2, Program.client(Customer::new))
                 .faults("[{kill: {disk: keep, restart-after: 500ms}, every: 3s}]")
                 .run();
     }

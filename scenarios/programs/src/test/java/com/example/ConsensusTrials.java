@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 public final class ConsensusTrials {
     private static Trial trial(String name, long seed, Program.Main main) {
         return Trial.of(name, new Seed(seed))
-                .servers(3, Program.server(main)::create)
-                .clients(4, Program.client(KvClient::new)::create);
+                .servers(3, Program.server(main))
+                .clients(4, Program.client(KvClient::new));
     }
 
     private static Trial jGroupsRaft(long seed) {

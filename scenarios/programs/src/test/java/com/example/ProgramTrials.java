@@ -433,15 +433,15 @@ public final class ProgramTrials {
 
     private static Trial store(long seed) {
         return Trial.of("kv", new Seed(seed))
-                .servers(1, Program.server((self, all) -> KvServer.main("7000"))::create)
-                .clients(4, Program.client(KvClient::new)::create);
+                .servers(1, Program.server((self, all) -> KvServer.main("7000")))
+                .clients(4, Program.client(KvClient::new));
     }
 
     /** Both sides are libraries that know nothing of a simulation: JedisMock, a Redis server in Java, and Jedis. */
     private static Trial redis(long seed) {
         return Trial.of("redis", new Seed(seed))
-                .servers(1, Program.server((self, all) -> serveRedis())::create)
-                .clients(3, Program.client(RedisClient::new)::create);
+                .servers(1, Program.server((self, all) -> serveRedis()))
+                .clients(3, Program.client(RedisClient::new));
     }
 
     private static void serveRedis() throws Exception {
@@ -470,8 +470,8 @@ public final class ProgramTrials {
         Set<Long> digests = new TreeSet<>();
         for (int i = 0; i < 10; i++) {
             digests.add(Trial.of("netty", SEED)
-                    .servers(1, Program.server((self, all) -> NettyServer.serve(7000))::create)
-                    .clients(3, Program.client(KvClient::new)::create)
+                    .servers(1, Program.server((self, all) -> NettyServer.serve(7000)))
+                    .clients(3, Program.client(KvClient::new))
                     .run(Duration.ofSeconds(2))
                     .result()
                     .extent()
@@ -483,8 +483,8 @@ public final class ProgramTrials {
     /** H2's storage engine, in a server that loses power every three seconds. */
     private static Trial mvStore(long seed, boolean syncs) {
         return Trial.of("mv-store", new Seed(seed))
-                .servers(1, Program.server((self, all) -> new MvStoreServer(syncs).serve(7000))::create)
-                .clients(3, Program.client(KvClient::new)::create)
+                .servers(1, Program.server((self, all) -> new MvStoreServer(syncs).serve(7000)))
+                .clients(3, Program.client(KvClient::new))
                 .yaml("faults: [{kill: {disk: lose-unsynced, restart-after: 500ms}, every: 3s}]");
     }
 
@@ -505,8 +505,8 @@ public final class ProgramTrials {
 
     private static Trial pair(long seed) {
         return Trial.of("pair", new Seed(seed))
-                .servers(2, Program.server((self, all) -> PairServer.serve(self.equals("n1") ? "n2" : "n1"))::create)
-                .clients(4, Program.client(KvClient::new)::create)
+                .servers(2, Program.server((self, all) -> PairServer.serve(self.equals("n1") ? "n2" : "n1")))
+                .clients(4, Program.client(KvClient::new))
                 .faults("[{partition: {shape: halves}, every: 3s, for: 1s}]");
     }
 
@@ -550,8 +550,8 @@ public final class ProgramTrials {
     private static void printAnException(String allowed) {
         Program.Main main = (self, all) -> stay(() -> new IllegalStateException("lost").printStackTrace());
         Trial.of("printing", SEED)
-                .servers(1, Program.server(main)::create)
-                .clients(1, Program.client(servers -> (f, key, value) -> null)::create)
+                .servers(1, Program.server(main))
+                .clients(1, Program.client(servers -> (f, key, value) -> null))
                 .mix("write", 1)
                 .withoutFaults()
                 .invariant(() -> new PrintedExceptions(allowed))
@@ -582,8 +582,8 @@ public final class ProgramTrials {
     @Test
     void outageIsExplainedByTheLastLinesOfAProgramThatEndsItself() {
         Trial trial = Trial.of("exits", SEED)
-                .servers(1, Program.server((self, all) -> serveOnce())::create)
-                .clients(2, Program.client(KvClient::new)::create)
+                .servers(1, Program.server((self, all) -> serveOnce()))
+                .clients(2, Program.client(KvClient::new))
                 .mix("write", 1)
                 .faults("[{kill: {disk: keep, restart-after: 500ms}, at: 3s}]");
         AssertionError failure = assertThrows(AssertionError.class, () -> trial.run(Duration.ofSeconds(15)));

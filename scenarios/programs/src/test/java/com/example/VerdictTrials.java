@@ -49,8 +49,8 @@ public final class VerdictTrials {
     private static Trial trial(long seed, int servers, Program.Main main) {
         Journal.take();
         return Trial.of("verdict", new Seed(seed))
-                .servers(servers, Program.server(main)::create)
-                .clients(1, Program.client(all -> (f, key, value) -> value)::create)
+                .servers(servers, Program.server(main))
+                .clients(1, Program.client(all -> (f, key, value) -> value))
                 .workload("echo")
                 .rate(1);
     }
@@ -127,11 +127,11 @@ public final class VerdictTrials {
 
     private static Trial brokenReads() {
         return Trial.of("verdict", new Seed(0))
-                .servers(1, Program.server((self, all) -> stay())::create)
+                .servers(1, Program.server((self, all) -> stay()))
                 .clients(
                         2,
                         Program.client(all ->
-                                (f, key, value) -> f.equals("read") ? List.of().get(0) : null)::create)
+                                (f, key, value) -> f.equals("read") ? List.of().get(0) : null))
                 .withoutFaults();
     }
 
@@ -233,8 +233,8 @@ public final class VerdictTrials {
                         listening.accept();
                         stay();
                     }
-                })::create)
-                .clients(1, Program.client(all -> (f, key, value) -> reconnect(String.valueOf(value)))::create)
+                }))
+                .clients(1, Program.client(all -> (f, key, value) -> reconnect(String.valueOf(value))))
                 .workload("echo")
                 .rate(1)
                 .withoutFaults()
@@ -319,7 +319,7 @@ public final class VerdictTrials {
     @Test
     void clientReleasesALockThatItAcquiredInAnEarlierOperation() {
         FinishedRun run = Trial.of("verdict", new Seed(0))
-                .servers(1, Program.server((self, all) -> stay())::create)
+                .servers(1, Program.server((self, all) -> stay()))
                 .clients(1, Program.client(all -> {
                     ReentrantLock lock = new ReentrantLock();
                     return (f, key, value) -> {
@@ -329,7 +329,7 @@ public final class VerdictTrials {
                         lock.unlock();
                         return value;
                     };
-                })::create)
+                }))
                 .workload("echo")
                 .withoutFaults()
                 .run(Duration.ofSeconds(1));

@@ -21,6 +21,8 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Client;
+import dev.orrery.sim.system.ClientSupplier;
+import dev.orrery.sim.system.ServerSupplier;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.Workload;
@@ -63,24 +65,26 @@ public final class Trial {
     /** A factory that creates a server's process each time the server boots. */
     @FunctionalInterface
     @API(status = STABLE, since = "0.2.0")
-    public interface ServerFactory {
+    public interface ServerFactory extends ServerSupplier {
         /**
          * Creates a process.
          *
          * @param servers all initial servers, including this one
          */
+        @Override
         Process create(Host host, List<NodeId> servers);
     }
 
     /** A factory that creates a client library each time a client boots. */
     @FunctionalInterface
     @API(status = STABLE, since = "0.2.0")
-    public interface ClientFactory {
+    public interface ClientFactory extends ClientSupplier {
         /**
          * Creates a client library.
          *
          * @param servers all initial servers
          */
+        @Override
         Client create(Host host, List<NodeId> servers);
     }
 
@@ -125,6 +129,11 @@ public final class Trial {
         return setCount("system.nodes", count);
     }
 
+    /** Sets the servers to an object that creates them, such as a {@code Program}. */
+    public Trial servers(int count, ServerSupplier program) {
+        return servers(count, (ServerFactory) program::create);
+    }
+
     /** Sets the servers, using a factory that does not need the list of servers. */
     public Trial servers(int count, ProcessFactory factory) {
         return servers(count, (host, servers) -> factory.create(host));
@@ -142,6 +151,16 @@ public final class Trial {
         return scenario.isComplete()
                 ? this
                 : set("system.nodes", system.programs.keySet().toString());
+    }
+
+    /** Adds a named server that an object creates, such as a {@code Program}. */
+    public Trial program(String name, ServerSupplier program) {
+        return program(name, (ServerFactory) program::create);
+    }
+
+    /** Sets the clients to an object that creates them, such as the result of {@code Program.client}. */
+    public Trial clients(int count, ClientSupplier program) {
+        return clients(count, (ClientFactory) program::create);
     }
 
     /** Sets the clients, which are named {@code c1}, {@code c2} and so on. */

@@ -10,6 +10,7 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Reply;
 import dev.orrery.sim.node.Server;
 import dev.orrery.sim.node.StatePanel;
+import dev.orrery.sim.system.ServerSupplier;
 import java.io.Serializable;
 import java.lang.invoke.MethodHandle;
 import java.util.ArrayDeque;
@@ -25,15 +26,15 @@ import org.jspecify.annotations.Nullable;
  * An unmodified Java application that runs as a server in a simulation.
  *
  * <pre>{@code
- * trial.servers(3, Program.server((self, servers) -> KvServer.main("7000", self))::create)
- *      .clients(4, Program.client(KvClient::new)::create)
+ * trial.servers(3, Program.server((self, servers) -> KvServer.main("7000", self)))
+ *      .clients(4, Program.client(KvClient::new))
  * }</pre>
  *
  * <p>Each time a node boots, the program starts from scratch with its own static fields. If all its non-daemon threads end, or if it calls
  * {@code System.exit}, the program is restarted after one second.
  */
 @API(status = STABLE, since = "0.2.0")
-public final class Program {
+public final class Program implements ServerSupplier {
     /** The time after which a supervisor starts a program again that has ended. */
     private static final long RESTART_NANOS = 1_000_000_000;
 
@@ -115,6 +116,7 @@ public final class Program {
     }
 
     /** Creates the process of a server. */
+    @Override
     public Server create(Host host, List<NodeId> servers) {
         ProgramAgent.require();
         return new Running(host, servers);

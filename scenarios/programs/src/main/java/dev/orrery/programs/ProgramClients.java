@@ -9,6 +9,7 @@ import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.Client;
+import dev.orrery.sim.system.ClientSupplier;
 import dev.orrery.sim.system.Completion;
 import dev.orrery.sim.system.Invocation;
 import java.io.Serializable;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Clients that run ordinary blocking code. Each operation is a method call on the client's node. */
 @API(status = STABLE, since = "0.2.0")
-public final class ProgramClients {
+public final class ProgramClients implements ClientSupplier {
     private final Factory factory;
     private final MachineSettings settings;
 
@@ -64,6 +65,7 @@ public final class ProgramClients {
     }
 
     /** Creates a client. */
+    @Override
     public Client create(Host host, List<NodeId> servers) {
         ProgramAgent.require();
         return new Calling(host, servers);
