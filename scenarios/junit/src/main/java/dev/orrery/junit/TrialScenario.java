@@ -6,13 +6,13 @@ import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.ProblemReport;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
-import dev.orrery.sim.fault.FaultPlan;
-import dev.orrery.sim.fault.Heal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /** The scenario of a trial: lines of YAML, single keys set on top of them, and defaults that find bugs. */
@@ -25,7 +25,9 @@ final class TrialScenario {
 
     private static final long SECOND = 1_000_000_000;
     static final long CONVERGE_WITHIN = 5 * SECOND;
-    private static final long MIN_TIME_AFTER_HEAL = 7 * SECOND;
+
+    /** The notes that were printed. Each seed has a separate trial, but a test should print a note only once. */
+    private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
 
     private final String name;
     private final List<String> settings = new ArrayList<>();
@@ -92,7 +94,7 @@ final class TrialScenario {
                             ? "Declare what the servers report: .roles(\"leader\"), .event(\"leader-elected\", \"term\")"
                             : ""));
         }
-        return complete || has("heal") ? scenario : healed(scenario);
+        return complete || has("heal") ? scenario : AutomaticHeal.add(scenario, this::report);
     }
 
     /** Returns the default keys as lines after those of the test, whose line numbers stay the same. */
@@ -118,17 +120,10 @@ final class TrialScenario {
         return lines.toString();
     }
 
-    /** Ends the faults in time to see whether the system recovers, if the run is long enough. */
-    private static Scenario healed(Scenario scenario) {
-        FaultPlan plan = scenario.faults();
-        long after = Math.max(scenario.duration() / 4, MIN_TIME_AFTER_HEAL);
-        if (plan.equals(FaultPlan.NONE) || plan.heal() != null || after > scenario.duration() / 2) {
-            return scenario;
+    private void report(String note) {
+        String line = name + ": " + note;
+        if (REPORTED.add(line)) {
+            System.out.println(line);
         }
-        Heal heal = new Heal(scenario.duration() - after, Heal.ALL, CONVERGE_WITHIN);
-        boolean isTooLate = plan.faults().stream()
-                .anyMatch(
-                        fault -> fault.timing() instanceof dev.orrery.sim.fault.Timing.At at && at.time() > heal.at());
-        return isTooLate ? scenario : scenario.withFaults(new FaultPlan(plan.faults(), plan.nemesis(), heal));
     }
 }
