@@ -8,8 +8,11 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Timer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -35,6 +38,8 @@ final class Connection {
     private static final String RESET = "Connection reset";
 
     final NodeId peer;
+    final InetAddress localAddress;
+    final InetAddress peerAddress;
     final int localPort;
     final int peerPort;
     private final Network network;
@@ -45,6 +50,9 @@ final class Connection {
     private int bytesInFlight;
     private int peerWindow = BUFFER_BYTES;
     private int tries;
+    /** The number of window probes since the peer last had room. */
+    private int probes;
+
     private @Nullable Timer resend;
     private @Nullable KeepAlive keepAlive;
 
@@ -62,12 +70,14 @@ final class Connection {
     private @Nullable String failure;
     private final List<SimulatedThread> waiting = new ArrayList<>();
 
-    Connection(Network network, Threads threads, NodeId peer, int localPort, int peerPort) {
+    Connection(Network network, Threads threads, NodeId peer, InetSocketAddress local, InetSocketAddress remote) {
         this.network = network;
         this.threads = threads;
         this.peer = peer;
-        this.localPort = localPort;
-        this.peerPort = peerPort;
+        localAddress = local.getAddress();
+        peerAddress = remote.getAddress();
+        localPort = local.getPort();
+        peerPort = remote.getPort();
     }
 
     // --- for the program's threads ---
@@ -133,7 +143,7 @@ final class Connection {
 
     /** Returns whether a write would not wait. */
     boolean isWritable() {
-        return isConnected && (room() > 0 || isClosed || failure != null);
+        return isConnected && (room() > 0 || isOutputShut || isClosed || failure != null);
     }
 
     int available() {
@@ -158,36 +168,40 @@ final class Connection {
             throw new SocketException("Broken pipe");
         }
         if (failure != null) {
-            isFailureKnown = true;
-            throw network.failure(failure);
+            // The write consumes the error, so reads find only the end of the stream.
+            hasEnded = true;
+            throw new SocketException(RESET + " by peer");
         }
     }
 
     void write(byte[] bytes, int offset, int length) throws IOException {
         Objects.checkFromIndexSize(offset, length, bytes.length);
-        int sent = 0;
-        while (sent < length) {
-            int allowed = length;
-            try {
-                awaitUntil(() -> isClosed || failure != null || room() > 0, 0, "");
-                allowed = room();
-            } catch (PinnedException pinned) {
-                // A pinned thread cannot wait for room, so the buffer grows.
-                pinned.ignore();
-            }
-            requireWritable();
-            int count = Math.min(Math.min(length - sent, allowed), MAX_SEGMENT_BYTES);
-            byte[] part = new byte[count];
-            System.arraycopy(bytes, offset + sent, part, 0, count);
-            send(Kind.DATA, part);
-            sent += count;
+        ByteBuffer from = ByteBuffer.wrap(bytes, offset, length);
+        while (from.hasRemaining()) {
+            writeSegment(from);
         }
     }
 
-    /** Returns how many bytes can be sent now. With nothing in flight it is at least one, which asks whether the other end has room again. */
-    int room() {
-        int room = Math.min(BUFFER_BYTES, peerWindow) - bytesInFlight;
-        return room <= 0 && unacknowledged.isEmpty() ? 1 : room;
+    /** Waits for room, sends at most one segment from a buffer that is not empty, and returns the number of bytes. */
+    int writeSegment(ByteBuffer from) throws IOException {
+        int allowed = MAX_SEGMENT_BYTES;
+        try {
+            awaitUntil(() -> isClosed || isOutputShut || failure != null || room() > 0, 0, "");
+            allowed = Math.min(allowed, room());
+        } catch (PinnedException pinned) {
+            // A pinned thread cannot wait for room, so the buffer grows.
+            pinned.ignore();
+        }
+        requireWritable();
+        byte[] part = new byte[Math.min(from.remaining(), allowed)];
+        from.get(part);
+        send(Kind.DATA, part);
+        return part.length;
+    }
+
+    /** Returns how many bytes can be sent now; 0 or less if the buffers are full. */
+    private int room() {
+        return Math.min(BUFFER_BYTES, peerWindow) - bytesInFlight;
     }
 
     /** Ends the stream to the other end. */
@@ -195,6 +209,9 @@ final class Connection {
         if (isConnected && failure == null && !isOutputShut) {
             isOutputShut = true;
             send(Kind.END, NOTHING);
+            if (room() <= 0) {
+                wakeAll();
+            }
         }
     }
 
@@ -221,7 +238,7 @@ final class Connection {
         }
     }
 
-    /** Closes this end because its process ends. With unread data, the operating system only resets the connection; the JDK would end the stream first. */
+    /** Closes this end as the operating system does. With unread data, it only resets the connection, while a socket of the JDK ends the stream first. */
     void leave() {
         if (unread > 0) {
             abort();
@@ -299,12 +316,18 @@ final class Connection {
 
     private void sendAgain() {
         Segment first = unacknowledged.peek();
-        if (first == null || resend == null || failure != null) {
+        if ((first == null && !awaitsWindow()) || resend == null || failure != null) {
             return;
         }
         tries++;
         if (tries == (isConnected ? MAX_TRIES : MAX_CONNECT_TRIES)) {
             fail("Connection timed out");
+            return;
+        }
+        if (first == null) {
+            probe();
+            probes = Math.min(probes + 1, MAX_TRIES);
+            resend.set(Math.min(MAX_RESEND_NANOS, FIRST_RESEND_NANOS << probes));
             return;
         }
         for (Segment segment : unacknowledged) {
@@ -314,6 +337,11 @@ final class Connection {
                             localPort, peerPort, segment.kind(), segment.number(), expected, window(), segment.data()));
         }
         resend.set(Math.min(MAX_RESEND_NANOS, FIRST_RESEND_NANOS << tries));
+    }
+
+    /** Returns whether the peer has no room. The segment that reports new room may be lost, so this end must keep asking. */
+    private boolean awaitsWindow() {
+        return peerWindow == 0 && unacknowledged.isEmpty() && !isOutputShut;
     }
 
     /** Starts keep-alive with these settings, or stops it if they are null. */
@@ -373,6 +401,15 @@ final class Connection {
             } else if (resend != null) {
                 resend.set(FIRST_RESEND_NANOS);
             }
+        }
+        if (peerWindow > 0) {
+            probes = 0;
+        }
+        if (unacknowledged.isEmpty()) {
+            tries = 0;
+        }
+        if (awaitsWindow()) {
+            resendLater();
         }
         if (segment.kind().isNumbered()) {
             if (segment.number() >= expected) {

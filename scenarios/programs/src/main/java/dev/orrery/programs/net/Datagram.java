@@ -8,7 +8,8 @@ import java.util.zip.CRC32;
  *
  * @param fromPort port of the sender
  * @param toPort port of the receiver
- * @param group address of the group to which it is sent; empty for a single receiver
+ * @param group address of the group to which it is sent, or the sender's own address if it is sent there instead of the loopback address;
+ *     otherwise empty
  * @param data the bytes, never written to
  * @param checksum the CRC32 of the bytes
  */

@@ -41,9 +41,9 @@ final class DatagramPort {
         return number;
     }
 
-    /** Binds a port, and reports the given address as the local one. */
-    void bind(int wanted, @Nullable InetAddress shown) throws SocketException {
-        address = shown;
+    /** Binds a port at an address. A port at the loopback address receives nothing from other hosts. */
+    void bind(int wanted, @Nullable InetAddress local) throws SocketException {
+        address = local;
         bind(wanted);
     }
 
@@ -88,14 +88,20 @@ final class DatagramPort {
         if (number < 0) {
             bind(0);
         }
-        network.send(to, Datagram.of(number, port, to.isMulticastAddress() ? to.getHostAddress() : "", data));
+        boolean isNamed = to.isMulticastAddress() || to.equals(network.localHost());
+        network.send(to, Datagram.of(number, port, isNamed ? to.getHostAddress() : "", data));
     }
 
     void take(NodeId from, Datagram datagram) {
-        boolean isForThis = datagram.group().isEmpty() || groups.contains(datagram.group());
+        String group = datagram.group();
+        boolean isLoopback = group.isEmpty() && network.isSelf(from);
+        boolean isUnicast = group.isEmpty() || group.equals(network.localHost().getHostAddress());
+        boolean isAtAddress =
+                address == null || address.isAnyLocalAddress() || address.isLoopbackAddress() == isLoopback;
+        boolean isForThis = isAtAddress && (isUnicast || groups.contains(group));
         if (isForThis && received.size() < MAX_WAITING && datagram.isIntact()) {
             byte[] data = datagram.data().clone();
-            InetAddress sender = datagram.group().isEmpty() ? network.shown(from) : Network.addressOf(from);
+            InetAddress sender = isLoopback ? Network.loopback() : Network.addressOf(from);
             DatagramPacket packet = new DatagramPacket(data, data.length, sender, datagram.fromPort());
             if (peer == null || peer.equals(packet.getSocketAddress())) {
                 received.add(packet);

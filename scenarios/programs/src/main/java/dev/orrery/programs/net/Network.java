@@ -11,7 +11,9 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
 import java.net.DatagramSocket;
+import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketAddress;
 import java.net.SocketException;
@@ -20,11 +22,14 @@ import java.net.UnknownHostException;
 import java.nio.channels.spi.SelectorProvider;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,11 +47,16 @@ public final class Network {
     private final Threads threads;
     private final List<NodeId> named;
     private final SelectorProvider provider = new SimulatedSelectorProvider(this);
-    private final Map<Integer, Listener> listeners = new TreeMap<>();
+    /** The listening sockets, in the order of their ports. Sockets with different addresses can share a port. */
+    private final List<Listener> listeners = new ArrayList<>();
+
     private final Map<Long, Connection> connections = new TreeMap<>();
     private final Map<Integer, DatagramPort> datagrams = new TreeMap<>();
     /** The threads that wait for any of several connections. */
     private final List<SimulatedThread> selecting = new ArrayList<>();
+
+    /** The nodes that have sent something to this one. A client has no name here, but a server can still send to its address. */
+    private final Set<NodeId> senders = new TreeSet<>();
 
     private int nextPort;
     private long sentBytes;
@@ -68,6 +78,7 @@ public final class Network {
 
     /** A listening socket. */
     static final class Listener {
+        final InetAddress address;
         final int port;
         private final int backlog;
         private final Deque<Connection> accepted = new ArrayDeque<>();
@@ -78,7 +89,12 @@ public final class Network {
             return !accepted.isEmpty();
         }
 
-        Listener(int port, int backlog) {
+        boolean accepts(InetAddress to, int toPort) {
+            return port == toPort && (address.isAnyLocalAddress() || address.equals(to));
+        }
+
+        Listener(InetAddress address, int port, int backlog) {
+            this.address = address;
             this.port = port;
             this.backlog = backlog;
         }
@@ -86,7 +102,7 @@ public final class Network {
 
     /** Closes all sockets, as the operating system does when a process ends. */
     public void close() {
-        List.copyOf(listeners.values()).forEach(this::close);
+        List.copyOf(listeners).forEach(this::close);
         List.copyOf(connections.values()).forEach(Connection::leave);
     }
 
@@ -141,15 +157,14 @@ public final class Network {
 
     /** Returns the name of a host by its address; the address as text if it is not in the simulation. */
     public String name(InetAddress address) {
-        try {
-            return address.isLoopbackAddress()
-                    ? "localhost"
-                    : address.isAnyLocalAddress()
-                            ? address.getHostAddress()
-                            : node(address).name();
-        } catch (IOException unknown) {
-            return address.getHostAddress();
+        if (address.isLoopbackAddress()) {
+            return "localhost";
         }
+        return nodes().stream()
+                .filter(node -> addressOf(node).equals(address))
+                .map(NodeId::name)
+                .findFirst()
+                .orElseGet(address::getHostAddress);
     }
 
     /** Returns the name and the address of this host. */
@@ -165,7 +180,7 @@ public final class Network {
     public List<NetworkInterface> networkInterfaces() {
         return List.of(
                 SimulatedSocket.networkInterface("eth0", 2, localHost()),
-                SimulatedSocket.networkInterface("lo", 1, shown(host.self())));
+                SimulatedSocket.networkInterface("lo", 1, loopback()));
     }
 
     /** Returns the address of a node. RFC 2544 reserves this range for tests, so it is not routed to any real host. */
@@ -178,7 +193,7 @@ public final class Network {
         if (address.isAnyLocalAddress() || address.isLoopbackAddress()) {
             return host.self();
         }
-        for (NodeId node : nodes()) {
+        for (NodeId node : Stream.concat(nodes().stream(), senders.stream()).toList()) {
             if (address(node).equals(address)) {
                 return node;
             }
@@ -188,12 +203,22 @@ public final class Network {
 
     // --- sockets ---
 
-    Listener listen(int port, int backlog) throws IOException {
-        if (listeners.containsKey(port)) {
+    /** Throws unless a socket of this host can be bound to an address. */
+    void requireLocal(InetAddress address) throws BindException {
+        if (!address.isAnyLocalAddress() && !address.isLoopbackAddress() && !address.equals(localHost())) {
+            throw new BindException("Cannot assign requested address");
+        }
+    }
+
+    Listener listen(InetAddress address, int port, int backlog) throws IOException {
+        requireLocal(address);
+        if (listeners.stream()
+                .anyMatch(each -> each.accepts(address, port) || (each.port == port && address.isAnyLocalAddress()))) {
             throw new BindException("Address already in use");
         }
-        Listener listener = new Listener(port == 0 ? freePort() : port, backlog <= 0 ? 50 : backlog);
-        listeners.put(listener.port, listener);
+        Listener listener = new Listener(address, port == 0 ? freePort() : port, backlog <= 0 ? 50 : backlog);
+        listeners.add(listener);
+        listeners.sort(Comparator.comparingInt(each -> each.port));
         return listener;
     }
 
@@ -218,7 +243,7 @@ public final class Network {
 
     void close(Listener listener) {
         listener.isClosed = true;
-        listeners.remove(listener.port, listener);
+        listeners.remove(listener);
         listener.accepted.forEach(Connection::abort);
         List.copyOf(listener.waiting).forEach(threads::wake);
     }
@@ -226,20 +251,41 @@ public final class Network {
     /**
      * Asks for a connection, and does not wait for it.
      *
+     * @param bound address of this end; null or the wildcard address to use the address of the interface that leads to the peer
      * @param localPort port of this end; any free one if it is 0
      */
-    Connection beginConnect(InetAddress to, int port, int localPort) throws IOException {
+    Connection beginConnect(InetAddress to, int port, @Nullable InetAddress bound, int localPort) throws IOException {
         NodeId peer = node(to);
-        Connection connection = new Connection(this, threads, peer, localPort == 0 ? freePort() : localPort, port);
+        // The JDK replaces the wildcard address with the local host.
+        InetAddress remote = to.isAnyLocalAddress() ? localHost() : to;
+        InetAddress route =
+                !remote.isLoopbackAddress() ? localHost() : remote instanceof Inet6Address ? remote : loopback();
+        InetAddress local = bound == null || bound.isAnyLocalAddress() ? route : address(bound.getAddress());
+        if (local.isLoopbackAddress() && !isSelf(peer)) {
+            throw new SocketException("Invalid argument");
+        }
+        Connection connection = new Connection(
+                this,
+                threads,
+                peer,
+                new InetSocketAddress(local, localPort == 0 ? freePort() : localPort),
+                new InetSocketAddress(remote, port));
         connections.put(key(peer, connection.localPort, port), connection);
         connection.begin();
         return connection;
     }
 
-    /** Returns the address that a socket shows for a host: the loopback address for this one. */
-    InetAddress shown(NodeId node) {
+    boolean isSelf(NodeId node) {
+        return node.equals(host.self());
+    }
+
+    static InetAddress loopback() {
+        return address(LOOPBACK);
+    }
+
+    private static InetAddress address(byte[] bytes) {
         try {
-            return node.equals(host.self()) ? InetAddress.getByAddress(LOOPBACK) : address(node);
+            return InetAddress.getByAddress(bytes);
         } catch (UnknownHostException impossible) {
             throw new IllegalStateException(impossible);
         }
@@ -293,7 +339,7 @@ public final class Network {
 
     /** Sends a packet to a host, or to all if it is for a group. */
     void send(InetAddress to, Datagram datagram) throws IOException {
-        List<NodeId> receivers = datagram.group().isEmpty() ? List.of(node(to)) : List.copyOf(nodes());
+        List<NodeId> receivers = to.isMulticastAddress() ? List.copyOf(nodes()) : List.of(node(to));
         threads.afterwards(() -> receivers.forEach(node -> host.send(node, datagram)));
     }
 
@@ -309,6 +355,7 @@ public final class Network {
 
     /** Takes a message from another node, or from this one. */
     public void receive(NodeId from, Message message) {
+        senders.add(from);
         if (message instanceof Datagram datagram) {
             DatagramPort port = datagrams.get(datagram.toPort());
             if (port != null) {
@@ -320,26 +367,47 @@ public final class Network {
         if (!(message instanceof Segment segment) || !segment.isIntact()) {
             return;
         }
-        long key = key(from, segment.toPort(), segment.fromPort());
-        Connection connection = connections.get(key);
-        Listener listener = listeners.get(segment.toPort());
+        Connection connection = connections.get(key(from, segment.toPort(), segment.fromPort()));
         if (connection != null) {
             connection.receive(segment);
-        } else if (segment.kind() == Kind.CONNECT && listener != null) {
-            if (listener.accepted.size() > listener.backlog) {
-                // Dropped, as on Linux; the other end tries again.
-                return;
-            }
-            Connection accepted = new Connection(this, threads, from, segment.toPort(), segment.fromPort());
-            connections.put(key, accepted);
-            accepted.receive(segment);
-            accepted.accept();
-            listener.accepted.add(accepted);
-            List.copyOf(listener.waiting).forEach(threads::wake);
-            changed();
+        } else if (segment.kind() == Kind.CONNECT) {
+            admit(from, segment);
         } else if (segment.kind() != Kind.RESET) {
             reset(from, /* fromPort= */ segment.toPort(), /* toPort= */ segment.fromPort());
         }
+    }
+
+    /** Passes a request for a connection to the socket that listens at its address, or refuses it. */
+    private void admit(NodeId from, Segment request) {
+        // Segments carry no addresses. Only a connection within this host has a choice, and then the other end knows
+        // them.
+        Connection own = isSelf(from) ? connections.get(key(from, request.fromPort(), request.toPort())) : null;
+        InetAddress local = own == null ? localHost() : address(own.peerAddress.getAddress());
+        InetAddress remote = own == null ? addressOf(from) : address(own.localAddress.getAddress());
+        Listener listener = listeners.stream()
+                .filter(each -> each.accepts(local, request.toPort()))
+                .findFirst()
+                .orElse(null);
+        if (listener == null) {
+            reset(from, /* fromPort= */ request.toPort(), /* toPort= */ request.fromPort());
+            return;
+        }
+        if (listener.accepted.size() > listener.backlog) {
+            // Dropped, as on Linux; the other end tries again.
+            return;
+        }
+        Connection accepted = new Connection(
+                this,
+                threads,
+                from,
+                new InetSocketAddress(local, request.toPort()),
+                new InetSocketAddress(remote, request.fromPort()));
+        connections.put(key(from, request.toPort(), request.fromPort()), accepted);
+        accepted.receive(request);
+        accepted.accept();
+        listener.accepted.add(accepted);
+        List.copyOf(listener.waiting).forEach(threads::wake);
+        changed();
     }
 
     /** Handles a message that a link has refused. */

@@ -69,7 +69,8 @@ public final class SimulatedDatagramSocket extends DatagramSocketImpl {
 
     @Override
     protected void bind(int wanted, InetAddress address) throws SocketException {
-        localPort = port.bind(wanted);
+        port.bind(wanted, address);
+        localPort = port.number();
     }
 
     @Override

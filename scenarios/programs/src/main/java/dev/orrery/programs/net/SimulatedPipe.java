@@ -2,10 +2,13 @@ package dev.orrery.programs.net;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.Pipe;
+import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.spi.SelectorProvider;
+import java.util.Objects;
 
 /** Two channels inside of one program. */
 final class SimulatedPipe extends Pipe {
@@ -34,6 +37,15 @@ final class SimulatedPipe extends Pipe {
         return sink;
     }
 
+    private static void requireOpen(SelectableChannel end) throws ClosedChannelException {
+        if (!end.isOpen()) {
+            // JDK 21 reports a channel that was closed earlier as if it were closed during the call.
+            throw end.isBlocking() && Runtime.version().feature() == 21
+                    ? new AsynchronousCloseException()
+                    : new ClosedChannelException();
+        }
+    }
+
     private final class Source extends SourceChannel implements SimulatedSelector.Selectable {
         Source(SelectorProvider provider) {
             super(provider);
@@ -41,8 +53,10 @@ final class SimulatedPipe extends Pipe {
 
         @Override
         public int read(ByteBuffer into) throws IOException {
-            if (!isOpen()) {
-                throw new ClosedChannelException();
+            requireOpen(this);
+            Buffers.requireWritable(into);
+            if (!into.hasRemaining()) {
+                return 0;
             }
             begin();
             try {
@@ -70,15 +84,9 @@ final class SimulatedPipe extends Pipe {
 
         @Override
         public long read(ByteBuffer[] into, int offset, int length) throws IOException {
-            long sum = 0;
-            for (int i = offset; i < offset + length && (sum == 0 || content.position() > 0); i++) {
-                int count = read(into[i]);
-                if (count < 0) {
-                    return sum == 0 ? -1 : sum;
-                }
-                sum += count;
-            }
-            return sum;
+            Objects.checkFromIndexSize(offset, length, into.length);
+            requireOpen(this);
+            return Buffers.scatter(this, into, offset, length, () -> content.position() > 0);
         }
 
         @Override
@@ -102,6 +110,7 @@ final class SimulatedPipe extends Pipe {
 
         @Override
         public int write(ByteBuffer from) throws IOException {
+            requireOpen(this);
             int sum = 0;
             while (from.hasRemaining()) {
                 if (!isOpen()) {
@@ -137,8 +146,11 @@ final class SimulatedPipe extends Pipe {
 
         @Override
         public long write(ByteBuffer[] from, int offset, int length) throws IOException {
+            Objects.checkFromIndexSize(offset, length, from.length);
+            requireOpen(this);
             long sum = 0;
-            for (int i = offset; i < offset + length && content.hasRemaining(); i++) {
+            // In non-blocking mode, the pipe stays full after a partial write, so later buffers are not touched.
+            for (int i = offset; i < offset + length; i++) {
                 sum += write(from[i]);
             }
             return sum;

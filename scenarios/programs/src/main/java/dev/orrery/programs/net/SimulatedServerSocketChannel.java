@@ -47,7 +47,10 @@ final class SimulatedServerSocketChannel extends ServerSocketChannel implements 
             throw new AlreadyBoundException();
         }
         InetSocketAddress local = to instanceof InetSocketAddress given ? given : new InetSocketAddress(0);
-        listener = network.listen(local.getPort(), backlog);
+        if (local.isUnresolved()) {
+            throw new SocketException("Unresolved address");
+        }
+        listener = network.listen(local.getAddress(), local.getPort(), backlog);
         address = local.getAddress();
         return this;
     }

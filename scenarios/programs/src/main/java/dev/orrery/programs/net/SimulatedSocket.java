@@ -45,6 +45,8 @@ public final class SimulatedSocket extends SocketImpl {
     private @Nullable Connection connection;
     private @Nullable InetAddress bound;
     private boolean isClosed;
+    /** Whether a read has found the end of the stream. The JDK then keeps returning it, even after the socket is closed. */
+    private boolean hasReadEnd;
 
     /** Creates a socket that is not connected. */
     public SimulatedSocket(Network network, boolean isServer) {
@@ -77,27 +79,22 @@ public final class SimulatedSocket extends SocketImpl {
 
     /** Begins to connect, and does not wait for it. */
     Connection beginConnect(InetAddress to, int toPort) throws IOException {
-        Connection begun = network.beginConnect(to, toPort, localport);
+        Connection begun = network.beginConnect(to, toPort, bound, localport);
         use(begun);
-        address = to;
         return begun;
     }
 
     void use(Connection connected) {
         connection = connected;
         applyKeepAlive();
-        address = network.shown(connected.peer);
+        address = connected.peerAddress;
         port = connected.peerPort;
         localport = connected.localPort;
     }
 
     /** Returns the address of this end. */
     InetSocketAddress local() {
-        InetAddress own = connection != null
-                ? network.shown(connection.peer).isLoopbackAddress()
-                        ? network.shown(connection.peer)
-                        : network.localHost()
-                : bound == null ? network.localHost() : bound;
+        InetAddress own = connection != null ? connection.localAddress : bound == null ? network.localHost() : bound;
         return new InetSocketAddress(own, localport);
     }
 
@@ -146,7 +143,8 @@ public final class SimulatedSocket extends SocketImpl {
     }
 
     @Override
-    protected void bind(InetAddress to, int toPort) {
+    protected void bind(InetAddress to, int toPort) throws IOException {
+        network.requireLocal(to);
         address = to;
         bound = to;
         localport = toPort == 0 ? network.freePort() : toPort;
@@ -154,7 +152,7 @@ public final class SimulatedSocket extends SocketImpl {
 
     @Override
     protected void listen(int backlog) throws IOException {
-        listener = network.listen(localport, backlog);
+        listener = network.listen(local().getAddress(), localport, backlog);
         localport = listener.port;
     }
 
@@ -175,7 +173,10 @@ public final class SimulatedSocket extends SocketImpl {
 
             @Override
             public int read(byte[] into, int offset, int length) throws IOException {
-                return from.read(into, offset, length, timeoutNanos);
+                Objects.checkFromIndexSize(offset, length, into.length);
+                int count = hasReadEnd && length > 0 ? -1 : from.read(into, offset, length, timeoutNanos);
+                hasReadEnd |= count < 0;
+                return count;
             }
 
             @Override

@@ -13,13 +13,16 @@ import java.nio.channels.AlreadyConnectedException;
 import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ConnectionPendingException;
+import java.nio.channels.IllegalBlockingModeException;
 import java.nio.channels.NoConnectionPendingException;
 import java.nio.channels.NotYetConnectedException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.channels.spi.SelectorProvider;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /** One end of a connection as a channel. */
@@ -27,7 +30,10 @@ final class SimulatedSocketChannel extends SocketChannel implements SimulatedSel
     private final SimulatedSocket impl;
     private @Nullable Socket socket;
     private boolean isPending;
+    private boolean isInputShut;
     private boolean isOutputShut;
+    /** Keeps the bytes of a write together while it waits for room. */
+    private final ReentrantLock writing = new ReentrantLock();
 
     SimulatedSocketChannel(SelectorProvider provider, Network network, @Nullable Connection accepted) {
         super(provider);
@@ -74,23 +80,104 @@ final class SimulatedSocketChannel extends SocketChannel implements SimulatedSel
         }
 
         @Override
+        public boolean isInputShutdown() {
+            return isInputShut;
+        }
+
+        @Override
+        public boolean isOutputShutdown() {
+            return isOutputShut;
+        }
+
+        private void requireStream(boolean isShut, String direction) throws SocketException {
+            if (!isOpen() || !isConnected()) {
+                throw new SocketException(isOpen() ? "Socket is not connected" : "Socket is closed");
+            }
+            if (isShut) {
+                throw new SocketException("Socket " + direction + " is shutdown");
+            }
+        }
+
+        private Connection blocking() throws IOException {
+            Connection connection = connected();
+            if (!isBlocking()) {
+                throw new IllegalBlockingModeException();
+            }
+            return connection;
+        }
+
+        @Override
         public InputStream getInputStream() throws IOException {
-            return impl.getInputStream();
+            requireStream(isInputShut, "input");
+            return new InputStream() {
+                @Override
+                public int read() throws IOException {
+                    byte[] one = new byte[1];
+                    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+                }
+
+                @Override
+                public int read(byte[] into, int offset, int length) throws IOException {
+                    Connection from = blocking();
+                    return interruptibly(() -> from.read(into, offset, length, impl.timeoutNanos()));
+                }
+
+                @Override
+                public int available() throws IOException {
+                    return connected().available();
+                }
+
+                @Override
+                public void close() throws IOException {
+                    SimulatedSocketChannel.this.close();
+                }
+            };
         }
 
         @Override
         public OutputStream getOutputStream() throws IOException {
-            return impl.getOutputStream();
+            requireStream(isOutputShut, "output");
+            return new OutputStream() {
+                @Override
+                public void write(int one) throws IOException {
+                    write(new byte[] {(byte) one}, 0, 1);
+                }
+
+                @Override
+                public void write(byte[] bytes, int offset, int length) throws IOException {
+                    ByteBuffer from = ByteBuffer.wrap(bytes, offset, length);
+                    while (from.hasRemaining()) {
+                        blocking();
+                        if (isOutputShut) {
+                            throw new ClosedChannelException();
+                        }
+                        SimulatedSocketChannel.this.write(from);
+                    }
+                }
+
+                @Override
+                public void close() throws IOException {
+                    SimulatedSocketChannel.this.close();
+                }
+            };
         }
 
         @Override
         public void shutdownInput() throws IOException {
+            requireConnectedIfOpen();
             SimulatedSocketChannel.this.shutdownInput();
         }
 
         @Override
         public void shutdownOutput() throws IOException {
+            requireConnectedIfOpen();
             SimulatedSocketChannel.this.shutdownOutput();
+        }
+
+        private void requireConnectedIfOpen() throws SocketException {
+            if (isOpen() && !isConnected()) {
+                throw new SocketException("Socket is not connected");
+            }
         }
 
         @Override
@@ -224,6 +311,10 @@ final class SimulatedSocketChannel extends SocketChannel implements SimulatedSel
     @Override
     public int read(ByteBuffer into) throws IOException {
         Connection from = connected();
+        if (isInputShut) {
+            return -1;
+        }
+        Buffers.requireWritable(into);
         if (!isBlocking() && !from.isReadable()) {
             return 0;
         }
@@ -237,46 +328,49 @@ final class SimulatedSocketChannel extends SocketChannel implements SimulatedSel
 
     @Override
     public long read(ByteBuffer[] into, int offset, int length) throws IOException {
-        long sum = 0;
-        for (int i = offset; i < offset + length; i++) {
-            if (!into[i].hasRemaining()) {
-                continue;
-            }
-            // Only the first read may wait.
-            if (sum > 0 && !connected().isReadable()) {
-                break;
-            }
-            int count = read(into[i]);
-            if (count <= 0) {
-                return sum == 0 ? count : sum;
-            }
-            sum += count;
-        }
-        return sum;
+        Objects.checkFromIndexSize(offset, length, into.length);
+        Connection from = connected();
+        return isInputShut ? -1 : Buffers.scatter(this, into, offset, length, () -> from.available() > 0);
     }
 
     @Override
     public int write(ByteBuffer from) throws IOException {
-        Connection to = connected();
-        if (isOutputShut) {
-            throw new AsynchronousCloseException();
-        }
-        int count = isBlocking() ? from.remaining() : Math.min(from.remaining(), Math.max(0, to.room()));
-        byte[] bytes = new byte[count];
-        from.get(bytes);
-        return interruptibly(() -> {
-            to.write(bytes, 0, count);
-            return count;
-        });
+        return (int) write(new ByteBuffer[] {from}, 0, 1);
     }
 
     @Override
     public long write(ByteBuffer[] from, int offset, int length) throws IOException {
+        Objects.checkFromIndexSize(offset, length, from.length);
+        writing.lock();
+        try {
+            Connection to = connected();
+            if (isOutputShut) {
+                throw new AsynchronousCloseException();
+            }
+            return interruptibly(() -> gather(to, from, offset, length));
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    private long gather(Connection to, ByteBuffer[] from, int offset, int length) throws IOException {
         long sum = 0;
-        for (int i = offset; i < offset + length; i++) {
-            sum += write(from[i]);
-            if (from[i].hasRemaining()) {
-                break;
+        try {
+            for (int i = offset; i < offset + length; i++) {
+                while (from[i].hasRemaining()) {
+                    if (!isBlocking() && !to.isWritable()) {
+                        return sum;
+                    }
+                    sum += to.writeSegment(from[i]);
+                }
+            }
+        } catch (SocketException failed) {
+            if (!isOpen()) {
+                throw failed;
+            }
+            // As on Linux, a write that has sent some bytes returns their number, and the next write fails.
+            if (sum == 0) {
+                throw isOutputShut ? new AsynchronousCloseException() : new IOException(failed.getMessage());
             }
         }
         return sum;
@@ -285,6 +379,7 @@ final class SimulatedSocketChannel extends SocketChannel implements SimulatedSel
     @Override
     public SocketChannel shutdownInput() throws IOException {
         connected().shutdownInput();
+        isInputShut = true;
         return this;
     }
 
@@ -341,6 +436,11 @@ final class SimulatedSocketChannel extends SocketChannel implements SimulatedSel
 
     @Override
     protected void implCloseSelectableChannel() throws IOException {
+        Connection connection = impl.current();
+        // The JDK ends the stream first only if a selector delays the closing.
+        if (connection != null && !isRegistered() && !impl.settings().resets()) {
+            connection.leave();
+        }
         impl.close();
     }
 
