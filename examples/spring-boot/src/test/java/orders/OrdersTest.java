@@ -4,6 +4,7 @@ import dev.orrery.junit.SimulationTest;
 import dev.orrery.junit.Trial;
 import dev.orrery.programs.FlakyService;
 import dev.orrery.programs.Program;
+import dev.orrery.programs.ProgramClients;
 import java.util.List;
 import org.springframework.web.client.RestClient;
 
@@ -18,24 +19,25 @@ public class OrdersTest {
     public static void run(Trial trial, Program shop) {
         trial.program("shop", shop)
                 .program("payment", Program.server((self, all) -> FlakyService.serve(8080, 10)))
-                .clients(2, Program.client(servers -> OrdersTest::call))
+                .clients(2, Program.client(servers -> new Customer()))
                 .exactlyOnce("shop", "payment")
                 .rate(10)
                 .faults("[{kill: {disk: keep, restart-after: 500ms}, every: 4s}]")
                 .run();
     }
 
-    /** Adds an order to the shop, or reads the orders of a service. */
-    static Object call(String f, Object service, Object order) {
-        RestClient http = RestClient.create();
-        if (f.equals("add")) {
-            http.post()
-                    .uri("http://shop:8080")
-                    .body(order.toString())
-                    .retrieve()
-                    .toBodilessEntity();
-            return null;
+    /** A client that adds orders to the shop, and reads the orders of each service. */
+    static class Customer implements ProgramClients.Lists {
+        @Override
+        public void add(long order) {
+            RestClient shop = RestClient.create("http://shop:8080");
+            shop.post().body(Long.toString(order)).retrieve().toBodilessEntity();
         }
-        return List.of(http.get().uri("http://" + service + ":8080").retrieve().body(Long[].class));
+
+        @Override
+        public List<Long> read(String service) {
+            RestClient http = RestClient.create("http://" + service + ":8080");
+            return List.of(http.get().retrieve().body(Long[].class));
+        }
     }
 }

@@ -16,10 +16,8 @@ final class ShopStartTest {
     }
 
     static RunResult run(Trial trial) {
-        return trial.servers(
-                        1,
-                        Program.server((self, all) ->
-                                Shop.main(new String[] {"--spring.datasource.url=jdbc:h2:./shop"})))
+        Program shop = Program.server((self, all) -> Shop.main(new String[] {ShopTest.DATABASE}));
+        return trial.servers(1, shop)
                 .clients(1, Program.client(servers -> ShopStartTest::read))
                 .mix("read", 1)
                 .rate(2)

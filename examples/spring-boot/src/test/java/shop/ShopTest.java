@@ -8,19 +8,19 @@ import java.util.List;
 import org.springframework.web.client.RestClient;
 
 class ShopTest {
+    static final String DATABASE = "--spring.datasource.url=jdbc:h2:./shop";
+
     @SimulationTest(seeds = 20)
     void stockSurvivesTheEndOfTheProcess(Trial trial) {
-        trial.servers(
-                        1,
-                        Program.server((self, all) ->
-                                Shop.main(new String[] {"--spring.datasource.url=jdbc:h2:./shop"})))
+        Program shop = Program.server((self, all) -> Shop.main(new String[] {DATABASE}));
+        trial.servers(1, shop)
                 .clients(2, Program.client(Customer::new))
                 .faults("[{kill: {disk: keep, restart-after: 500ms}, every: 3s}]")
                 .run();
     }
 
-    /** Writes and reads the stock of items. */
-    static class Customer implements ProgramClients.Calls {
+    /** A client that writes and reads the stock of items. */
+    static class Customer implements ProgramClients.Registers {
         private final RestClient shop;
 
         Customer(List<String> servers) {
@@ -28,15 +28,12 @@ class ShopTest {
         }
 
         @Override
-        public Object call(String f, Object item, Object amount) {
-            if (f.equals("write")) {
-                shop.put()
-                        .uri("/stock/{item}", item)
-                        .body(amount.toString())
-                        .retrieve()
-                        .toBodilessEntity();
-                return null;
-            }
+        public void write(long item, long amount) {
+            shop.put().uri("/stock/{item}", item).body(Long.toString(amount)).retrieve().toBodilessEntity();
+        }
+
+        @Override
+        public Long read(long item) {
             Long[] found = shop.get().uri("/stock/{item}", item).retrieve().body(Long[].class);
             return found.length == 0 ? null : found[0];
         }

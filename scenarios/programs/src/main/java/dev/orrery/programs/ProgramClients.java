@@ -1,10 +1,12 @@
 package dev.orrery.programs;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.orrery.programs.net.Network;
 import dev.orrery.programs.rewrite.ProgramAgent;
 import dev.orrery.programs.rewrite.ProgramLoader;
+import dev.orrery.sim.history.CompareAndSet;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
@@ -35,7 +37,10 @@ public final class ProgramClients implements ClientSupplier {
         return new ProgramClients(factory, other);
     }
 
-    /** The code that executes a client's operations, one at a time and all on the same thread. */
+    /**
+     * The code that executes a client's operations, one at a time and all on the same thread. For the most common workloads, you can
+     * implement {@link Registers}, {@link Lists} or {@link Counter} instead, which have a typed method for each operation.
+     */
     @FunctionalInterface
     @API(status = STABLE, since = "0.2.0")
     public interface Calls {
@@ -50,6 +55,114 @@ public final class ProgramClients implements ClientSupplier {
          */
         @Nullable
         Object call(String f, @Nullable Object key, @Nullable Object value) throws Exception;
+    }
+
+    /** The operations of the default workload, {@code register}, with numbers as keys. Exceptions have the same meaning as in {@link Calls#call}. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
+    public interface Registers extends Calls {
+        /** Returns the value of a key, or null if it has none. */
+        @Nullable
+        Long read(long key) throws Exception;
+
+        /** Sets the value of a key. */
+        void write(long key, long value) throws Exception;
+
+        /** Sets the value of a key if it has the expected value, and returns whether it did. Implement this method if the mix includes {@code cas}. */
+        default boolean compareAndSet(long key, long expected, long value) throws Exception {
+            throw new MissingOperation(this, "cas", "override compareAndSet, or remove cas from the mix");
+        }
+
+        /** Removes the value of a key. Implement this method if the mix includes {@code delete}. */
+        default void delete(long key) throws Exception {
+            throw new MissingOperation(this, "delete", "override delete, or remove delete from the mix");
+        }
+
+        @Override
+        default @Nullable Object call(String f, @Nullable Object key, @Nullable Object value) throws Exception {
+            if (key instanceof Long number) {
+                if (f.equals("read")) {
+                    return read(number);
+                }
+                if (f.equals("write") && value instanceof Long written) {
+                    write(number, written);
+                    return null;
+                }
+                if (f.equals("cas")
+                        && value instanceof CompareAndSet change
+                        && change.from() instanceof Long from
+                        && change.to() instanceof Long to) {
+                    return compareAndSet(number, from, to);
+                }
+                if (f.equals("delete")) {
+                    delete(number);
+                    return null;
+                }
+            }
+            throw new MissingOperation(this, f, key, value, "the workload register with numbers as keys");
+        }
+    }
+
+    /** The operations of {@code Trial.exactlyOnce} and {@code Trial.quietAndEqual}. Exceptions have the same meaning as in {@link Calls#call}. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
+    public interface Lists extends Calls {
+        /** Submits a number, such as an order ID, which no other operation of the run submits. */
+        void add(long number) throws Exception;
+
+        /**
+         * Returns the numbers in a list, including duplicates, in any order.
+         *
+         * @param list one of the names that you passed to {@code exactlyOnce} or {@code quietAndEqual}
+         */
+        List<Long> read(String list) throws Exception;
+
+        @Override
+        default @Nullable Object call(String f, @Nullable Object key, @Nullable Object value) throws Exception {
+            if (f.equals("add") && key == null && value instanceof Long number) {
+                add(number);
+                return null;
+            }
+            if (f.equals("read") && key instanceof String list) {
+                // The history must not change if the client reuses its list.
+                return List.copyOf(read(list));
+            }
+            throw new MissingOperation(this, f, key, value, "exactlyOnce or quietAndEqual");
+        }
+    }
+
+    /** The operations of the workloads {@code g-counter} and {@code pn-counter}. Exceptions have the same meaning as in {@link Calls#call}. */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
+    public interface Counter extends Calls {
+        /** Adds an amount to the counter. With {@code pn-counter}, the amount can be negative. */
+        void increment(long amount) throws Exception;
+
+        /** Returns the value of the counter, which starts at 0. */
+        long read() throws Exception;
+
+        @Override
+        default @Nullable Object call(String f, @Nullable Object key, @Nullable Object value) throws Exception {
+            if (f.equals("increment") && key == null && value instanceof Long amount) {
+                increment(amount);
+                return null;
+            }
+            if (f.equals("read") && key == null) {
+                return read();
+            }
+            throw new MissingOperation(this, f, key, value, "the workload g-counter or pn-counter");
+        }
+    }
+
+    /** A mistake in the test, which must end the run instead of counting as an operation with an unknown outcome. */
+    private static final class MissingOperation extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        MissingOperation(Calls client, String operation, String fix) {
+            super("the client " + client.getClass().getName() + " does not implement the operation " + operation + ": "
+                    + fix);
+        }
+
+        MissingOperation(Calls client, String f, @Nullable Object key, @Nullable Object value, String workload) {
+            this(client, f + " with key " + key + " and value " + value, "use " + workload + ", or override call");
+        }
     }
 
     /** A factory for a client's {@link Calls}. It is called on the thread that then executes the operations. */
@@ -145,6 +258,10 @@ public final class ProgramClients implements ClientSupplier {
                         once.completion.fail(refused.toString());
                     }
                 }));
+            } catch (MissingOperation missing) {
+                machine.threads.afterwards(() -> {
+                    throw new IllegalStateException(missing.getMessage(), missing);
+                });
             } catch (Exception failed) {
                 used.end();
                 machine.threads.afterwards(() -> once.complete(() -> once.completion.info(failed.toString())));
