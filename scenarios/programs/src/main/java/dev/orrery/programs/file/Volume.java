@@ -33,6 +33,7 @@ public final class Volume {
     /** The time after which mapped memory that the program has written is also written to the disk. */
     private static final long WRITE_BACK_NANOS = 1_000_000_000;
 
+    private static final long READ_RETRY_NANOS = 10_000_000;
     private static final int MAX_NAME = 255;
     private static final int MAX_PATH = 4_096;
     private static final int MAX_LINKS = 40;
@@ -179,6 +180,12 @@ public final class Volume {
         }
         String name = left.remove(left.size() - 1);
         disk.read(name, 0, (int) Math.max(0, disk.length(name)), (bytes, error) -> {
+            if (error == DiskError.READ_FAILED) {
+                // The data is intact, so the program must not find an empty file. The boot waits for the disk instead.
+                left.add(name);
+                host.after("read-again", READ_RETRY_NANOS, () -> load(left, then));
+                return;
+            }
             int link = name.indexOf(LINK);
             Entry entry = entry(link < 0 && name.endsWith("/"));
             entry.name = name;
