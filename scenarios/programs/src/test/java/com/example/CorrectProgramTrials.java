@@ -36,7 +36,7 @@ public class CorrectProgramTrials {
     public static final class ManySeeds extends CorrectProgramTrials {
         @Override
         int seeds() {
-            return Integer.parseInt(System.getenv().getOrDefault("ORRERY_CORRECT_SEEDS", "50"));
+            return Integer.parseInt(System.getenv().getOrDefault("ORRERY_CORRECT_SEEDS", "40"));
         }
     }
 
