@@ -30,7 +30,7 @@
       <artifactId>asm-commons</artifactId>
       <version>${asm.version}</version>
     </dependency>
-    <!-- No class of this module uses it. It is here so that a test of a program needs only one dependency. -->
+    <!-- For Sim. Programs in YAML scenarios run without it. -->
     <dependency>
       <groupId>dev.orrery</groupId>
       <artifactId>orrery-junit</artifactId>

@@ -46,7 +46,7 @@ final class ArchitectureTest {
             .layer("programs")
             .definedBy("dev.orrery.programs..")
             .whereLayer("junit")
-            .mayNotBeAccessedByAnyLayer()
+            .mayOnlyBeAccessedByLayers("programs")
             .whereLayer("programs")
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("maelstrom")
@@ -60,7 +60,7 @@ final class ArchitectureTest {
             .whereLayer("algorithms")
             .mayOnlyBeAccessedByLayers("bench", "studies", "scenarios")
             .whereLayer("runs")
-            .mayOnlyBeAccessedByLayers("reports", "bench", "studies", "scenarios", "junit")
+            .mayOnlyBeAccessedByLayers("reports", "bench", "studies", "scenarios", "junit", "programs")
             .whereLayer("reports")
             .mayOnlyBeAccessedByLayers("scenarios", "junit")
             .ensureAllClassesAreContainedInArchitecture();

@@ -84,42 +84,87 @@ final class FailedRun {
         }
         try {
             Path base = Settings.runs().resolve(method.type().getSimpleName());
-            long begin = System.nanoTime();
-            add("  report  " + page(last.subject(), seed, base, method.command(seed), thread));
-            if (shrinkNanos > 0 && System.nanoTime() - begin > shrinkNanos) {
-                add("  not shrunk, because one run takes longer than " + Durations.format(shrinkNanos)
-                        + "; to shrink it, add -Dorrery.shrink=10m");
-                return;
-            }
-            Optional<ShrinkResult> shrunk = shrink(last.subject(), thread);
-            if (shrunk.isPresent()) {
-                describe(shrunk.get(), base, thread);
+            ScriptedTrial script = last.script();
+            if (script == null) {
+                describeScenario(last.subject(), base, thread);
+            } else if (!last.run().result().system().nodes().isEmpty()) {
+                describeScript(script, last.run(), base, thread);
             }
         } catch (FolderException failed) {
             add("  " + failed.getMessage());
         }
     }
 
-    /** Repeats a run with its trace, and returns the address of its page. */
-    private static String page(Subject subject, Seed seed, Path base, String reproduce, Progress progress)
+    private void describeScenario(Subject subject, Path base, Progress thread) throws FolderException {
+        long begin = System.nanoTime();
+        add("  report  "
+                + page(subject, seed, base, method.command(seed), thread).toUri());
+        if (hasTimeToShrink(System.nanoTime() - begin)) {
+            Optional<ShrinkResult> shrunk =
+                    Shrinker.shrink(subject, seed, MAX_SHRINK_RUNS, Shrinker.Listener.of(limited(thread)));
+            if (shrunk.isPresent()) {
+                describe(shrunk.get(), base, thread);
+            }
+        }
+    }
+
+    private void describeScript(ScriptedTrial script, FinishedRun run, Path base, Progress thread)
+            throws FolderException {
+        int faults = script.stage().admitted().size();
+        List<String> files = files(script, base, thread);
+        ScriptedTrial shrunk = null;
+        String note = "";
+        if (faults > 0 && hasTimeToShrink(run.result().extent().wallNanos())) {
+            Progress limited = limited(thread);
+            shrunk = FailedScript.shrink(script, run, limited);
+            note = limited.isCancelled()
+                    ? " in " + Durations.format(shrinkNanos) + " (-Dorrery.shrink sets this limit)"
+                    : "";
+        }
+        if (shrunk == null) {
+            FailedScript.ending(script).forEach(line -> add("    " + line));
+        }
+        files.forEach(this::add);
+        if (shrunk != null) {
+            files = files(shrunk, base, thread);
+            add("  shrunk from " + Counted.of(faults, "random fault") + " to "
+                    + shrunk.stage().admitted().size() + note + ":");
+            FailedScript.ending(shrunk).forEach(line -> add("    " + line));
+            files.forEach(this::add);
+        }
+    }
+
+    /** Writes the HTML report and the merged log of a script, and returns lines with their locations. */
+    private List<String> files(ScriptedTrial script, Path base, Progress thread) throws FolderException {
+        Path page = page(script.subject(), seed, base, method.command(seed), thread);
+        return List.of(
+                "  report  " + page.toUri(), "  log     " + FailedScript.writeLog(script, page.resolveSibling("")));
+    }
+
+    /** Returns whether shrinking is enabled and one run fits into its time limit. If the run is too long, a line says so. */
+    private boolean hasTimeToShrink(long runNanos) {
+        if (shrinkNanos > 0 && runNanos > shrinkNanos) {
+            add("  not shrunk, because one run takes longer than " + Durations.format(shrinkNanos)
+                    + "; to shrink it, add -Dorrery.shrink=10m");
+        }
+        return runNanos <= shrinkNanos;
+    }
+
+    private Progress limited(Progress progress) {
+        long end = System.nanoTime() + shrinkNanos;
+        return progress.cancelledWhen(() -> System.nanoTime() - end > 0);
+    }
+
+    /** Repeats a run with its trace, and returns the file of its HTML report. */
+    private static Path page(Subject subject, Seed seed, Path base, String reproduce, Progress progress)
             throws FolderException {
         String name = subject.scenario().name();
         try (RunFolder folder = RunFolder.begin(base, name, seed, subject.text())) {
             FinishedRun run = new TracedRun(subject, seed, RunOptions.DEFAULT.progress(progress), folder).always();
             Report.writePage(folder, SavedRun.save(folder, subject, run, reproduce));
             folder.finish();
-            Path page = folder.path().resolve(RunFolder.REPORT);
-            return page.toAbsolutePath().toUri().toString();
+            return folder.path().resolve(RunFolder.REPORT).toAbsolutePath();
         }
-    }
-
-    private Optional<ShrinkResult> shrink(Subject subject, Progress progress) {
-        if (shrinkNanos == 0) {
-            return Optional.empty();
-        }
-        long end = System.nanoTime() + shrinkNanos;
-        Progress limited = progress.cancelledWhen(() -> System.nanoTime() - end > 0);
-        return Shrinker.shrink(subject, seed, MAX_SHRINK_RUNS, Shrinker.Listener.of(limited));
     }
 
     private void describe(ShrinkResult shrunk, Path base, Progress progress) throws FolderException {
@@ -133,7 +178,8 @@ final class FailedRun {
         // The page shows a failure, not a known bug that fails as expected.
         Subject failing = shrunk.subject().with(scenario.withExpectedFailure(Optional.empty()));
         String reproduce = "@ScenarioTest(\"" + file + "\")";
-        add("  report  " + page(failing, shrunk.seed(), base, reproduce, progress));
+        add("  report  "
+                + page(failing, shrunk.seed(), base, reproduce, progress).toUri());
         add("  case    " + file);
     }
 }

@@ -1,18 +1,28 @@
 package dev.orrery.junit;
 
 import dev.orrery.scenarios.coverage.SituationCalls;
+import dev.orrery.scenarios.result.MetricFigures.CounterFigure;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
+import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Statistics of all runs of a passed test. They show whether the faults could have harmed anything. */
 final class PassedSeeds {
+    private static final String SOMETIMES = "sometimes";
+
+    /** The counters in which programs count their expectations, and what they count. */
+    private static final Map<String, String> EXPECTATIONS =
+            Map.of("always", "checked", "exclusive", "entered", SOMETIMES, "true");
+
     private long seeds;
     private long operations;
     private long faults;
@@ -22,6 +32,11 @@ final class PassedSeeds {
     private final Set<String> notReached = new TreeSet<>();
 
     private final Set<String> reached = new HashSet<>();
+
+    /** The counts of each kind of expectation that programs have stated, by its description. */
+    private final Map<String, Map<String, Long>> expectations = new TreeMap<>();
+
+    private long virtualNanos;
 
     /** Adds the runs of a seed that passed. */
     synchronized void add(Trial trial) {
@@ -35,6 +50,14 @@ final class PassedSeeds {
         operations += run.history().size();
         faults += run.faults().size();
         reached.addAll(run.reached());
+        virtualNanos += run.result().extent().virtualNanos();
+        for (CounterFigure counter : run.result().metrics().counters()) {
+            if (EXPECTATIONS.containsKey(counter.name())) {
+                expectations
+                        .computeIfAbsent(counter.name(), first -> new TreeMap<>())
+                        .merge(counter.label(), counter.value(), Long::sum);
+            }
+        }
         long firstFault =
                 run.faults().isEmpty() ? Long.MAX_VALUE : run.faults().get(0).at();
         for (Operation each : run.history().operations()) {
@@ -45,11 +68,24 @@ final class PassedSeeds {
         }
     }
 
+    /** Returns the conditions that programs expected to hold sometimes, and that were false whenever they were evaluated. */
+    synchronized List<String> neverTrue() {
+        Map<String, Long> counts = expectations.getOrDefault(SOMETIMES, Map.of());
+        return counts.keySet().stream()
+                .filter(each -> Long.valueOf(0).equals(counts.get(each)))
+                .toList();
+    }
+
     /** Returns a line with the numbers, one for each situation that was not reached, and a warning if the faults found nothing that they could have changed. */
     synchronized List<String> describe(String test) {
         List<String> lines = new ArrayList<>();
-        lines.add(test + ": " + Counted.of(seeds, "seed") + " passed, with " + Counted.of(operations, "operation")
+        lines.add(test + ": " + Counted.of(seeds, "seed") + " passed, with "
+                + (operations == 0
+                        ? Durations.brief(virtualNanos) + " of virtual time"
+                        : Counted.of(operations, "operation"))
                 + " and " + Counted.of(faults, "fault"));
+        expectations.forEach((kind, counts) -> counts.forEach((what, count) ->
+                lines.add("  " + kind + " \"" + what + "\": " + EXPECTATIONS.get(kind) + " " + Counted.times(count))));
         notReached.removeAll(reached);
         notReached.forEach(situation -> lines.add("  never reached: " + situation));
         if (faults > 0 && answersBefore.size() > 1 && answersAfter.size() < 2) {

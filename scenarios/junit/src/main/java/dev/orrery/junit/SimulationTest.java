@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A test that runs with many seeds, in parallel on all cores. The test method takes a {@link Trial} parameter and is called once per seed.
+ * A test that runs with many seeds, in parallel on all cores. The test method takes a {@link Trial} or a {@code Sim} parameter and is called once per seed.
  * Each call uses a new instance of the test class, with its {@code @BeforeEach} and {@code @AfterEach} methods. Fields that other
  * extensions inject are not set on these instances.
  *

@@ -2,6 +2,7 @@ package dev.orrery.junit;
 
 import dev.orrery.junit.SeedSearch.Failure;
 import dev.orrery.scenarios.run.RunOptions;
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.random.Seed;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -46,6 +47,12 @@ final class SimulationTestExtension extends TrialResolver implements InvocationI
         });
         if (failure.isPresent()) {
             throw failed(failure.get(), method);
+        }
+        // Fewer seeds than the test asks for may well miss a rare state.
+        if (!passed.neverTrue().isEmpty() && seeds.size() >= settings.seeds()) {
+            throw new AssertionError(
+                    "sometimes \"" + String.join("\" and \"", passed.neverTrue()) + "\" was never true in "
+                            + Counted.of(seeds.size(), "seed") + ": add seeds or faults that lead to this state");
         }
         passed.describe(method.type().getSimpleName() + "."
                         + called.getExecutable().getName())

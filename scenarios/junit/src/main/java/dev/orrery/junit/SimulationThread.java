@@ -15,8 +15,8 @@ import java.util.function.Consumer;
  * started from it.
  */
 final class SimulationThread extends Thread implements Progress {
-    private static final List<String> FRAMEWORK =
-            List.of("java.", "javax.", "jdk.", "sun.", "dev.orrery.sim.", "dev.orrery.scenarios.");
+    private static final List<String> FRAMEWORK = List.of(
+            "java.", "javax.", "jdk.", "sun.", "dev.orrery.sim.", "dev.orrery.scenarios.", "dev.orrery.programs.");
 
     private static final ClassLoadingMXBean CLASSES = ManagementFactory.getClassLoadingMXBean();
 

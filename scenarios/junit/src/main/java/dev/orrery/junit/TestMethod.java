@@ -1,8 +1,11 @@
 package dev.orrery.junit;
 
 import dev.orrery.scenarios.run.RunOptions;
+import dev.orrery.scenarios.run.Stage;
 import dev.orrery.sim.random.Seed;
 import java.lang.annotation.Annotation;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -12,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,7 +28,7 @@ import org.junit.platform.commons.support.HierarchyTraversalMode;
 
 /** The method of a simulation test, which can be called many times, each time on a new instance of its class, unless JUnit keeps one. */
 final class TestMethod {
-    private static final ThreadLocal<@Nullable Trial> CURRENT = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable Object> CURRENT = new ThreadLocal<>();
     private static final int MAX_NAME = 64;
 
     private final ExecutableInvoker invoker;
@@ -49,9 +53,18 @@ final class TestMethod {
         }
     }
 
-    /** Returns the trial with which the current thread calls a method. */
-    static Optional<Trial> currentTrial() {
+    /** Returns the trial or the driver with which the current thread calls a method. */
+    static Optional<Object> currentArgument() {
         return Optional.ofNullable(CURRENT.get());
+    }
+
+    /** Returns the constructor of a type with which a test drives a run step by step, such as {@code Sim}; empty for other types. */
+    static Optional<Constructor<?>> driver(Class<?> parameter) {
+        return Stream.of(parameter)
+                .filter(each -> each.getName().startsWith("dev.orrery."))
+                .flatMap(each -> Stream.of(each.getDeclaredConstructors()))
+                .filter(each -> List.of(each.getParameterTypes()).equals(List.of(Stage.class)))
+                .findFirst();
     }
 
     Class<?> type() {
@@ -82,12 +95,27 @@ final class TestMethod {
         return !shared.isEmpty();
     }
 
+    /** Calls the method with a trial or, if it takes a driver, as the script of that trial. */
+    void call(Trial trial) throws Throwable {
+        Constructor<?> driver = Stream.of(method.getParameterTypes())
+                .flatMap(parameter -> driver(parameter).stream())
+                .findFirst()
+                .orElse(null);
+        if (driver == null) {
+            callWith(trial);
+        } else {
+            driver.setAccessible(true);
+            MethodHandle create = MethodHandles.lookup().unreflectConstructor(driver);
+            trial.run(stage -> callWith(create.invoke(stage)), type);
+        }
+    }
+
     /**
      * Calls the method between its {@code BeforeEach} and {@code AfterEach} methods, in JUnit's order. The latter also run after a failure. The first
      * failure is thrown, with later ones suppressed.
      */
-    void call(Trial trial) throws Throwable {
-        CURRENT.set(trial);
+    private void callWith(Object argument) throws Throwable {
+        CURRENT.set(argument);
         List<Object> instances = new ArrayList<>();
         List<Executable> ends = new ArrayList<>();
         Throwable failure = null;

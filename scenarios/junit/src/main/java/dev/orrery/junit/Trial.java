@@ -9,6 +9,7 @@ import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
+import dev.orrery.scenarios.run.Script;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.ProcessFactory;
 import dev.orrery.sim.check.Check;
@@ -88,8 +89,13 @@ public final class Trial {
         Client create(Host host, List<NodeId> servers);
     }
 
-    /** A run of this trial, with what is needed to repeat it. */
-    record Played(Subject subject, FinishedRun run) {}
+    /**
+     * A run of this trial, with what is needed to repeat it.
+     *
+     * @param script null unless the test drove the run step by step
+     */
+    record Played(
+            Subject subject, FinishedRun run, @Nullable ScriptedTrial script) {}
 
     private final String name;
     private final Set<String> mayNeverSucceed = new TreeSet<>();
@@ -385,7 +391,7 @@ public final class Trial {
     public FinishedRun run() {
         Subject subject = subject();
         FinishedRun run = Runs.run(subject, seed, options);
-        played.add(new Played(subject, run));
+        played.add(new Played(subject, run, null));
         if (!run.result().outcome().expected() && !run.result().outcome().interrupted()) {
             throw FailureText.error(run);
         }
@@ -395,6 +401,15 @@ public final class Trial {
             SuccessfulOperations.require(run.history(), mayNeverSucceed);
         }
         return run;
+    }
+
+    /** Runs a test that drives the simulation step by step, instead of this trial's scenario. */
+    void run(Script script, Class<?> test) {
+        system.classes.add(test);
+        ScriptedTrial scripted = new ScriptedTrial(name, seed, script);
+        FinishedRun run = scripted.run(options);
+        played.add(new Played(scripted.subject(), run, scripted));
+        scripted.requirePassed(run);
     }
 
     /**

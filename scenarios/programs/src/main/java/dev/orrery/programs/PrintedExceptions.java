@@ -38,13 +38,13 @@ public final class PrintedExceptions implements Invariant {
 
     @Override
     public boolean concerns(Process process) {
-        return process instanceof Program.Running;
+        return process instanceof ProgramProcess;
     }
 
     @Override
     public @Nullable String touched(NodeId node, Process process) {
         hasProgram = true;
-        String printed = ((Program.Running) process).printedException;
+        String printed = ((ProgramProcess) process).printedException;
         return printed == null || allowed.stream().anyMatch(printed::contains)
                 ? null
                 : node + " printed an exception: " + printed;

@@ -19,7 +19,23 @@ final class RunState {
 
     private final Map<String, Long> clockOffsets = new TreeMap<>();
 
+    /** The thread that is in each exclusive section, by the section's name. */
+    final Map<String, Holder> sections = new TreeMap<>();
+
     private RunState() {}
+
+    /** A thread of a node. */
+    record Holder(String node, String thread, long id) {
+        @Override
+        public String toString() {
+            return node + " (thread '" + thread + "')";
+        }
+    }
+
+    /** Releases the exclusive sections of a process that has ended. */
+    void ended(Host host) {
+        sections.values().removeIf(holder -> holder.node().equals(host.self().name()));
+    }
 
     static RunState of(Host host) {
         return RUNS.computeIfAbsent(host.metrics(), first -> new RunState());

@@ -2,6 +2,7 @@ package dev.orrery.sim.fault;
 
 import dev.orrery.sim.fault.Draws.Choice;
 import dev.orrery.sim.fault.Resolution.Resolved;
+import dev.orrery.sim.network.LinkSet;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.time.DurationRange;
 import dev.orrery.sim.time.Durations;
@@ -70,6 +71,22 @@ final class Execution {
         if (outcome != null) {
             outcome.fired(occurrence);
         }
+    }
+
+    /** Begins a fault that is not part of the plan, and returns the action that ends it. */
+    Runnable inject(Fault fault, List<List<NodeId>> sides, @Nullable LinkSet links, String what) {
+        List<List<NodeId>> groups = sides.size() > 1 ? sides : List.of();
+        Resolved resolved = new Resolved(fault, sides.get(0), groups, groups);
+        Occurrence occurrence = new Occurrence(context, occurrences.size() + 1, resolved, Occurrence.OPEN);
+        occurrence.what = what;
+        occurrence.chosenLinks = links;
+        begin(occurrence);
+        return () -> {
+            if (fault.action() instanceof ProcessFault.Shutdown) {
+                occurrence.nodes.forEach(context.simulation::restart);
+            }
+            end(occurrence);
+        };
     }
 
     private void begin(Occurrence occurrence) {

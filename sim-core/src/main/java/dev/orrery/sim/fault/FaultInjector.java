@@ -1,10 +1,12 @@
 package dev.orrery.sim.fault;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.fault.Draws.Choice;
+import dev.orrery.sim.network.LinkSet;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The injector that executes a fault plan on a simulation.
@@ -93,6 +96,19 @@ public final class FaultInjector {
      */
     public void electorates(Supplier<List<List<NodeId>>> deciding) {
         context.deciding = deciding;
+    }
+
+    /**
+     * Starts a fault now, in addition to the plan.
+     *
+     * @param sides the nodes that the fault affects, followed by the other sides of a partition
+     * @param links the links that the fault affects; null for those that follow from its target
+     * @param what a human-readable description
+     * @return the action that ends the fault and restarts the nodes that it took down
+     */
+    @API(status = INTERNAL)
+    public Runnable inject(Fault fault, List<List<NodeId>> sides, @Nullable LinkSet links, String what) {
+        return execution.inject(fault, sides, links, what);
     }
 
     private void arm(PlannedFault planned) {

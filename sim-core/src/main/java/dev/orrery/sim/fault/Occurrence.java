@@ -28,7 +28,11 @@ final class Occurrence {
     /** The groups of a partition; else empty. */
     final List<List<NodeId>> groups;
 
-    final String what;
+    String what;
+    /** The links on which it imposes its condition; null for those that follow from its target. */
+    @Nullable
+    LinkSet chosenLinks;
+
     private final List<List<NodeId>> sides;
     private final List<Supplier<@Nullable String>> absences = new ArrayList<>();
     private final List<Runnable> atEnd = new ArrayList<>();
@@ -64,7 +68,8 @@ final class Occurrence {
 
     /** Imposes a condition on links. */
     Effect impose(LinkCondition condition, LinkSet links) {
-        Effect.OnLinks imposed = new Effect.OnLinks(simulation, condition, links, fault.kind() + ":" + id());
+        Effect.OnLinks imposed = new Effect.OnLinks(
+                simulation, condition, chosenLinks == null ? links : chosenLinks, fault.kind() + ":" + id());
         ineffectiveIf(imposed::whyIneffective);
         return imposed;
     }

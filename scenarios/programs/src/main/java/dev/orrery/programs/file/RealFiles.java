@@ -65,8 +65,13 @@ final class RealFiles {
 
     /** Returns whether a path is that of a real file. This must not load classes, since loading a class calls it. */
     static boolean contains(String path) {
+        return contains(path, REAL);
+    }
+
+    /** Returns whether a path is one of some real paths, or inside one. */
+    static boolean contains(String path, String[] real) {
         String plain = withoutParents(path);
-        for (String each : REAL) {
+        for (String each : real) {
             boolean isWhole =
                     plain.length() <= each.length() || plain.charAt(each.length()) == '/' || each.endsWith("-");
             if (plain.startsWith(each) && isWhole) {

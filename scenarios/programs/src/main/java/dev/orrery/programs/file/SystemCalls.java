@@ -102,10 +102,16 @@ public final class SystemCalls {
     private final Map<Integer, OpenFile> open = new HashMap<>();
     private final Map<Long, Deque<String>> listings = new HashMap<>();
     private int lastNumber = FIRST_NUMBER;
+    private String[] shared = {};
 
     /** Creates the calls of an incarnation, with no open files. */
     public SystemCalls(Volume volume) {
         this.volume = volume;
+    }
+
+    /** Lets the program read more real files, such as its own jar. */
+    public void share(List<String> realPaths) {
+        shared = realPaths.toArray(String[]::new);
     }
 
     /** An open file, which several descriptors may share. */
@@ -197,8 +203,9 @@ public final class SystemCalls {
                 && (int) arguments[0] == CURRENT_FOLDER;
         String path = arguments.length == 0 ? null : path(arguments, isOfInstance || isRelative ? 1 : 0);
         boolean isKey = name.equals("FileKey.init") && arguments[1] instanceof FileDescriptor;
-        boolean isUsual =
-                path != null ? RealFiles.contains(path) : arguments.length > 0 && isUsual(arguments[isKey ? 1 : 0]);
+        boolean isUsual = path != null
+                ? RealFiles.contains(path) || RealFiles.contains(path, shared)
+                : arguments.length > 0 && isUsual(arguments[isKey ? 1 : 0]);
         if (isUsual && !RealFiles.isChange(name, arguments)) {
             return Hooks.USUAL;
         }

@@ -106,6 +106,11 @@ public final class ProgramAgent {
         }
     }
 
+    /** Returns whether the agent is installed. */
+    public static boolean isInstalled() {
+        return isInstalled;
+    }
+
     /** Checks that programs can be simulated here. */
     public static void require() {
         if (!isInstalled) {

@@ -50,6 +50,7 @@ public final class ProgramLoader extends ClassLoader {
 
     private final Map<String, Rewritten> rewritten;
     private final boolean isFine;
+    private final @Nullable ClassLoader application;
 
     /**
      * Creates a loader that has loaded nothing.
@@ -57,7 +58,17 @@ public final class ProgramLoader extends ClassLoader {
      * @param isFine whether threads may also change between any two accesses to fields
      */
     public ProgramLoader(ClassLoader originals, boolean isFine) {
+        this(originals, isFine, null);
+    }
+
+    /**
+     * Creates a loader that adds classes to an application.
+     *
+     * @param application the loader of a running application, whose classes take precedence; null for none
+     */
+    public ProgramLoader(ClassLoader originals, boolean isFine, @Nullable ClassLoader application) {
         super(originals);
+        this.application = application;
         this.isFine = isFine;
         rewritten = REWRITTEN.get(isFine ? 1 : 0).computeIfAbsent(originals, first -> new ConcurrentHashMap<>());
     }
@@ -67,13 +78,21 @@ public final class ProgramLoader extends ClassLoader {
         if (isShared(name)) {
             return super.loadClass(name, resolve);
         }
+        if (application != null && application.getResource(name.replace('.', '/') + ".class") != null) {
+            return application.loadClass(name);
+        }
         synchronized (getClassLoadingLock(name)) {
             Class<?> loaded = findLoadedClass(name);
             return loaded != null ? loaded : findClass(name);
         }
     }
 
-    private static boolean isShared(String name) {
+    /** Returns the context class loader for threads that run this loader's classes. */
+    public ClassLoader context() {
+        return application == null ? this : application;
+    }
+
+    static boolean isShared(String name) {
         return SHARED.stream().anyMatch(name::startsWith)
                 || (MIXED.stream().anyMatch(name::startsWith)
                         && getPlatformClassLoader().getResource(name.replace('.', '/') + ".class") != null);
@@ -127,7 +146,7 @@ public final class ProgramLoader extends ClassLoader {
     /**
      * Returns the code of a lambda expression or method reference, as the classes of this loader have it.
      *
-     * @throws IllegalArgumentException if it is anything else, or holds an object of the test's classes
+     * @throws IllegalArgumentException if it is anything else, or captures an object that cannot be copied
      */
     public MethodHandle here(Serializable lambda) {
         try {
@@ -136,7 +155,7 @@ public final class ProgramLoader extends ClassLoader {
             SerializedLambda code = (SerializedLambda) describe.invoke(lambda);
             Object[] captured = new Object[code.getCapturedArgCount()];
             for (int i = 0; i < captured.length; i++) {
-                captured[i] = shared(code.getCapturedArg(i));
+                captured[i] = Values.captured(code.getCapturedArg(i), this);
             }
             return MethodHandles.insertArguments(find(code), 0, captured);
         } catch (ReflectiveOperationException | ClassCastException other) {
@@ -157,16 +176,5 @@ public final class ProgramLoader extends ClassLoader {
             case MethodHandleInfo.REF_invokeStatic -> lookup.findStatic(owner, name, type);
             default -> lookup.findVirtual(owner, name, type);
         };
-    }
-
-    private @Nullable Object shared(@Nullable Object captured) {
-        if (captured != null
-                && !isShared(captured.getClass().getName())
-                && !captured.getClass().isArray()) {
-            throw new IllegalArgumentException(
-                    "a program cannot capture " + captured.getClass().getName()
-                            + " from its test, because it loads its own classes; pass only strings and numbers");
-        }
-        return captured;
     }
 }

@@ -14,12 +14,13 @@ import java.util.Set;
  */
 public record ClassFile(Set<String> calls, Set<String> situations) {
     private static final String SOMETIMES = ".sometimes";
-    private static final String ONE_TEXT = "(Ljava/lang/String;)V";
+    private static final Set<String> DESCRIPTORS = Set.of("(Ljava/lang/String;)V", "(ZLjava/lang/String;)V");
     private static final ClassFile NONE = new ClassFile(Set.of(), Set.of());
 
     private static final int LDC = 0x12;
     private static final int LDC_W = 0x13;
     private static final int INVOKE_VIRTUAL = 0xB6;
+    private static final int INVOKE_STATIC = 0xB8;
     private static final int INVOKE_INTERFACE = 0xB9;
 
     /** Reads the class with a name; one that cannot be read has no calls. */
@@ -79,7 +80,7 @@ public record ClassFile(Set<String> calls, Set<String> situations) {
             if (texts[second[signature]].startsWith("()")) {
                 calls.add(name + "()");
             }
-            if (name.endsWith(SOMETIMES) && texts[second[signature]].equals(ONE_TEXT)) {
+            if (name.endsWith(SOMETIMES) && DESCRIPTORS.contains(texts[second[signature]])) {
                 sometimes.add(method);
             }
         }
@@ -100,7 +101,8 @@ public record ClassFile(Set<String> calls, Set<String> situations) {
         Set<Integer> found = new LinkedHashSet<>();
         for (int i = 3; i + 2 < code.length; i++) {
             int call = code[i] & 0xFF;
-            if ((call == INVOKE_INTERFACE || call == INVOKE_VIRTUAL) && methods.contains(number(code, i + 1))) {
+            if ((call == INVOKE_INTERFACE || call == INVOKE_VIRTUAL || call == INVOKE_STATIC)
+                    && methods.contains(number(code, i + 1))) {
                 if ((code[i - 2] & 0xFF) == LDC) {
                     found.add(code[i - 1] & 0xFF);
                 }

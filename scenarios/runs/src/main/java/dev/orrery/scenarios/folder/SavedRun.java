@@ -50,7 +50,10 @@ public record SavedRun(
      */
     public static SavedRun save(RunFolder folder, Subject subject, FinishedRun run, String reproduce)
             throws FolderException {
-        folder.write(RunFolder.PLAN, out -> out.write(ScenarioWriter.write(run.executedScenario())));
+        // A run whose nodes a test has started has no plan that could run without the test.
+        if (!subject.scenario().system().nodes().isEmpty()) {
+            folder.write(RunFolder.PLAN, out -> out.write(ScenarioWriter.write(run.executedScenario())));
+        }
         return save(folder, subject, run.result(), run.history(), reproduce);
     }
 

@@ -39,11 +39,26 @@ public record RunOutcome(Verdict verdict, String expect, boolean expected, Strin
             OperationCounts operations,
             String expect,
             boolean interrupted) {
+        return of(checks, thresholds, operations.ok() > 0, expect, interrupted);
+    }
+
+    /** Returns the outcome of a run that a test drives step by step, which needs no operations to pass. */
+    @API(status = INTERNAL)
+    public static RunOutcome ofScript(List<CheckVerdict> checks, boolean interrupted) {
+        return of(checks, List.of(), /* hasWorked= */ true, PASS, interrupted);
+    }
+
+    private static RunOutcome of(
+            List<CheckVerdict> checks,
+            List<Threshold> thresholds,
+            boolean hasWorked,
+            String expect,
+            boolean interrupted) {
         List<String> failed = new ArrayList<>();
         List<String> unknown = new ArrayList<>();
         checks.forEach(check -> sort(check.name(), check.verdict(), failed, unknown));
         thresholds.forEach(threshold -> sort(threshold.name(), threshold.verdict(), failed, unknown));
-        String doubt = doubt(checks, unknown, operations, interrupted);
+        String doubt = doubt(checks, unknown, hasWorked, interrupted);
         Verdict verdict = !failed.isEmpty() ? Verdict.FAIL : doubt.isEmpty() ? Verdict.PASS : Verdict.INCONCLUSIVE;
         if (expect.equals(PASS)) {
             String reason = verdict == Verdict.FAIL ? failure(failed, thresholds) : doubt;
@@ -99,11 +114,11 @@ public record RunOutcome(Verdict verdict, String expect, boolean expected, Strin
     }
 
     private static String doubt(
-            List<CheckVerdict> checks, List<String> unknown, OperationCounts operations, boolean interrupted) {
+            List<CheckVerdict> checks, List<String> unknown, boolean hasWorked, boolean interrupted) {
         if (interrupted) {
             return "the run was interrupted";
         }
-        if (operations.ok() == 0) {
+        if (!hasWorked) {
             return "no operation succeeded";
         }
         if (checks.isEmpty()) {

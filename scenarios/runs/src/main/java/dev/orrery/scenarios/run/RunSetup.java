@@ -45,6 +45,7 @@ final class RunSetup {
     private final NoteCounter notes;
     private final ReportKeeper reports = new ReportKeeper();
     private final FaultInjector faults;
+    private final @Nullable Stage scripted;
     private List<NodeId> clients = List.of();
     private RetryLog retries = new RetryLog();
     private Witness witness = Witness.NONE;
@@ -67,6 +68,7 @@ final class RunSetup {
         observe();
         faults = new FaultInjector(scenario.faults(), simulation, this::addServer);
         faults.electorates(cluster::electorates);
+        scripted = cluster instanceof Script ? new Stage(simulation, faults, options.progress()) : null;
     }
 
     /**
@@ -183,14 +185,7 @@ final class RunSetup {
     /** Starts all nodes, and runs until the end, an interruption, or an exception of the system. */
     RunEnd play() {
         try {
-            fill();
-            Reseeding reseeding = options.reseeding();
-            if (reseeding != null) {
-                simulation.runToEvent(reseeding.afterEvent(), scenario.duration());
-                tracedBeforeReseeding = traced();
-                simulation.reseed(reseeding.seed());
-            }
-            RunEnd end = simulation.runUntil(scenario.duration(), this::shouldContinue);
+            RunEnd end = scripted == null ? playScenario() : scripted.play((Script) cluster);
             simulation.end();
             return end;
         } catch (SimulationException thrown) {
@@ -198,6 +193,23 @@ final class RunSetup {
             endAfter(thrown);
             return RunEnd.STOPPED;
         }
+    }
+
+    private RunEnd playScenario() {
+        fill();
+        Reseeding reseeding = options.reseeding();
+        if (reseeding != null) {
+            simulation.runToEvent(reseeding.afterEvent(), scenario.duration());
+            tracedBeforeReseeding = traced();
+            simulation.reseed(reseeding.seed());
+        }
+        return simulation.runUntil(scenario.duration(), this::shouldContinue);
+    }
+
+    /** Returns the stage of the script that drives the run; null if the scenario drives it. */
+    @Nullable
+    Stage scripted() {
+        return scripted;
     }
 
     /** Lets all processes release what they hold outside the simulation. What they throw now follows from the first failure. */

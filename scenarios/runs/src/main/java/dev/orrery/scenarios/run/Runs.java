@@ -107,7 +107,8 @@ public final class Runs {
 
     private TraceHeader header() {
         List<String> nodes = new ArrayList<>(names(scenario.system().servers()));
-        for (int client = 1; client <= scenario.workload().load().clients(); client++) {
+        int clients = stage.scripted() == null ? scenario.workload().load().clients() : 0;
+        for (int client = 1; client <= clients; client++) {
             nodes.add("c" + client);
         }
         return new TraceHeader(VERSION, scenario.name(), subject.sha256(), seed, nodes, settings(), subject.text());
@@ -225,7 +226,9 @@ public final class Runs {
                         seed,
                         options.keepGoing()),
                 new Scheduler(scenario.schedule(), simulation.chains()),
-                RunOutcome.of(checks, thresholds, operations, expected, verdicts.interrupted()),
+                stage.scripted() == null
+                        ? RunOutcome.of(checks, thresholds, operations, expected, verdicts.interrupted())
+                        : RunOutcome.ofScript(checks, verdicts.interrupted()),
                 extent(began),
                 systemFacts(),
                 checks,
@@ -264,6 +267,10 @@ public final class Runs {
         SimulationException broken = stage.broken();
         if (broken != null) {
             checks.add(verdicts.of(StandingCheck.NO_EXCEPTION.text(), broken));
+        }
+        Stage scripted = stage.scripted();
+        if (scripted != null) {
+            checks.add(scripted.verdict());
         }
         for (Check check : scenario.checks()) {
             if (check instanceof Check.OnNodes onNodes) {
@@ -312,7 +319,10 @@ public final class Runs {
     private SystemFacts systemFacts() {
         return new SystemFacts(
                 scenario.system().provider().name(),
-                names(scenario.system().servers()),
+                names(
+                        stage.scripted() == null
+                                ? scenario.system().servers()
+                                : stage.simulation().nodes()),
                 names(stage.clients()),
                 scenario.system().options().texts());
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** Reduces lists by delta debugging (Zeller and Hildebrandt, TSE 2002). */
-final class DeltaDebugging {
+public final class DeltaDebugging {
 
     /**
      * The maximum number of parts to try one by one. If more parts matter, removing single items takes long, and the
@@ -23,7 +23,7 @@ final class DeltaDebugging {
      * @param all the failing list
      * @param fails returns whether a sublist fails
      */
-    static <T> List<T> least(List<T> all, Predicate<List<T>> fails) {
+    public static <T> List<T> least(List<T> all, Predicate<List<T>> fails) {
         if (all.isEmpty() || fails.test(List.of())) {
             return List.of();
         }

@@ -1,0 +1,110 @@
+package dev.orrery.junit;
+
+import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.scenarios.run.RunOptions;
+import dev.orrery.scenarios.run.Stage.Line;
+import dev.orrery.scenarios.shrink.DeltaDebugging;
+import dev.orrery.sim.Progress;
+import dev.orrery.sim.history.ControlCharacters;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The failed run of a test that drives it step by step: its merged log, and the fewest random faults with which it still fails. */
+final class FailedScript {
+    private static final String LOG = "nodes.log";
+    private static final int MAX_LINES = 16;
+    private static final int MAX_EARLIER_FAULTS = 12;
+    private static final int MAX_LINE_LENGTH = 200;
+
+    private FailedScript() {}
+
+    /**
+     * Returns a trial with fewer random faults that fails at the same line of code; null if all faults are needed.
+     *
+     * @param progress cancels the search, which then returns the best trial so far
+     */
+    static @Nullable ScriptedTrial shrink(ScriptedTrial trial, FinishedRun failed, Progress progress) {
+        String signature = signature(trial.failure(failed));
+        List<String> all = trial.stage().admitted();
+        List<String> least = DeltaDebugging.least(all, some -> {
+            if (progress.isCancelled()) {
+                return false;
+            }
+            ScriptedTrial fewer = trial.only(Set.copyOf(some)::contains);
+            return signature(fewer.failure(fewer.run(RunOptions.LEAN.progress(progress))))
+                    .equals(signature);
+        });
+        return least.size() == all.size() ? null : trial.only(Set.copyOf(least)::contains);
+    }
+
+    /** Identifies a failure by its type and the lines of the user's code that led to it. */
+    private static String signature(@Nullable Throwable thrown) {
+        return thrown == null
+                ? ""
+                : thrown.getClass().getName()
+                        + Arrays.stream(thrown.getStackTrace())
+                                .takeWhile(frame -> !frame.getClassName().equals(TestMethod.class.getName()))
+                                .filter(SimulationThread::isOfUser)
+                                .toList()
+                        + (thrown.getCause() == null ? "" : thrown.getCause().getClass());
+    }
+
+    /** Writes the merged log into a run directory, and returns its file. */
+    static Path writeLog(ScriptedTrial trial, Path directory) throws FolderException {
+        Path file = directory.resolve(LOG);
+        List<Line> log = trial.stage().log();
+        int width = width(log);
+        RunFolder.NewFile.write(
+                file, log.stream().map(line -> text(line, width) + "\n").collect(Collectors.joining()));
+        return file;
+    }
+
+    /** Returns the last lines of the merged log without stack frames, after the last faults before them. */
+    static List<String> ending(ScriptedTrial trial) {
+        List<Line> log = trial.stage().log().stream()
+                .filter(line -> !line.text().matches("at \\S+\\(.*|\\.\\.\\. \\d+ .*"))
+                .toList();
+        int first = Math.max(0, log.size() - MAX_LINES);
+        List<Line> faults = log.subList(0, first).stream()
+                .filter(line -> line.source().equals("fault"))
+                .toList();
+        int width = width(log);
+        List<String> lines = new ArrayList<>();
+        if (faults.size() > MAX_EARLIER_FAULTS) {
+            lines.add("…");
+        }
+        faults.stream()
+                .skip(Math.max(0, faults.size() - MAX_EARLIER_FAULTS))
+                .forEach(line -> lines.add(text(line, width)));
+        if (first > faults.size()) {
+            lines.add("…");
+        }
+        for (Line line : log.subList(first, log.size())) {
+            String text = text(line, width);
+            lines.add(text.length() > MAX_LINE_LENGTH ? text.substring(0, MAX_LINE_LENGTH) + "…" : text);
+        }
+        return lines;
+    }
+
+    private static int width(List<Line> log) {
+        return log.stream().mapToInt(line -> line.source().length()).max().orElse(1);
+    }
+
+    private static String text(Line line, int width) {
+        return String.format(
+                Locale.ROOT,
+                "%3d.%03ds %-" + width + "s  %s",
+                line.at() / 1_000_000_000,
+                line.at() / 1_000_000 % 1000,
+                line.source(),
+                ControlCharacters.escape(line.text()));
+    }
+}

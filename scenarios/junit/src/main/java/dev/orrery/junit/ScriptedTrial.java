@@ -1,0 +1,178 @@
+package dev.orrery.junit;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.language.keys.Catalog;
+import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.scenarios.run.RunOptions;
+import dev.orrery.scenarios.run.Runs;
+import dev.orrery.scenarios.run.Script;
+import dev.orrery.scenarios.run.Stage;
+import dev.orrery.scenarios.run.Subject;
+import dev.orrery.sim.SimulationException;
+import dev.orrery.sim.check.Check;
+import dev.orrery.sim.node.Host;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.Process;
+import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.system.Client;
+import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Options;
+import dev.orrery.sim.system.SystemProvider;
+import dev.orrery.sim.time.Durations;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+import org.opentest4j.TestAbortedException;
+
+/** A run that a test drives step by step. Its scenario has only a network, and each run of the scenario calls the test again. */
+@API(status = INTERNAL)
+public final class ScriptedTrial {
+    private static final String SYSTEM = "test";
+
+    private final String name;
+    private final Seed seed;
+    private final Script script;
+    private final Subject subject;
+    private @Nullable Stage stage;
+
+    ScriptedTrial(String name, Seed seed, Script script) {
+        this.name = name;
+        this.seed = seed;
+        this.script = script;
+        TrialScenario keys = new TrialScenario(name);
+        keys.set("system.name", SYSTEM);
+        keys.set("nemesis", "off");
+        Scenario read = keys.read(Catalog.onClassPath().with(new Provider()));
+        subject = Subject.of(
+                read.withSeed(seed)
+                        .withSystem(read.system().withNodes(List.of()))
+                        .withCriteria(List.of(), List.of(), List.of()),
+                "# The test's code starts the nodes and injects the faults.\nname: " + name + "\nseed: " + seed.brief()
+                        + "\n");
+    }
+
+    /**
+     * Runs a script outside of a {@link SimulationTest}.
+     *
+     * @throws AssertionError if the script or a node fails
+     */
+    public static FinishedRun run(Seed seed, Script script) {
+        ScriptedTrial trial = new ScriptedTrial(SYSTEM, seed, script);
+        FinishedRun run = trial.run(RunOptions.DEFAULT);
+        trial.requirePassed(run);
+        return run;
+    }
+
+    /** Returns a copy that injects only some of the random faults. */
+    ScriptedTrial only(Predicate<String> faultIds) {
+        return new ScriptedTrial(name + "-shrunk", seed, each -> {
+            each.admitOnly(faultIds);
+            script.run(each);
+        });
+    }
+
+    Subject subject() {
+        return subject;
+    }
+
+    FinishedRun run(RunOptions options) {
+        return Runs.run(subject, seed, options);
+    }
+
+    /** Returns the stage of the latest run. */
+    Stage stage() {
+        return Objects.requireNonNull(stage);
+    }
+
+    /** Returns what the script or a node threw in the latest run; null if neither failed. */
+    @Nullable
+    Throwable failure(FinishedRun run) {
+        SimulationException broken = run.broken();
+        return broken == null ? stage().thrown() : Objects.requireNonNullElse(broken.getCause(), broken);
+    }
+
+    /** Throws if the latest run failed. The error has the stack of the failure, whether that was in the test or in a node. */
+    void requirePassed(FinishedRun run) {
+        Throwable thrown = failure(run);
+        if (thrown == null) {
+            return;
+        }
+        boolean hasNodes = !run.result().system().nodes().isEmpty();
+        if (thrown instanceof RuntimeException invalid && (!hasNodes || thrown instanceof TestAbortedException)) {
+            throw invalid;
+        }
+        SimulationException broken = run.broken();
+        String what = thrown instanceof AssertionError && thrown.getMessage() != null
+                ? thrown.getMessage()
+                : broken == null ? thrown.toString() : broken.what() + (thrown == broken ? "" : ": " + thrown);
+        AssertionError error =
+                new AssertionError("at " + Durations.brief(run.result().extent().virtualNanos()) + ", " + what, thrown);
+        error.setStackTrace(thrown.getStackTrace());
+        throw error;
+    }
+
+    /** The system whose only cluster is the script. */
+    private final class Provider implements SystemProvider, Cluster, Script {
+        @Override
+        public String name() {
+            return SYSTEM;
+        }
+
+        @Override
+        public String description() {
+            return "The nodes that the test starts.";
+        }
+
+        @Override
+        public List<Option<?>> options() {
+            return List.of();
+        }
+
+        /** Returns the operations of the default workload, which a scenario must have although a script does not use it. */
+        @Override
+        public List<String> operations() {
+            return List.of("read", "write");
+        }
+
+        @Override
+        public List<String> roles() {
+            return List.of();
+        }
+
+        @Override
+        public List<EventType> events() {
+            return List.of();
+        }
+
+        @Override
+        public List<Check> checks() {
+            return List.of();
+        }
+
+        @Override
+        public Cluster cluster(List<NodeId> servers, Options options) {
+            return this;
+        }
+
+        @Override
+        public Process server(Host host) {
+            throw new IllegalStateException("the script starts its own nodes");
+        }
+
+        @Override
+        public Client client(Host host) {
+            throw new IllegalStateException("a script has no clients");
+        }
+
+        @Override
+        public void run(Stage given) throws Throwable {
+            stage = given;
+            script.run(given);
+        }
+    }
+}

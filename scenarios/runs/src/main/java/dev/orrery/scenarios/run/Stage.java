@@ -1,0 +1,205 @@
+package dev.orrery.scenarios.run;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.sim.Observer;
+import dev.orrery.sim.ProcessFactory;
+import dev.orrery.sim.Progress;
+import dev.orrery.sim.Simulation;
+import dev.orrery.sim.SimulationException;
+import dev.orrery.sim.engine.RunEnd;
+import dev.orrery.sim.fault.Fault;
+import dev.orrery.sim.fault.FaultInjector;
+import dev.orrery.sim.network.LinkSet;
+import dev.orrery.sim.node.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/** The run that a {@link Script} drives, with a log of what its nodes print and what the script does. All times are in nanoseconds. */
+@API(status = INTERNAL)
+public final class Stage {
+    /** The name of the check that fails if the script throws. */
+    private static final String CHECK = "test";
+
+    private static final String PRINTS = "prints \"";
+
+    /**
+     * A line of the merged log.
+     *
+     * @param source the node that printed it, or a word such as {@code fault}
+     */
+    @API(status = INTERNAL)
+    public record Line(long at, String source, String text) {}
+
+    /** Unwinds a script whose run is over. It is an error, so that the script's handlers for exceptions do not catch it. */
+    private static final class Over extends Error {
+        private static final long serialVersionUID = 1;
+
+        Over() {
+            super("the simulation is over");
+        }
+    }
+
+    private final Simulation simulation;
+    private final FaultInjector faults;
+    private final Progress progress;
+    private final List<Line> log = new ArrayList<>();
+    private final List<String> optional = new ArrayList<>();
+    private Predicate<String> isWanted = id -> true;
+    private @Nullable RunEnd end;
+    private @Nullable SimulationException broken;
+    private @Nullable Throwable thrown;
+
+    Stage(Simulation simulation, FaultInjector faults, Progress progress) {
+        this.simulation = simulation;
+        this.faults = faults;
+        this.progress = progress;
+        simulation.observe(new Observer() {
+            @Override
+            public void note(NodeId node, String event, String field, long value, long at) {
+                if (event.startsWith(PRINTS)) {
+                    log(node.name(), event.substring(PRINTS.length(), event.length() - 1));
+                }
+            }
+        });
+    }
+
+    /**
+     * Runs a script.
+     *
+     * @throws SimulationException if a node failed
+     */
+    RunEnd play(Script script) {
+        try {
+            script.run(this);
+        } catch (Throwable failure) {
+            // After the end of the run, a failure only follows from that end.
+            thrown = end == null ? failure : null;
+        }
+        if (end == null) {
+            end = thrown == null ? RunEnd.REACHED : RunEnd.STOPPED;
+        }
+        if (broken != null) {
+            throw broken;
+        }
+        return end;
+    }
+
+    /** Returns the verdict on the script's own assertions. */
+    CheckVerdict verdict() {
+        if (thrown == null) {
+            return end == RunEnd.REACHED
+                    ? new CheckVerdict(CHECK, Verdict.PASS, "all assertions held", null, null, List.of())
+                    : Verdicts.unknown(CHECK, "the run ended before the test");
+        }
+        String message = thrown instanceof AssertionError && thrown.getMessage() != null
+                ? thrown.getMessage()
+                : thrown.toString();
+        simulation.traceViolation(CHECK, message, List.of());
+        return new CheckVerdict(
+                CHECK, Verdict.FAIL, message, simulation.digest().events(), simulation.now(), List.of());
+    }
+
+    /** Returns what the script has thrown; null if it passed, or if the run ended before it. */
+    public @Nullable Throwable thrown() {
+        return thrown;
+    }
+
+    /** Returns the simulation. Change it only within {@link #act}. */
+    public Simulation simulation() {
+        return simulation;
+    }
+
+    /** Returns whether the run is over. */
+    public boolean isOver() {
+        return end != null;
+    }
+
+    /** Runs an action on the simulation. If a node fails meanwhile, or the run is over, this unwinds the script. */
+    public void act(Runnable action) {
+        if (end == null) {
+            try {
+                action.run();
+            } catch (SimulationException failure) {
+                broken = failure;
+                end = RunEnd.STOPPED;
+            }
+        }
+        if (end != null) {
+            throw new Over();
+        }
+    }
+
+    /** Adds a node and boots it. */
+    public NodeId add(String name, ProcessFactory process) {
+        act(() -> faults.server(simulation.add(name, process)));
+        return simulation.nodes().get(simulation.nodes().size() - 1);
+    }
+
+    /** Starts a fault as {@link FaultInjector#inject} does, logs it, and returns the action that ends it. */
+    public Runnable inject(Fault fault, List<List<NodeId>> sides, @Nullable LinkSet links, String what, String ending) {
+        Runnable[] undo = new Runnable[1];
+        act(() -> {
+            log("fault", what);
+            undo[0] = faults.inject(fault, sides, links, what);
+        });
+        return () -> act(() -> {
+            log("fault", ending);
+            undo[0].run();
+        });
+    }
+
+    /**
+     * Runs events until a time, or until a condition holds.
+     *
+     * @param condition checked after each event; it must not change the simulation
+     * @return whether the condition holds
+     */
+    public boolean runUntil(long time, BooleanSupplier condition) {
+        act(() -> {
+            // Without an action at that time, the clock would jump to it even if the condition held earlier.
+            simulation.at(Math.max(time, simulation.now()), () -> {});
+            RunEnd reached = RunEnd.INTERRUPTED;
+            while (reached == RunEnd.INTERRUPTED && !condition.getAsBoolean()) {
+                progress.report(simulation.now(), time);
+                if (progress.isCancelled()) {
+                    end = RunEnd.INTERRUPTED;
+                    return;
+                }
+                reached = simulation.runToEvent(simulation.digest().events() + 1, time);
+            }
+        });
+        return condition.getAsBoolean();
+    }
+
+    /** Adds a line to the merged log. This does not change the run. */
+    public void log(String source, String text) {
+        log.add(new Line(simulation.now(), source, text));
+    }
+
+    /** Returns the merged log, which grows during the run. */
+    public List<Line> log() {
+        return log;
+    }
+
+    /** Returns whether a random fault is to be injected, which is always so unless the run is being shrunk. */
+    public boolean admits(String faultId) {
+        return isWanted.test(faultId) && optional.add(faultId);
+    }
+
+    /** Restricts the random faults of this run. */
+    public void admitOnly(Predicate<String> faultIds) {
+        isWanted = faultIds;
+    }
+
+    /** Returns the random faults that were admitted so far. */
+    public List<String> admitted() {
+        return List.copyOf(optional);
+    }
+}
