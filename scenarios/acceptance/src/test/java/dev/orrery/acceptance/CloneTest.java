@@ -29,6 +29,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Does what a new user does: clones the project, starts the program, installs the libraries, and runs a copy of each example. */
 @Tag("long")
@@ -94,6 +96,25 @@ final class CloneTest {
             }
         }
         return examples;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"5.9.3", "6.1.3"})
+    void simulationTestRunsOnTheOldestAndTheNewestJUnit(String version) throws Exception {
+        String name = "junit-" + version;
+        clone.succeeds(clone.home(), "cp -R 'a clone/examples/junit-store' " + name);
+        Path pom = clone.home().resolve(name).resolve("pom.xml");
+        Files.writeString(pom, Files.readString(pom).replace("<dependencies>", """
+                <dependencyManagement><dependencies><dependency>
+                  <groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>VERSION</version>
+                  <type>pom</type><scope>import</scope>
+                </dependency></dependencies></dependencyManagement>
+                <dependencies>""".replace("VERSION", version)));
+
+        String out = clone.succeeds(clone.home().resolve(name), "mvn -B -X test -Dorrery.seeds=2")
+                .out();
+
+        assertTrue(out.contains("junit-jupiter-engine-" + version + ".jar") && out.contains("2 seeds passed"), out);
     }
 
     private static DynamicNode commands(Path example) throws IOException {

@@ -116,7 +116,7 @@ final class FailedRun {
         String note = "";
         if (faults > 0 && hasTimeToShrink(run.result().extent().wallNanos())) {
             Progress limited = limited(thread);
-            shrunk = FailedScript.shrink(script, run, limited);
+            shrunk = FailedScript.shrink(script, limited);
             note = limited.isCancelled()
                     ? " in " + Durations.format(shrinkNanos) + " (-Dorrery.shrink sets this limit)"
                     : "";

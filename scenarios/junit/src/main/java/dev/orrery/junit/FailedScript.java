@@ -2,7 +2,6 @@ package dev.orrery.junit;
 
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.RunFolder;
-import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Stage.Line;
 import dev.orrery.scenarios.shrink.DeltaDebugging;
@@ -13,13 +12,16 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The failed run of a test that drives it step by step: its merged log, and the fewest random faults with which it still fails. */
 final class FailedScript {
     private static final String LOG = "nodes.log";
+    private static final int MAX_CAUSES = 2;
     private static final int MAX_LINES = 16;
     private static final int MAX_EARLIER_FAULTS = 12;
     private static final int MAX_LINE_LENGTH = 200;
@@ -31,30 +33,27 @@ final class FailedScript {
      *
      * @param progress cancels the search, which then returns the best trial so far
      */
-    static @Nullable ScriptedTrial shrink(ScriptedTrial trial, FinishedRun failed, Progress progress) {
-        String signature = signature(trial.failure(failed));
+    static @Nullable ScriptedTrial shrink(ScriptedTrial trial, Progress progress) {
+        String signature = signature(trial.stage().thrown());
         List<String> all = trial.stage().admitted();
         List<String> least = DeltaDebugging.least(all, some -> {
             if (progress.isCancelled()) {
                 return false;
             }
             ScriptedTrial fewer = trial.only(Set.copyOf(some)::contains);
-            return signature(fewer.failure(fewer.run(RunOptions.LEAN.progress(progress))))
-                    .equals(signature);
+            fewer.run(RunOptions.LEAN.progress(progress));
+            return signature(fewer.stage().thrown()).equals(signature);
         });
         return least.size() == all.size() ? null : trial.only(Set.copyOf(least)::contains);
     }
 
     /** Identifies a failure by its type and the lines of the user's code that led to it. */
     private static String signature(@Nullable Throwable thrown) {
-        return thrown == null
-                ? ""
-                : thrown.getClass().getName()
-                        + Arrays.stream(thrown.getStackTrace())
-                                .takeWhile(frame -> !frame.getClassName().equals(TestMethod.class.getName()))
-                                .filter(SimulationThread::isOfUser)
-                                .toList()
-                        + (thrown.getCause() == null ? "" : thrown.getCause().getClass());
+        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+                        .limit(MAX_CAUSES)
+                        .map(each -> each.getClass().getName())
+                        .collect(Collectors.joining(" "))
+                + (thrown == null ? "" : Arrays.toString(ScriptedTrial.userFrames(thrown)));
     }
 
     /** Writes the merged log into a run directory, and returns its file. */

@@ -10,7 +10,6 @@ import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Script;
 import dev.orrery.scenarios.run.Stage;
 import dev.orrery.scenarios.run.Subject;
-import dev.orrery.sim.SimulationException;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
@@ -22,6 +21,7 @@ import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.time.Durations;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -89,31 +89,36 @@ public final class ScriptedTrial {
         return Objects.requireNonNull(stage);
     }
 
-    /** Returns what the script or a node threw in the latest run; null if neither failed. */
-    @Nullable
-    Throwable failure(FinishedRun run) {
-        SimulationException broken = run.broken();
-        return broken == null ? stage().thrown() : Objects.requireNonNullElse(broken.getCause(), broken);
-    }
-
     /** Throws if the latest run failed. The error has the stack of the failure, whether that was in the test or in a node. */
     void requirePassed(FinishedRun run) {
-        Throwable thrown = failure(run);
+        Throwable thrown = stage().thrown();
+        boolean hasNodes = !run.result().system().nodes().isEmpty();
         if (thrown == null) {
+            if (hasNodes
+                    && run.result().outcome().expected()
+                    && run.result().extent().virtualNanos() == 0) {
+                throw new BrokenRuleError(
+                        "the test ended before its nodes could run: let virtual time pass, for example with sim.sleep");
+            }
             return;
         }
-        boolean hasNodes = !run.result().system().nodes().isEmpty();
         if (thrown instanceof RuntimeException invalid && (!hasNodes || thrown instanceof TestAbortedException)) {
             throw invalid;
         }
-        SimulationException broken = run.broken();
-        String what = thrown instanceof AssertionError && thrown.getMessage() != null
-                ? thrown.getMessage()
-                : broken == null ? thrown.toString() : broken.what() + (thrown == broken ? "" : ": " + thrown);
-        AssertionError error =
-                new AssertionError("at " + Durations.brief(run.result().extent().virtualNanos()) + ", " + what, thrown);
-        error.setStackTrace(thrown.getStackTrace());
+        String when = "at " + Durations.brief(run.result().extent().virtualNanos()) + ", ";
+        boolean isPlain = thrown.getClass() == AssertionError.class;
+        AssertionError error = new AssertionError(when + stage().failureText(), isPlain ? thrown.getCause() : thrown);
+        error.setStackTrace(userFrames(thrown));
         throw error;
+    }
+
+    /** Returns the lines of the test and of its programs that led to a failure. */
+    static StackTraceElement[] userFrames(Throwable thrown) {
+        return Arrays.stream(thrown.getStackTrace())
+                .takeWhile(frame -> !frame.getClassName().equals(TestMethod.class.getName()))
+                .filter(frame -> SimulationThread.isOfUser(frame)
+                        && !frame.getClassName().startsWith("org.junit."))
+                .toArray(StackTraceElement[]::new);
     }
 
     /** The system whose only cluster is the script. */

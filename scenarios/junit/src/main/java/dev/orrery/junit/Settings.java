@@ -93,6 +93,9 @@ final class Settings {
                         test.getPackageName().isEmpty()
                                 ? 0
                                 : test.getPackageName().length() + 1);
-        return "mvn test -Dtest='" + name + "#" + method + "' -D" + SEED + "=" + seed.brief();
+        // Failsafe runs these classes, after it has built the jar that they may start.
+        boolean isIntegration = name.matches("IT[A-Z].*|.*IT(Case)?");
+        return (isIntegration ? "mvn verify -Dit.test='" : "mvn test -Dtest='") + name + "#" + method + "' -D" + SEED
+                + "=" + seed.brief();
     }
 }

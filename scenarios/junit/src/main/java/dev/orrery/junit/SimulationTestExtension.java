@@ -59,6 +59,30 @@ final class SimulationTestExtension extends TrialResolver implements InvocationI
                 .forEach(System.out::println);
     }
 
+    @Override
+    public void interceptBeforeEachMethod(
+            Invocation<Void> invocation, ReflectiveInvocationContext<Method> called, ExtensionContext context)
+            throws Throwable {
+        skipWithoutDriver(invocation, called);
+    }
+
+    @Override
+    public void interceptAfterEachMethod(
+            Invocation<Void> invocation, ReflectiveInvocationContext<Method> called, ExtensionContext context)
+            throws Throwable {
+        skipWithoutDriver(invocation, called);
+    }
+
+    /** Skips JUnit's own call of a method that takes a driver, which exists only during the run of a seed. */
+    private static void skipWithoutDriver(Invocation<Void> invocation, ReflectiveInvocationContext<Method> called)
+            throws Throwable {
+        if (TestMethod.driver(called.getExecutable()).isPresent()) {
+            invocation.skip();
+        } else {
+            invocation.proceed();
+        }
+    }
+
     private static void requireNoForbiddenCalls(Trial trial, TestMethod method, List<String> allowed) {
         Set<String> calls = ForbiddenCalls.in(trial.classes(), method.type(), allowed);
         if (!calls.isEmpty()) {

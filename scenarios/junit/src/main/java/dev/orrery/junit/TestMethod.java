@@ -22,9 +22,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExecutableInvoker;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** The method of a simulation test, which can be called many times, each time on a new instance of its class, unless JUnit keeps one. */
 final class TestMethod {
@@ -67,6 +69,13 @@ final class TestMethod {
                 .findFirst();
     }
 
+    /** Returns the constructor of the driver that a method takes; empty if it takes none. */
+    static Optional<Constructor<?>> driver(Method taking) {
+        return Stream.of(taking.getParameterTypes())
+                .flatMap(parameter -> driver(parameter).stream())
+                .findFirst();
+    }
+
     Class<?> type() {
         return type;
     }
@@ -97,10 +106,7 @@ final class TestMethod {
 
     /** Calls the method with a trial or, if it takes a driver, as the script of that trial. */
     void call(Trial trial) throws Throwable {
-        Constructor<?> driver = Stream.of(method.getParameterTypes())
-                .flatMap(parameter -> driver(parameter).stream())
-                .findFirst()
-                .orElse(null);
+        Constructor<?> driver = driver(method).orElse(null);
         if (driver == null) {
             callWith(trial);
         } else {
@@ -129,7 +135,7 @@ final class TestMethod {
                     each.execute();
                 }
             }
-            invoker.invoke(method, instances.get(instances.size() - 1));
+            invoke(method, instances.get(instances.size() - 1));
         } catch (Throwable thrown) {
             failure = thrown;
         }
@@ -150,6 +156,24 @@ final class TestMethod {
         }
     }
 
+    /** Calls a method. Before JUnit 5.11, its invoker cannot resolve our argument, so it is used only for the parameters of other extensions. */
+    private void invoke(Method called, Object instance) {
+        Object argument = CURRENT.get();
+        if (called.getParameterCount() == 1 && called.getParameterTypes()[0].isInstance(argument)) {
+            ReflectionSupport.invokeMethod(called, instance, argument);
+            return;
+        }
+        try {
+            invoker.invoke(called, instance);
+        } catch (ParameterResolutionException unresolved) {
+            if (String.valueOf(unresolved.getMessage()).contains("registered for parameter [dev.orrery.")) {
+                throw new BrokenRuleError(called.getName() + " has further parameters, which needs JUnit 5.11 or later:"
+                        + " upgrade JUnit, or remove these parameters");
+            }
+            throw unresolved;
+        }
+    }
+
     /** Adds an object of a class after those of its outer classes. Where JUnit keeps one object for all tests, it is that one. */
     private Object addInstance(Class<?> of, List<Object> instances) {
         Class<?> outer = of.getEnclosingClass();
@@ -167,7 +191,7 @@ final class TestMethod {
     private List<Executable> annotated(
             Class<? extends Annotation> annotation, HierarchyTraversalMode order, Object instance) {
         return AnnotationSupport.findAnnotatedMethods(instance.getClass(), annotation, order).stream()
-                .<Executable>map(each -> () -> invoker.invoke(each, instance))
+                .<Executable>map(each -> () -> invoke(each, instance))
                 .toList();
     }
 

@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 import dev.orrery.programs.hook.Hooks;
 import dev.orrery.programs.rewrite.ProgramAgent;
 import dev.orrery.sim.metrics.Metrics;
+import dev.orrery.sim.time.Durations;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,7 @@ public final class Expect {
     /** The code of an exclusive section. */
     @FunctionalInterface
     @API(status = EXPERIMENTAL, since = "0.3.0")
-    public interface Section<E extends Exception> {
+    public interface Section<E extends Throwable> {
         /** Runs the code. */
         void run() throws E;
     }
@@ -63,7 +64,7 @@ public final class Expect {
      * Runs code, and fails the test if another thread on any node is in a section with the same name meanwhile. A process that ends leaves its
      * sections, but a paused process does not. Code takes no virtual time unless it blocks, so a section must sleep or do I/O to overlap another.
      */
-    public static <E extends Exception> void exclusive(String name, Section<E> code) throws E {
+    public static <E extends Throwable> void exclusive(String name, Section<E> code) throws E {
         ProgramMachine machine = machine();
         if (machine == null) {
             code.run();
@@ -71,16 +72,17 @@ public final class Expect {
         }
         count("exclusive", name, 1);
         RunState run = RunState.of(machine.host);
+        Thread thread = Thread.currentThread();
         RunState.Holder self = new RunState.Holder(
-                machine.host.self().name(), Thread.currentThread().getName(), machine.id(Thread.currentThread()));
+                machine.host.self().name(), thread.getName(), machine.id(thread), machine.threads.monotonic());
         RunState.Holder other = run.sections.putIfAbsent(name, self);
-        if (other != null && !other.equals(self)) {
+        log(machine, "enters", name);
+        if (other != null && !(other.node().equals(self.node()) && other.id() == self.id())) {
             fail(
                     machine,
-                    new AssertionError("exclusive \"" + name + "\" is violated: " + self + " entered it while " + other
-                            + " was still in it"));
+                    new AssertionError(self + " entered the exclusive section \"" + name + "\", but " + other
+                            + " has been in it since " + Durations.brief(other.since())));
         }
-        log(machine, "enters", name);
         try {
             code.run();
         } finally {
@@ -92,10 +94,10 @@ public final class Expect {
     }
 
     private static void log(ProgramMachine machine, String verb, String name) {
-        machine.threads.afterwards(() -> machine.host.print("orrery: " + verb + " exclusive section '" + name + "'"));
+        machine.threads.afterwards(() -> machine.host.print(verb + " the exclusive section '" + name + "'"));
     }
 
-    /** Ends the run. The thread never continues, so the program cannot handle the failure. */
+    /** Ends the run from outside the program, which therefore cannot handle the failure. */
     private static void fail(ProgramMachine machine, AssertionError failure) {
         machine.threads.afterwards(() -> {
             throw failure;

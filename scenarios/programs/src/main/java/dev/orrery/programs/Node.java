@@ -28,7 +28,7 @@ public final class Node {
     /** Code that runs in a node and returns a result. */
     @FunctionalInterface
     @API(status = EXPERIMENTAL, since = "0.3.0")
-    public interface Task<T, E extends Exception> extends Serializable {
+    public interface Task<T, E extends Throwable> extends Serializable {
         /** Runs the code. */
         T call() throws E;
     }
@@ -36,7 +36,7 @@ public final class Node {
     /** Code that runs in a node. */
     @FunctionalInterface
     @API(status = EXPERIMENTAL, since = "0.3.0")
-    public interface Action<E extends Exception> extends Serializable {
+    public interface Action<E extends Throwable> extends Serializable {
         /** Runs the code. */
         void run() throws E;
     }
@@ -117,18 +117,18 @@ public final class Node {
      * @throws NodeDownException if the node is down, or goes down during the call
      * @throws AssertionError if the call takes longer than five minutes of virtual time
      */
-    public <T, E extends Exception> T call(Task<T, E> task) throws E {
+    public <T, E extends Throwable> T call(Task<T, E> task) throws E {
         return this.<T, E>await(task, "call");
     }
 
     /** Runs code without a result, as {@link #call} does. */
-    public <E extends Exception> void run(Action<E> action) throws E {
+    public <E extends Throwable> void run(Action<E> action) throws E {
         this.<Void, E>await(action, "call");
     }
 
     /** Runs code on the thread for calls, and logs the outcome with the given description. */
     @SuppressWarnings("TypeParameterUnusedInFormals") // The callers take the type from their code.
-    <T, E extends Exception> T await(Serializable code, String what) throws E {
+    <T, E extends Throwable> T await(Serializable code, String what) throws E {
         ProgramProcess process = startedProcess();
         Pending<T, E> pending = new Pending<>(sim, this, process, code);
         Worker thread = caller == null ? new Worker(process.machine, Sim.TEST, /* isDaemon= */ true) : caller;
@@ -159,16 +159,16 @@ public final class Node {
      *
      * @throws NodeDownException if the node is down
      */
-    public <T, E extends Exception> Pending<T, E> submit(Task<T, E> task) {
+    public <T, E extends Throwable> Pending<T, E> submit(Task<T, E> task) {
         return start(task);
     }
 
     /** Starts code without a result, as {@link #submit} does. */
-    public <E extends Exception> Pending<Void, E> spawn(Action<E> action) {
+    public <E extends Throwable> Pending<Void, E> spawn(Action<E> action) {
         return start(action);
     }
 
-    private <T, E extends Exception> Pending<T, E> start(Serializable code) {
+    private <T, E extends Throwable> Pending<T, E> start(Serializable code) {
         ProgramProcess process = startedProcess();
         Pending<T, E> pending = new Pending<>(sim, this, process, code);
         process.machine.start(

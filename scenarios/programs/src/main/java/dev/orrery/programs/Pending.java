@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param <E> the checked exception that the code can throw
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
-public final class Pending<T, E extends Exception> {
+public final class Pending<T, E extends Throwable> {
     /** Longer than a connect on Linux takes to time out. */
     static final Duration TIMEOUT = Duration.ofMinutes(5);
 

@@ -24,8 +24,12 @@ final class RunState {
 
     private RunState() {}
 
-    /** A thread of a node. */
-    record Holder(String node, String thread, long id) {
+    /**
+     * A thread of a node.
+     *
+     * @param since the time at which it entered, in nanoseconds on its node's monotonic clock
+     */
+    record Holder(String node, String thread, long id, long since) {
         @Override
         public String toString() {
             return node + " (thread '" + thread + "')";

@@ -160,12 +160,12 @@ public final class Sim {
     }
 
     /** Runs code as {@link Node#call} does, on the test's own node. That node can reach all others, and faults do not affect its links. */
-    public <T, E extends Exception> T call(Node.Task<T, E> task) throws E {
+    public <T, E extends Throwable> T call(Node.Task<T, E> task) throws E {
         return own().call(task);
     }
 
     /** Runs code without a result, as {@link #call} does. */
-    public <E extends Exception> void run(Node.Action<E> action) throws E {
+    public <E extends Throwable> void run(Node.Action<E> action) throws E {
         own().run(action);
     }
 

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import com.example.ProgramTrials;
+import com.example.SimTrials;
+import com.example.SimVerdictTrials;
 import com.example.VerdictTrials;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -66,6 +68,16 @@ final class ProgramsTest {
     @TestFactory
     List<DynamicTest> verdictsOfProgramsOnALaterJdk() throws Exception {
         return run(VerdictTrials.class, /* minutes= */ 5);
+    }
+
+    @TestFactory
+    List<DynamicTest> imperativeTestsOnALaterJdk() throws Exception {
+        return run(SimTrials.class, /* minutes= */ 5);
+    }
+
+    @TestFactory
+    List<DynamicTest> failuresOfImperativeTestsOnALaterJdk() throws Exception {
+        return run(SimVerdictTrials.class, /* minutes= */ 5);
     }
 
     static List<DynamicTest> run(Class<?> trials, int minutes) throws Exception {

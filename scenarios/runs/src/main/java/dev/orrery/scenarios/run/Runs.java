@@ -263,14 +263,14 @@ public final class Runs {
     }
 
     private List<CheckVerdict> checks(Verdicts verdicts) {
+        Stage scripted = stage.scripted();
+        if (scripted != null) {
+            return List.of(scripted.verdict());
+        }
         List<CheckVerdict> checks = new ArrayList<>();
         SimulationException broken = stage.broken();
         if (broken != null) {
             checks.add(verdicts.of(StandingCheck.NO_EXCEPTION.text(), broken));
-        }
-        Stage scripted = stage.scripted();
-        if (scripted != null) {
-            checks.add(scripted.verdict());
         }
         for (Check check : scenario.checks()) {
             if (check instanceof Check.OnNodes onNodes) {

@@ -16,6 +16,7 @@ import dev.orrery.sim.network.LinkSet;
 import dev.orrery.sim.node.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.apiguardian.api.API;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** The run that a {@link Script} drives, with a log of what its nodes print and what the script does. All times are in nanoseconds. */
 @API(status = INTERNAL)
 public final class Stage {
-    /** The name of the check that fails if the script throws. */
+    /** The name of the check that fails if the script or a node throws. */
     private static final String CHECK = "test";
 
     private static final String PRINTS = "prints \"";
@@ -78,37 +79,54 @@ public final class Stage {
     RunEnd play(Script script) {
         try {
             script.run(this);
-        } catch (Throwable failure) {
+        } catch (Throwable own) {
             // After the end of the run, a failure only follows from that end.
-            thrown = end == null ? failure : null;
+            thrown = end == null ? own : null;
         }
         if (end == null) {
             end = thrown == null ? RunEnd.REACHED : RunEnd.STOPPED;
         }
+        if (broken != null) {
+            thrown = Objects.requireNonNullElse(broken.getCause(), broken);
+        }
+        failureText().lines().forEach(line -> log("FAILED", line));
         if (broken != null) {
             throw broken;
         }
         return end;
     }
 
-    /** Returns the verdict on the script's own assertions. */
+    /** Returns the verdict on the assertions of the script and its nodes. */
     CheckVerdict verdict() {
         if (thrown == null) {
             return end == RunEnd.REACHED
                     ? new CheckVerdict(CHECK, Verdict.PASS, "all assertions held", null, null, List.of())
-                    : Verdicts.unknown(CHECK, "the run ended before the test");
+                    : Verdicts.unknown(CHECK, "the run was interrupted");
         }
-        String message = thrown instanceof AssertionError && thrown.getMessage() != null
-                ? thrown.getMessage()
-                : thrown.toString();
-        simulation.traceViolation(CHECK, message, List.of());
+        simulation.traceViolation(CHECK, failureText(), List.of());
         return new CheckVerdict(
-                CHECK, Verdict.FAIL, message, simulation.digest().events(), simulation.now(), List.of());
+                CHECK, Verdict.FAIL, failureText(), simulation.digest().events(), simulation.now(), List.of());
     }
 
-    /** Returns what the script has thrown; null if it passed, or if the run ended before it. */
+    /** Returns what the script or a node has thrown; null if neither has failed. */
     public @Nullable Throwable thrown() {
         return thrown;
+    }
+
+    /** Describes the failure of the script or a node; empty if there was none. */
+    public String failureText() {
+        if (thrown == null) {
+            return "";
+        } else if (thrown instanceof AssertionError && thrown.getMessage() != null) {
+            return thrown.getMessage();
+        } else if (broken == null) {
+            return thrown.toString();
+        }
+        // The timers of a program are its threads, which the message of the exception already identifies.
+        return broken.getCause() == null
+                ? broken.what()
+                : broken.what().replaceFirst(" threw an exception while handling .*", " failed") + ": "
+                        + Objects.requireNonNullElse(thrown.getMessage(), thrown);
     }
 
     /** Returns the simulation. Change it only within {@link #act}. */
