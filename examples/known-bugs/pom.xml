@@ -77,6 +77,25 @@
       </dependencies>
     </profile>
     <profile>
+      <id>hikari-dead-pool</id>
+      <properties>
+        <selected>HikariDeadPool</selected>
+        <product.version>7.1.0</product.version>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>com.zaxxer</groupId>
+          <artifactId>HikariCP</artifactId>
+          <version>${product.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>com.h2database</groupId>
+          <artifactId>h2</artifactId>
+          <version>2.5.252</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <id>jgroups-raft-259</id>
       <properties>
         <selected>JGroupsRaft259</selected>

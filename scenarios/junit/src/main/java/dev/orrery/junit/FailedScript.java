@@ -6,6 +6,7 @@ import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Stage.Line;
 import dev.orrery.scenarios.shrink.DeltaDebugging;
 import dev.orrery.sim.Progress;
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.history.ControlCharacters;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,11 +67,9 @@ final class FailedScript {
         return file;
     }
 
-    /** Returns the last lines of the merged log without stack frames, after the last faults before them. */
+    /** Returns the last lines of the merged log, after the last faults before them. */
     static List<String> ending(ScriptedTrial trial) {
-        List<Line> log = trial.stage().log().stream()
-                .filter(line -> !line.text().matches("at \\S+\\(.*|\\.\\.\\. \\d+ .*"))
-                .toList();
+        List<Line> log = condensed(trial.stage().log());
         int first = Math.max(0, log.size() - MAX_LINES);
         List<Line> faults = log.subList(0, first).stream()
                 .filter(line -> line.source().equals("fault"))
@@ -89,6 +88,26 @@ final class FailedScript {
         for (Line line : log.subList(first, log.size())) {
             String text = text(line, width);
             lines.add(text.length() > MAX_LINE_LENGTH ? text.substring(0, MAX_LINE_LENGTH) + "…" : text);
+        }
+        return lines;
+    }
+
+    /** Omits stack frames, and shows only the first of several equal lines in a row. */
+    private static List<Line> condensed(List<Line> log) {
+        List<Line> all = log.stream()
+                .filter(line -> !line.text().matches("at \\S+\\(.*|\\.\\.\\. \\d+ .*"))
+                .toList();
+        List<Line> lines = new ArrayList<>();
+        for (int first = 0, next; first < all.size(); first = next) {
+            Line line = all.get(first);
+            next = first + 1;
+            while (next < all.size()
+                    && all.get(next).source().equals(line.source())
+                    && all.get(next).text().equals(line.text())) {
+                next++;
+            }
+            String times = next - first > 1 ? "(" + Counted.times(next - first) + ") " : "";
+            lines.add(new Line(line.at(), line.source(), times + line.text()));
         }
         return lines;
     }

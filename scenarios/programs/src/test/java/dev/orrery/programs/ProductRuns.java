@@ -19,8 +19,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Runs the trial of a {@link Product} with some seeds, and prints a line for each. */
 final class ProductRuns {
@@ -46,12 +48,12 @@ final class ProductRuns {
         });
     }
 
-    /** Expects a class path, the name of a class with one method that takes a trial, and seeds. */
+    /** Expects a class path, the name of a class with one method that takes a trial or a Sim, and seeds. */
     public static void main(String[] arguments) throws Exception {
         PrintStream results = new PrintStream(System.err, true, StandardCharsets.UTF_8);
         Class<?> type = Class.forName(arguments[1], true, loader(arguments[0]));
         Method run = Arrays.stream(type.getDeclaredMethods())
-                .filter(method -> Arrays.equals(method.getParameterTypes(), new Class<?>[] {Trial.class}))
+                .filter(method -> method.getParameterCount() == 1 && Set.of(Trial.class, Sim.class).contains(method.getParameterTypes()[0]))
                 // If a test calls a method that returns the result, this is that method.
                 .min(Comparator.comparing(method -> method.getReturnType() == void.class))
                 .orElseThrow();
@@ -59,7 +61,7 @@ final class ProductRuns {
         Object test = Modifier.isStatic(run.getModifiers()) ? null : create(type);
         for (String seed : List.of(arguments).subList(2, arguments.length)) {
             long before = processorMillis();
-            String outcome = outcome(test, run, Trial.of("product", Seed.parse(seed)));
+            String outcome = outcome(test, run, Seed.parse(seed));
             results.println("seed " + seed + ", " + (processorMillis() - before) + " ms: " + outcome);
         }
         // Nothing that a library has left behind keeps the process.
@@ -81,9 +83,12 @@ final class ProductRuns {
         return constructor.newInstance();
     }
 
-    private static String outcome(@Nullable Object test, Method run, Trial trial) throws Exception {
+    private static String outcome(@Nullable Object test, Method run, Seed seed) throws Exception {
+        if (run.getParameterTypes()[0] == Sim.class) {
+            return outcomeOfSim(test, run, seed);
+        }
         try {
-            @Nullable RunResult result = (RunResult) run.invoke(test, trial);
+            @Nullable RunResult result = (RunResult) run.invoke(test, Trial.of("product", seed));
             if (result == null) {
                 return "passed";
             }
@@ -92,9 +97,22 @@ final class ProductRuns {
                     + result.checks().stream().map(CheckVerdict::name).collect(Collectors.joining(" "));
         } catch (InvocationTargetException failed) {
             if (failed.getCause() instanceof AssertionError violation) {
-                return "failed: " + String.valueOf(violation.getMessage()).replace("\n", "\\n");
+                return failure(violation);
             }
             throw failed;
         }
+    }
+
+    private static String outcomeOfSim(@Nullable Object test, Method run, Seed seed) {
+        try {
+            Sim.run(seed, sim -> ReflectionSupport.invokeMethod(run, test, sim));
+            return "passed";
+        } catch (AssertionError violation) {
+            return failure(violation);
+        }
+    }
+
+    private static String failure(AssertionError violation) {
+        return "failed: " + String.valueOf(violation.getMessage()).replace("\n", "\\n");
     }
 }
