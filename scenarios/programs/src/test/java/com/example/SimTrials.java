@@ -354,6 +354,27 @@ public final class SimTrials {
         });
     }
 
+    @Test
+    void testMakesCallsDuringRandomFaults() {
+        run(sim -> {
+            Node web = echo(sim, "web");
+            List<Integer> acknowledged = new ArrayList<>();
+            try (ActiveFault faults = sim.startRandomFaults(kills(web).every(ofSeconds(1)))) {
+                for (int order = 0; order < 50; order++) {
+                    try {
+                        if (web.post(8080, "/orders", "" + order).statusCode() == 200) {
+                            acknowledged.add(order);
+                        }
+                    } catch (IOException unknown) {
+                        // The order may or may not have been stored.
+                    }
+                    sim.sleep(ofMillis(200));
+                }
+            }
+            assertTrue(!acknowledged.isEmpty() && acknowledged.size() < 50, acknowledged::toString);
+        });
+    }
+
     private static FinishedRun runWithRandomFaults(long seed) {
         return Sim.run(new Seed(seed), sim -> {
             Node a = echo(sim, "a");

@@ -64,6 +64,17 @@ final class AutomaticHeal {
                 new FaultPlan(plan.faults(), plan.nemesis(), new Heal(at, Heal.ALL, TrialScenario.CONVERGE_WITHIN)));
     }
 
+    /** Reports each planned fault that a heal at the given time, in nanoseconds, may cut short. */
+    static void reportShortened(Scenario scenario, long at, Consumer<String> notes) {
+        FaultPlan plan = scenario.faults();
+        for (int i = 0; i < plan.faults().size(); i++) {
+            if (end(plan.faults().get(i), at, scenario.system().nodes().size()) > at) {
+                notes.accept(describe(plan, i) + " is cut short by the heal at " + Durations.format(at)
+                        + ". To let it last, make the run longer.");
+            }
+        }
+    }
+
     private static String describe(FaultPlan plan, int index) {
         return plan.faults().get(index).fault().kind() + " (faults." + index + ")";
     }

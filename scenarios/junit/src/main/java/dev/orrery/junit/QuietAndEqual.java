@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +47,7 @@ record QuietAndEqual(List<String> copies) implements HistoryCheck {
     }
 
     /** Returns a scenario whose faults end when its load does, or earlier. */
-    static Scenario healed(Scenario scenario) {
+    static Scenario healed(Scenario scenario, Consumer<String> notes) {
         long end = scenario.duration() - READING_NANOS - QUIET_NANOS;
         if (end <= 0) {
             throw new IllegalArgumentException("the run is too short for quietAndEqual: it must last longer than "
@@ -57,6 +58,7 @@ record QuietAndEqual(List<String> copies) implements HistoryCheck {
         if (plan.equals(FaultPlan.NONE) || (heal != null && heal.at() <= end)) {
             return scenario;
         }
+        AutomaticHeal.reportShortened(scenario, end, notes);
         return scenario.withFaults(new FaultPlan(
                 plan.faults(),
                 plan.nemesis(),

@@ -265,7 +265,8 @@ public final class Trial {
             throw new IllegalArgumentException("quietAndEqual has no replica to read: specify the replicas, such as"
                     + " quietAndEqual(\"n1\", \"n2\")");
         }
-        workload(QuietAndEqual.workload(Stream.of(copies).distinct().toList())).edit(QuietAndEqual::healed);
+        workload(QuietAndEqual.workload(Stream.of(copies).distinct().toList()))
+                .edit(read -> QuietAndEqual.healed(read, scenario::report));
         return scenario.isComplete() ? this : set("duration", "85s");
     }
 

@@ -120,7 +120,8 @@ final class TrialScenario {
         return lines.toString();
     }
 
-    private void report(String note) {
+    /** Prints a note about the scenario, once for all seeds. */
+    void report(String note) {
         String line = name + ": " + note;
         if (REPORTED.add(line)) {
             System.out.println(line);

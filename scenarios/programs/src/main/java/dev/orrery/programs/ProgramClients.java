@@ -279,6 +279,11 @@ public final class ProgramClients implements ClientSupplier {
         }
 
         @Override
+        public void dispose() {
+            RunState.of(host).ended(host);
+        }
+
+        @Override
         public void refused(NodeId to, Message message) {
             machine.network.refused(to, message);
         }

@@ -53,7 +53,8 @@ final class ProductRuns {
         PrintStream results = new PrintStream(System.err, true, StandardCharsets.UTF_8);
         Class<?> type = Class.forName(arguments[1], true, loader(arguments[0]));
         Method run = Arrays.stream(type.getDeclaredMethods())
-                .filter(method -> method.getParameterCount() == 1 && Set.of(Trial.class, Sim.class).contains(method.getParameterTypes()[0]))
+                .filter(method -> method.getParameterCount() == 1
+                        && Set.of(Trial.class, Sim.class).contains(method.getParameterTypes()[0]))
                 // If a test calls a method that returns the result, this is that method.
                 .min(Comparator.comparing(method -> method.getReturnType() == void.class))
                 .orElseThrow();

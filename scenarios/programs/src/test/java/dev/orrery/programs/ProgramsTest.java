@@ -96,6 +96,9 @@ final class ProgramsTest {
     void theCodeOnThePageIsCompiled() throws IOException {
         requireCode(
                 Path.of("../../docs/programs.md"),
+                Path.of("../../examples/shedlock/src/test/java/ShedLockTest.java"),
+                Path.of("../../examples/spring-boot/src/test/java/shop/ShopJarIT.java"),
+                Path.of("src/test/java/com/example/SimTrials.java"),
                 Path.of("src/test/java/com/example/ProgramTrials.java"),
                 Path.of("src/test/java/com/example/KvClient.java"));
     }

@@ -95,7 +95,9 @@ final class ClientPace {
             arrivedAt = intendedAt;
             return skipOthers();
         }
-        return next(now);
+        // An arrival that is still to come survives the boot. Otherwise each boot would delay all later arrivals.
+        boolean isToCome = ordinal >= 0 && load instanceof Load.Open && intendedAt == arrivedAt && intendedAt > now;
+        return isToCome ? skipOthers() : next(now);
     }
 
     /** Ends the present operation; returns the time of the next one. */
