@@ -271,4 +271,77 @@ public final class Monitors {
         for (int c; (c = in.read()) >= 0; ) b.append((char) c);
         print(b);
     }
+
+    private static void describe(String label, Thread thread, Object lock) {
+        var info = java.lang.management.ManagementFactory.getThreadMXBean().getThreadInfo(thread.threadId());
+        String name = lock.getClass().getName() + "@" + Integer.toHexString(System.identityHashCode(lock));
+        print(label + ": " + thread.getState() + " " + info.getThreadState() + ", lock "
+                + (name.equals(info.getLockName()) ? "as expected" : info.getLockName()) + ", owner "
+                + info.getLockOwnerName());
+    }
+
+    static void blockedOnEntry() throws Exception {
+        Object lock = new Object();
+        Thread.currentThread().setName("holder");
+        Thread other;
+        synchronized (lock) {
+            other = start(() -> {
+                synchronized (lock) {
+                    sleep(300);
+                }
+            });
+            sleep(100);
+            describe("entering", other, lock);
+            other.interrupt();
+            sleep(50);
+            describe("interrupted", other, lock);
+        }
+        other.join();
+    }
+
+    static void blockedAfterWait() throws Exception {
+        Thread.currentThread().setName("holder");
+        for (String end : List.of("notify", "timeout", "interrupt")) {
+            Object lock = new Object();
+            Thread other = start(() -> {
+                synchronized (lock) {
+                    lock.wait(end.equals("timeout") ? 400 : 0);
+                }
+            });
+            sleep(100);
+            describe("waiting", other, lock);
+            synchronized (lock) {
+                describe("waiting while held", other, lock);
+                switch (end) {
+                    case "notify" -> lock.notify();
+                    case "timeout" -> sleep(500);
+                    default -> {
+                        other.interrupt();
+                        sleep(100);
+                    }
+                }
+                describe(end, other, lock);
+            }
+            other.join();
+        }
+    }
+
+    static void parkedAndJoining() throws Exception {
+        Thread.currentThread().setName("holder");
+        var lock = new java.util.concurrent.locks.ReentrantLock();
+        lock.lock();
+        Thread parked = start(lock::lock);
+        Thread joining = start(parked::join);
+        sleep(100);
+        describe("parked", parked, java.util.concurrent.locks.LockSupport.getBlocker(parked));
+        describe("joining", joining, parked);
+    }
+
+    static void joinReleasesTheMonitor() throws Exception {
+        Thread other = start(() -> sleep(100));
+        synchronized (other) {
+            other.join();
+        }
+        print(other.getState());
+    }
 }

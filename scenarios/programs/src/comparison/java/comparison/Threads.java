@@ -365,4 +365,111 @@ public final class Threads {
     }
 
     static volatile boolean flag;
+
+    private static class SlowParent {
+        static final String FIRST;
+
+        static {
+            try {
+                Thread.sleep(1500);
+            } catch (InterruptedException interrupted) {
+                throw new IllegalStateException(interrupted);
+            }
+            print("parent initialized");
+            FIRST = "first";
+        }
+
+        static String first() {
+            return FIRST;
+        }
+    }
+
+    private static final class SlowChild extends SlowParent {
+        static final String SECOND = CompletableFuture.supplyAsync(String::new).join() + FIRST + " second";
+
+        SlowChild(boolean unused) {}
+    }
+
+    static void initializerMakesOthersWait() throws Exception {
+        String[] seen = new String[4];
+        Thread first = start(() -> seen[0] = new SlowChild(seen[0] == null ? true : seen.length > 9).toString());
+        sleep(100);
+        List<Thread> others = List.of(
+                start(() -> seen[1] = SlowChild.SECOND),
+                start(() -> seen[2] =
+                        (String) SlowChild.class.getDeclaredField("SECOND").get(null)),
+                start(() -> seen[3] = ((Callable<String>) SlowParent::first).call()));
+        sleep(100);
+        others.get(0).interrupt();
+        print(first.getState() + " " + others.get(0).getState());
+        for (Thread each : others) each.join();
+        print(seen[1] + ", " + seen[2] + ", " + seen[3]);
+    }
+
+    /** Starts the server's thread. A lambda expression in the initializing class would deadlock. */
+    private static void respond(java.net.ServerSocket server) {
+        start(() -> {
+            sleep(50);
+            server.accept().getOutputStream().write(42);
+        });
+    }
+
+    private enum Connected {
+        INSTANCE;
+
+        final int received;
+
+        Connected() {
+            try (var server = new java.net.ServerSocket(0);
+                    var file = new java.io.FileOutputStream("initializer");
+                    var socket = new java.net.Socket("localhost", server.getLocalPort())) {
+                respond(server);
+                received = socket.getInputStream().read();
+                file.getFD().sync();
+                new java.io.File("initializer").delete();
+            } catch (java.io.IOException failed) {
+                throw new java.io.UncheckedIOException(failed);
+            }
+        }
+    }
+
+    static void initializerUsesASocket() throws Exception {
+        Class.forName(Connected.class.getName());
+        print(Connected.valueOf("INSTANCE").received);
+    }
+
+    private static final class Shared {
+        static final java.util.concurrent.locks.Lock LOCK = new java.util.concurrent.locks.ReentrantLock();
+    }
+
+    private static final class Failing {
+        static final int VALUE;
+
+        static {
+            Shared.LOCK.lock();
+            VALUE = Integer.parseInt("x");
+        }
+
+        static void use() {}
+    }
+
+    static void initializerFailsAfterALock() throws Exception {
+        Shared.LOCK.lock();
+        Thread first = start(() -> Failing.use());
+        sleep(100);
+        String[] seen = new String[1];
+        Thread second = start(() -> {
+            try {
+                Failing.use();
+            } catch (NoClassDefFoundError failed) {
+                seen[0] = failed.getMessage();
+            }
+        });
+        sleep(100);
+        Shared.LOCK.unlock();
+        first.join();
+        second.join();
+        print(seen[0]);
+        result("later", () -> Failing.VALUE);
+    }
 }

@@ -2,6 +2,7 @@ package dev.orrery.programs;
 
 import dev.orrery.programs.file.Structures;
 import dev.orrery.programs.hook.Hooks;
+import dev.orrery.programs.thread.Monitors;
 import dev.orrery.programs.thread.Threads;
 import java.lang.management.MemoryUsage;
 import java.lang.management.ThreadInfo;
@@ -32,6 +33,7 @@ final class ProcessCalls {
             Thread.State.TERMINATED, 2);
 
     private final Threads threads;
+    private final Monitors monitors;
     private final MachineSettings machine;
     private final long pid;
     private final long startMillis;
@@ -43,8 +45,9 @@ final class ProcessCalls {
      *
      * @param startMillis the time of day when it began, in milliseconds since 1970
      */
-    ProcessCalls(Threads threads, MachineSettings machine, long pid, long startMillis) {
+    ProcessCalls(Threads threads, Monitors monitors, MachineSettings machine, long pid, long startMillis) {
         this.threads = threads;
+        this.monitors = monitors;
         this.machine = machine;
         this.pid = pid;
         this.startMillis = startMillis;
@@ -165,6 +168,11 @@ final class ProcessCalls {
         }
         StackTraceElement[] stack = found.getStackTrace();
         int depth = maxDepth < 0 ? stack.length : Math.min(maxDepth, stack.length);
+        Monitors.Contention contention = monitors.contention(found);
+        if (contention.lock() != null) {
+            // The name of a lock contains its identity hash code.
+            Hooks.beforeHashCode(contention.lock());
+        }
         try {
             Constructor<ThreadInfo> constructor = ThreadInfo.class.getDeclaredConstructor(
                     Thread.class,
@@ -180,11 +188,11 @@ final class ProcessCalls {
             return constructor.newInstance(
                     found,
                     STATES.get(found.getState()),
-                    null,
-                    null,
-                    0,
+                    contention.lock(),
+                    contention.owner(),
+                    contention.blockedCount(),
                     -1,
-                    0,
+                    contention.waitedCount(),
                     -1,
                     List.of(stack).subList(0, depth).toArray(StackTraceElement[]::new));
         } catch (ReflectiveOperationException impossible) {

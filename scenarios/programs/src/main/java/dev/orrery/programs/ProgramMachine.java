@@ -2,10 +2,12 @@ package dev.orrery.programs;
 
 import dev.orrery.programs.file.SystemCalls;
 import dev.orrery.programs.file.Volume;
+import dev.orrery.programs.hook.Hooks;
 import dev.orrery.programs.hook.Machine;
 import dev.orrery.programs.net.Network;
 import dev.orrery.programs.net.SimulatedDatagramSocket;
 import dev.orrery.programs.net.SimulatedSocket;
+import dev.orrery.programs.thread.Initializers;
 import dev.orrery.programs.thread.Monitors;
 import dev.orrery.programs.thread.Threads;
 import dev.orrery.sim.node.Host;
@@ -94,6 +96,8 @@ final class ProgramMachine extends Machine {
     private final Consumer<String> printed;
     private final @Nullable IntConsumer end;
     private final Monitors monitors;
+    private final Initializers initializers;
+    private final String listedInitializers;
     /**
      * The random numbers of the program. The order of threads has another stream, since classes of the JDK draw when they are first used in a process, and not
      * in later runs.
@@ -150,6 +154,9 @@ final class ProgramMachine extends Machine {
         this.end = end;
         threads = new Threads(host, this, uncaught, this::end);
         monitors = new Monitors(threads);
+        initializers = new Initializers(threads);
+        listedInitializers =
+                settings.properties().getOrDefault(Hooks.INITIALIZERS, System.getProperty(Hooks.INITIALIZERS, ""));
         chance = new RandomStream(threads.random().next());
         hashKey = host.random().next();
         wallOrigin = START_NANOS + RunState.of(host).clockOffset(host);
@@ -161,7 +168,7 @@ final class ProgramMachine extends Machine {
         volume.provide("/etc/hosts", network.hosts());
         files = new SystemCalls(volume);
         startMillis = Math.floorDiv(wallOrigin + host.clock().wall(), 1_000_000L);
-        process = new ProcessCalls(threads, settings, pid(), startMillis);
+        process = new ProcessCalls(threads, monitors, settings, pid(), startMillis);
     }
 
     private static ThreadGroup mainGroup() {
@@ -199,7 +206,17 @@ final class ProgramMachine extends Machine {
 
     @Override
     public void join(Thread thread, long millis) throws InterruptedException {
-        threads.join(thread, millis);
+        if (!monitors.holds(thread)) {
+            threads.join(thread, millis);
+            return;
+        }
+        // The JDK waits in the thread's monitor, which releases it.
+        while (Hooks.alive(thread)) {
+            monitors.await(thread, millis);
+            if (millis > 0) {
+                return;
+            }
+        }
     }
 
     @Override
@@ -302,6 +319,16 @@ final class ProgramMachine extends Machine {
     @Override
     public void signal(Object monitor, boolean all) {
         monitors.signal(monitor, all);
+    }
+
+    @Override
+    public void initialize(Class<?> type) {
+        initializers.initialize(type);
+    }
+
+    @Override
+    public String listedInitializers() {
+        return listedInitializers;
     }
 
     @Override

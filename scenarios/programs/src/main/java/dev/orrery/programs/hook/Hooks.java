@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.RandomAccessFile;
+import java.lang.invoke.MethodHandle;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
@@ -33,6 +34,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -52,6 +55,15 @@ public final class Hooks {
     /** The advice for a program that needs native code. */
     public static final String NATIVE_CODE =
             "native code is not simulated; use a pure Java library, or run this part outside the" + " simulation";
+
+    /** The system property that lists further classes whose static initializers may wait, separated by commas. */
+    public static final String INITIALIZERS = "orrery.initializers";
+
+    /** The names of the classes with a moved initializer, in any run so far. */
+    private static final Set<String> MOVED = ConcurrentHashMap.newKeySet();
+
+    /** Whether there is such a class. Not volatile, because a program's classes are defined and used on the thread of its simulation. */
+    private static boolean hasMoved;
 
     private static final int ENTROPY_BYTES = 20;
 
@@ -349,6 +361,49 @@ public final class Hooks {
         return remove(queue, 0);
     }
 
+    // --- static initializers ---
+
+    /** Returns the name of the method with a class's moved initializer. It contains the class name, so that a lookup never finds a superclass's method. */
+    public static String movedInitializer(String name) {
+        return "initialize$".concat(name.replace('.', '_').replace('/', '_'));
+    }
+
+    /** Records that a class with this name has a moved initializer. */
+    public static void addMovedInitializer(String name) {
+        MOVED.add(name);
+        hasMoved = true;
+    }
+
+    /** Runs the moved initializers of a class and its superclasses, or waits for the thread that runs them. */
+    public static void beforeUse(@Nullable Class<?> type) {
+        if (hasMoved) {
+            initialize(type);
+        }
+    }
+
+    private static void initialize(@Nullable Class<?> type) {
+        for (Class<?> each = type; each != null && each.getClassLoader() != null; each = each.getSuperclass()) {
+            if (MOVED.contains(each.getName()) && isSimulated()) {
+                CURRENT.get().initialize(each);
+                return;
+            }
+        }
+    }
+
+    public static Class<?> forName(String name, Class<?> caller) throws ClassNotFoundException {
+        return forName(name, true, caller.getClassLoader());
+    }
+
+    public static Class<?> forName(String name, boolean initializes, @Nullable ClassLoader loader)
+            throws ClassNotFoundException {
+        Class<?> type = Class.forName(name, false, loader);
+        if (initializes) {
+            beforeUse(type);
+            return Class.forName(name, true, loader);
+        }
+        return type;
+    }
+
     // --- time and chance ---
 
     public static long nanoTime() {
@@ -485,6 +540,14 @@ public final class Hooks {
         }
     }
 
+    /** Returns true, because a simulated mapping is always in memory. */
+    public static boolean isLoaded(Object segment) {
+        return true;
+    }
+
+    /** Ignores the advice to load or unload a mapping. */
+    public static void advise(Object segment) {}
+
     /** Frees the memory of a buffer. That of a mapped file is left to the garbage collector, since the program may still use a part of it. */
     public static void invokeCleaner(Object unsafe, ByteBuffer buffer) {
         if (!CURRENT.get().unmap(buffer)) {
@@ -575,12 +638,8 @@ public final class Hooks {
         return isSimulated() ? CURRENT.get().memoryBytes / 2 : runtime.freeMemory();
     }
 
-    public static long pid(Object process) {
-        return CURRENT.get().pid();
-    }
-
     public static String getName(Object process) throws UnknownHostException {
-        return pid(process) + "@" + getLocalHost().getHostName();
+        return CURRENT.get().pid() + "@" + getLocalHost().getHostName();
     }
 
     public static long getStartTime(Object process) {
@@ -607,6 +666,11 @@ public final class Hooks {
     /** Returns the exception for a method that the simulation refuses. */
     public static RuntimeException refusal(String advice) {
         return CURRENT.get().refusal(advice);
+    }
+
+    /** Returns the handle that a program gets for a native call. */
+    public static MethodHandle downcall(MethodHandle call) {
+        return isSimulated() ? Downcalls.guard(call) : call;
     }
 
     /** Replaces a warning that the JDK prints once in the process of the test. */

@@ -120,6 +120,12 @@ public abstract class Machine {
     /** Wakes one waiting thread, or all. */
     public abstract void signal(Object monitor, boolean all);
 
+    /** Runs the moved static initializer of a class, or waits for the thread that runs it. */
+    public abstract void initialize(Class<?> type);
+
+    /** Returns the value of the property {@link Hooks#INITIALIZERS} when this process started. */
+    public abstract String listedInitializers();
+
     /** Returns {@link System#nanoTime}. */
     public abstract long nanoTime();
 

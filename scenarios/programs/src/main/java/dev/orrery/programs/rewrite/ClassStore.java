@@ -18,8 +18,15 @@ import org.jspecify.annotations.Nullable;
 /** The rewritten classes of the last run of a build, on its disk: to rewrite them takes longer than to load them. */
 final class ClassStore {
     /** The classes that decide how others are rewritten. */
-    private static final List<String> REWRITERS =
-            List.of("HookCalls", "MonitorHooks", "MonitoredMethod", "ProgramRewriter", "ProgramRewriter$MonitorCalls");
+    private static final List<String> REWRITERS = List.of(
+            "ClassUses",
+            "WaitingInitializers",
+            "WaitingInitializers$1",
+            "HookCalls",
+            "MonitorHooks",
+            "MonitoredMethod",
+            "ProgramRewriter",
+            "ProgramRewriter$MonitorCalls");
 
     private final Path file;
     private final long version;

@@ -1,11 +1,15 @@
 package dev.orrery.programs.rewrite;
 
 import dev.orrery.programs.hook.Hooks;
+import dev.orrery.programs.hook.Machine;
 import java.lang.instrument.ClassFileTransformer;
 import java.security.ProtectionDomain;
 import org.jspecify.annotations.Nullable;
 
-/** Rewrites the classes of the loaders that a program creates, such as those for plugins. Otherwise they would use the real clock and monitors. */
+/**
+ * Rewrites the classes of the loaders that a program creates, such as those for plugins. Otherwise they would use the real clock and monitors. It
+ * also moves the static initializers that may wait, in all of a program's loaders.
+ */
 final class CustomLoaderRewriter implements ClassFileTransformer {
     /** The loader that the JDK creates once for all programs, to call methods by reflection. */
     private static final String SHARED_LOADER = "sun.reflect.misc.MethodUtil";
@@ -17,19 +21,32 @@ final class CustomLoaderRewriter implements ClassFileTransformer {
             @Nullable Class<?> redefined,
             ProtectionDomain domain,
             byte[] bytes) {
+        try {
+            byte[] rewritten = loader instanceof ProgramLoader ? bytes : rewrite(loader, bytes);
+            if (rewritten != null && (WaitingInitializers.isMarked(rewritten) || isListed(name))) {
+                return MovedInitializer.rewrite(rewritten);
+            }
+            return loader instanceof ProgramLoader ? null : rewritten;
+        } catch (RuntimeException failed) {
+            return JdkRewriter.rejected(name, failed);
+        }
+    }
+
+    private static byte @Nullable [] rewrite(@Nullable ClassLoader loader, byte[] bytes) {
         if (loader == null
-                || loader instanceof ProgramLoader
                 || !Hooks.isKept(loader)
                 || loader.getClass().getName().equals(SHARED_LOADER)
                 || !(Hooks.getSystemClassLoader() instanceof ProgramLoader program)) {
             return null;
         }
-        try {
-            return program.rewrite(bytes);
-        } catch (RuntimeException failed) {
-            // The JVM would ignore an exception and load the original class. It rejects this class file instead.
-            System.err.println("orrery: cannot rewrite the class " + name + ": " + failed);
-            return new byte[1];
-        }
+        return program.rewrite(bytes);
+    }
+
+    private static boolean isListed(@Nullable String name) {
+        Machine machine = Hooks.current();
+        String listed = machine == null ? System.getProperty(Hooks.INITIALIZERS, "") : machine.listedInitializers();
+        return name != null
+                && !listed.isEmpty()
+                && ("," + listed.replace(" ", "") + ",").contains("," + name.replace('/', '.') + ",");
     }
 }

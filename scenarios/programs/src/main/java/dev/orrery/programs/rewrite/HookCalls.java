@@ -26,7 +26,7 @@ class HookCalls extends MethodVisitor {
             Map.entry("java/lang/management/GarbageCollectorMXBean.getCollectionTime()J", "collectionMillis"));
 
     /** The static fields of the JDK of which each process has its own. */
-    private static final Set<String> OF_PROCESS = Set.of(
+    static final Set<String> OF_PROCESS = Set.of(
             "java/io/DeleteOnExitHook.files",
             "java/io/File$TempDirectory.TMPDIR",
             "java/io/ObjectInputFilter$Config.filterFactoryNoReplace",

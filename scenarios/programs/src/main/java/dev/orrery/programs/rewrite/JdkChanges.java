@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The classes of the JDK that behave differently on simulated threads, and how. A name may be a prefix of several classes. */
@@ -16,6 +18,14 @@ final class JdkChanges {
     static final String MAP = "java/util/concurrent/ConcurrentHashMap";
     static final String HTTP_CLIENT = "jdk/internal/net/http/";
     static final String VIRTUAL_THREADS = "java/lang/ThreadBuilders";
+    static final String LINKER = "jdk/internal/foreign/abi/AbstractLinker";
+
+    /** The linker's method that creates every handle for a native call. */
+    static final String DOWNCALL = "downcallHandle0";
+
+    /** The classes that initialize other classes for reflection and for method handles. */
+    static final Set<String> INITIALIZING =
+            Set.of("java/lang/invoke/DirectMethodHandle", "jdk/internal/reflect/MethodHandleAccessorFactory");
 
     /**
      * The methods that a hook of the same name replaces, by class; with another name of the hook after an equals sign. Of several methods with one name,
@@ -30,7 +40,7 @@ final class JdkChanges {
             Map.entry("java/util/concurrent/ForkJoinPool", "getAndAddPoolIds"),
             Map.entry("java/lang/ClassLoader", "getSystemClassLoader"),
             Map.entry("java/lang/System", "setIn setOut setErr console"),
-            Map.entry("sun/management/RuntimeImpl", "getPid=pid getName getStartTime getUptime"),
+            Map.entry("sun/management/RuntimeImpl", "getName getStartTime getUptime"),
             Map.entry("sun/management/BaseOperatingSystemImpl", "getSystemLoadAverage=load"),
             Map.entry("com/sun/management/internal/OperatingSystemImpl", "getCpuLoad=load getProcessCpuLoad=load"),
             Map.entry("sun/misc/Unsafe", "beforeMemoryAccess invokeCleaner"),
@@ -61,6 +71,7 @@ final class JdkChanges {
             Map.entry("sun/nio/fs/UnixFileSystem", "defaultDirectory"),
             Map.entry("sun/nio/ch/FileChannelImpl", "map"),
             Map.entry("java/nio/MappedByteBuffer", "force"),
+            Map.entry("jdk/internal/foreign/AbstractMemorySegmentImpl", "isLoaded load=advise unload=advise"),
             Map.entry("java/net/DatagramSocket", "createDelegate receive"),
             Map.entry("java/nio/channels/spi/SelectorProvider", "provider"),
             Map.entry("java/lang/management/ManagementFactory", "getPlatformMBeanServer"),
@@ -84,7 +95,6 @@ final class JdkChanges {
             Map.entry("java/rmi/registry/LocateRegistry.createRegistry", REMOTE_CALLS),
             Map.entry("java/rmi/registry/LocateRegistry.getRegistry", REMOTE_CALLS),
             Map.entry("sun/rmi/server/UnicastServerRef.exportObject", REMOTE_CALLS),
-            Map.entry("java/lang/foreign/Linker.nativeLinker", Hooks.NATIVE_CODE),
             Map.entry("java/lang/foreign/SymbolLookup.libraryLookup", Hooks.NATIVE_CODE),
             Map.entry("sun/security/pkcs11/wrapper/PKCS11.getInstance", Hooks.NATIVE_CODE),
             Map.entry("javax/smartcardio/TerminalFactory.getInstance", Hooks.NATIVE_CODE),
@@ -196,13 +206,47 @@ final class JdkChanges {
     /** The classes that print on the streams of the process. */
     private static final Set<String> USES_STREAMS = Set.of("java/lang/Throwable", "java/lang/ThreadGroup");
 
+    /**
+     * The members that only some JDKs have. One member of each group must exist. A group may include a member that is not changed, if its presence
+     * shows that no change is needed.
+     */
+    private static final List<List<String>> ALTERNATIVES = List.of(
+            List.of("java/lang/Thread.sleepNanos", "java/lang/Thread.sleep"),
+            List.of(
+                    "java/util/concurrent/CompletableFuture$Delayer.delayer",
+                    "java/util/concurrent/ForkJoinPool.delayScheduler"));
+
+    /** The method that prints a warning since JDK 23. Earlier JDKs have no counterpart. */
+    private static final String UNSAFE_WARNING = "sun/misc/Unsafe.beforeMemoryAccess";
+
     private JdkChanges() {}
+
+    /** Returns the methods and fields that are changed by name, in groups of alternatives. */
+    static List<List<String>> members() {
+        Set<String> members = new TreeSet<>(REFUSED.keySet());
+        REPLACED.keySet().forEach(type -> hooks(type).keySet().forEach(method -> members.add(type + "." + method)));
+        members.addAll(STORES_FAILURE);
+        members.addAll(HookCalls.OF_PROCESS);
+        JdkRewriter.CHANGES.forEach(method -> members.add(MAP + "." + method));
+        members.addAll(List.of(
+                LINKER + "." + DOWNCALL,
+                VIRTUAL_THREADS + ".newVirtualThread",
+                HTTP_CLIENT + "HttpClientFacade.<init>",
+                SALTED + ".SALT32L",
+                SALTED + ".REVERSE"));
+        members.remove(UNSAFE_WARNING);
+        ALTERNATIVES.forEach(group -> group.forEach(members::remove));
+        return Stream.concat(members.stream().map(List::of), ALTERNATIVES.stream())
+                .toList();
+    }
 
     /** Returns whether a class of the JDK behaves differently on simulated threads. */
     static boolean isRewritten(String name) {
         return REPLACED.containsKey(name)
                 || REFUSED.keySet().stream().anyMatch(method -> method.startsWith(name + "."))
                 || name.equals(VIRTUAL_THREADS)
+                || name.equals(LINKER)
+                || INITIALIZING.contains(name)
                 || isMonitored(name)
                 || NativeCalls.isRewritten(name)
                 || HookCalls.isOfProcess(name)

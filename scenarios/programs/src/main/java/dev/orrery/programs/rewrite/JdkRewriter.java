@@ -38,7 +38,7 @@ final class JdkRewriter implements ClassFileTransformer {
     private static final Set<String> POOLS = Set.of("common", "ASYNC_POOL");
 
     /** The methods of concurrent maps that change them without a function. */
-    private static final Set<String> CHANGES = Set.of(
+    static final Set<String> CHANGES = Set.of(
             "putVal(Ljava/lang/Object;Ljava/lang/Object;Z)Ljava/lang/Object;",
             "replaceNode(Ljava/lang/Object;Ljava/lang/Object;Ljava/lang/Object;)Ljava/lang/Object;",
             "clear()V");
@@ -66,7 +66,23 @@ final class JdkRewriter implements ClassFileTransformer {
             @Nullable Class<?> redefined,
             ProtectionDomain domain,
             byte[] bytes) {
-        return isRewritten(module, name) ? rewrite(name, bytes) : null;
+        try {
+            return isRewritten(module, name) ? rewrite(name, bytes) : null;
+        } catch (RuntimeException failed) {
+            return rejected(name, failed);
+        }
+    }
+
+    /** Returns a class file that the JVM rejects. It would ignore an exception, and load the original class. */
+    static byte[] rejected(@Nullable String name, RuntimeException failed) {
+        System.err.println("orrery: cannot rewrite the class " + name + ": " + failed);
+        return new byte[1];
+    }
+
+    /** Returns whether a hook has the parameters of a method. */
+    static boolean hasHook(String owner, int access, String method, String descriptor) {
+        String hook = JdkChanges.hooks(owner).getOrDefault(method, "");
+        return HOOK_METHODS.contains(hook + Replacement.hookDescriptor(owner, access, descriptor));
     }
 
     static boolean isRewritten(Module module, String name) {
@@ -90,6 +106,12 @@ final class JdkRewriter implements ClassFileTransformer {
                             // A static initializer stays as it is: it runs once in the real process, on any simulated
                             // thread.
                             return plain;
+                        }
+                        if (JdkChanges.INITIALIZING.contains(name)) {
+                            return new BeforeInitialization(plain);
+                        }
+                        if (name.equals(JdkChanges.LINKER)) {
+                            return method.equals(JdkChanges.DOWNCALL) ? new Downcall(plain) : plain;
                         }
                         if (hasNative) {
                             plain = new NativeCalls(plain);
@@ -193,7 +215,12 @@ final class JdkRewriter implements ClassFileTransformer {
             this.hook = hook;
             this.descriptor = descriptor;
             isStatic = (access & Opcodes.ACC_STATIC) != 0;
-            hookDescriptor = Arrays.stream(Type.getArgumentTypes(descriptor))
+            hookDescriptor = hookDescriptor(owner, access, descriptor);
+        }
+
+        static String hookDescriptor(String owner, int access, String descriptor) {
+            boolean isStatic = (access & Opcodes.ACC_STATIC) != 0;
+            return Arrays.stream(Type.getArgumentTypes(descriptor))
                             .map(Replacement::type)
                             .collect(
                                     Collectors.joining("", isStatic ? "(" : "(" + type(Type.getObjectType(owner)), ")"))
@@ -236,6 +263,39 @@ final class JdkRewriter implements ClassFileTransformer {
                             || text.startsWith("Ljava/lang/ProcessHandleImpl")
                     ? "Ljava/lang/Object;"
                     : text;
+        }
+    }
+
+    /** Runs a moved static initializer before reflection or a method handle initializes its class. */
+    private static final class BeforeInitialization extends MethodVisitor {
+        BeforeInitialization(MethodVisitor next) {
+            super(Opcodes.ASM9, next);
+        }
+
+        @Override
+        public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+            if (name.equals("ensureClassInitialized")) {
+                super.visitInsn(Opcodes.DUP);
+                super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "beforeUse", "(Ljava/lang/Class;)V", false);
+            }
+            super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
+        }
+    }
+
+    /** Guards the handle for a native call that a method returns. */
+    private static final class Downcall extends MethodVisitor {
+        private static final String HANDLE = "Ljava/lang/invoke/MethodHandle;";
+
+        Downcall(MethodVisitor next) {
+            super(Opcodes.ASM9, next);
+        }
+
+        @Override
+        public void visitInsn(int opcode) {
+            if (opcode == Opcodes.ARETURN) {
+                super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "downcall", "(" + HANDLE + ")" + HANDLE, false);
+            }
+            super.visitInsn(opcode);
         }
     }
 

@@ -26,7 +26,7 @@ public final class ProgramAgent {
     private static final Set<Integer> TESTED_JDKS = Set.of(21, 25);
     private static final String HOOK_PACKAGE = "dev/orrery/programs/hook/";
     private static final List<String> HOOK_CLASSES =
-            List.of("Hooks", "IdentityHashes", "Machine", "MapCalls", "Memory", "ThreadSwitch");
+            List.of("Downcalls", "Hooks", "IdentityHashes", "Machine", "MapCalls", "Memory", "ThreadSwitch");
 
     private static volatile boolean isInstalled;
 
@@ -85,6 +85,7 @@ public final class ProgramAgent {
         Method enableNativeAccess = Module.class.getDeclaredMethod("implAddEnableNativeAccessToAllUnnamed");
         enableNativeAccess.setAccessible(true);
         enableNativeAccess.invoke(null);
+        JdkMembers.require(JdkChanges.members());
         JdkRewriter rewriter = new JdkRewriter();
         // The rewriter must never be asked to rewrite a class that it needs itself.
         JdkRewriter.warmUp();

@@ -7,6 +7,7 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
@@ -30,9 +31,17 @@ final class ProgramRewriter {
 
     /** @param isFine whether threads may also change between any two accesses to fields */
     static byte[] rewrite(byte[] bytes, boolean isFine) {
+        try {
+            return rewrite(bytes, isFine, /* hasGuards= */ true);
+        } catch (MethodTooLargeException generated) {
+            return rewrite(bytes, isFine, /* hasGuards= */ false);
+        }
+    }
+
+    private static byte[] rewrite(byte[] bytes, boolean isFine, boolean hasGuards) {
         ClassReader reader = new ClassReader(bytes);
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-        reader.accept(new Monitors(writer, isFine), 0);
+        reader.accept(new Monitors(new WaitingInitializers(writer, hasGuards), isFine), 0);
         return writer.toByteArray();
     }
 

@@ -5,6 +5,8 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.AbstractOwnableSynchronizer;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** The monitors of objects on which the threads of a program synchronize. */
@@ -41,18 +43,47 @@ public final class Monitors {
             monitors.put(object, monitor);
         }
         monitor.users += monitor.owner == threads.current() ? 0 : 1;
-        enter(monitor, 1);
+        SimulatedThread self = threads.current();
+        self.blockedCount += monitor.owner == null || monitor.owner == self ? 0 : 1;
+        enter(object, monitor, 1);
     }
 
-    private void enter(Monitor monitor, int depth) {
+    private void enter(Object object, Monitor monitor, int depth) {
         SimulatedThread self = threads.current();
         while (monitor.owner != null && monitor.owner != self) {
             monitor.blocked.add(self);
+            self.lock = object;
+            self.needsMonitor = true;
             threads.awaitLock(Thread.State.BLOCKED, () -> monitor.owner);
             monitor.blocked.remove(self);
         }
+        self.lock = null;
+        self.needsMonitor = false;
         monitor.owner = self;
         monitor.depth += depth;
+    }
+
+    /**
+     * The contention that {@code ThreadInfo} reports for a thread.
+     *
+     * @param lock the object that the thread waits for; null if there is none
+     * @param owner the thread that holds the lock; null if there is none
+     */
+    public record Contention(
+            @Nullable Object lock, @Nullable Thread owner, long blockedCount, long waitedCount) {}
+
+    /** Returns the contention of a living thread. */
+    public Contention contention(Thread thread) {
+        SimulatedThread known = threads.of(thread);
+        Object lock = known.isParked ? LockSupport.getBlocker(thread) : known.lock;
+        Thread owner = null;
+        if (known.isParked) {
+            owner = lock instanceof AbstractOwnableSynchronizer owned ? ThreadFields.owner(owned) : null;
+        } else if (lock != null) {
+            Monitor monitor = monitors.get(lock);
+            owner = monitor == null || monitor.owner == null ? null : monitor.owner.thread;
+        }
+        return new Contention(lock, owner, known.blockedCount, known.waitedCount);
     }
 
     /** Leaves a monitor. */
@@ -157,9 +188,14 @@ public final class Monitors {
         SimulatedThread self = threads.current();
         monitor.waiting.add(self);
         release(monitor);
+        self.lock = object;
+        self.needsMonitor = true;
+        self.waitedCount++;
         threads.await(millis * 1_000_000);
-        monitor.waiting.remove(self);
-        enter(monitor, depth);
+        if (monitor.waiting.remove(self) && monitor.owner != null) {
+            self.blockedCount++;
+        }
+        enter(object, monitor, depth);
         threads.throwIfInterrupted();
     }
 
@@ -168,7 +204,9 @@ public final class Monitors {
         Monitor monitor = owned(object);
         while (!monitor.waiting.isEmpty()) {
             int index = threads.random().below(monitor.waiting.size());
-            threads.wake(monitor.waiting.remove(index));
+            SimulatedThread notified = monitor.waiting.remove(index);
+            notified.blockedCount++;
+            threads.wake(notified);
             if (!all) {
                 return;
             }

@@ -1,17 +1,39 @@
 package dev.orrery.programs.thread;
 
-/** A thread cannot wait where it is: in a static initializer or a native method, or, before JDK 24, in a monitor of the JDK. */
+import dev.orrery.programs.hook.Hooks;
+import java.util.Arrays;
+import java.util.stream.Collectors;
+
+/** A thread cannot wait where it is: in a static initializer that was not moved, in a native method, or, before JDK 24, in a monitor of the JDK. */
 public final class PinnedException extends IllegalStateException {
     private static final long serialVersionUID = 1;
 
+    private final String thread;
+    private final boolean isInMonitor;
     private boolean isHarmless;
 
-    PinnedException(SimulatedThread waiting) {
-        super("thread '" + waiting + "' waits inside a static initializer or a native method"
-                + (Runtime.version().feature() < 24
-                        ? ", or in a synchronized method of the JDK, which needs JDK 24"
-                        : "")
-                + ". This cannot be simulated");
+    /** @param refusal the exception with which the JDK has refused to suspend the thread */
+    PinnedException(SimulatedThread waiting, IllegalStateException refusal) {
+        thread = waiting.toString();
+        isInMonitor = String.valueOf(refusal.getMessage()).contains("MONITOR");
+    }
+
+    @Override
+    public String getMessage() {
+        String classes = Arrays.stream(getStackTrace())
+                .filter(frame -> frame.getMethodName().equals("<clinit>"))
+                .map(StackTraceElement::getClassName)
+                .collect(Collectors.joining(","));
+        if (classes.isEmpty()) {
+            return "thread '" + thread + "' waits "
+                    + (isInMonitor
+                            ? "in a synchronized method of the JDK. To simulate this, use JDK 24 or later"
+                            : "inside a native method, for example while it loads a class. This cannot be simulated");
+        }
+        return "thread '" + thread + "' waits inside a static initializer that the JVM has called. To allow this, add "
+                + classes + " to the system property " + Hooks.INITIALIZERS
+                + ". If that does not help, call Class.forName before the first use. The initializer of an interface"
+                + " or a JDK class can never wait";
     }
 
     /** Lets the run continue, since the program cannot tell that its thread did not wait. */

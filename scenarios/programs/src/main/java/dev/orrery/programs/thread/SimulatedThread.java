@@ -36,8 +36,20 @@ public final class SimulatedThread {
     long spunNanos;
 
     boolean wasWoken;
-    /** Whether it waits for input. */
-    boolean isInInput;
+    /** Whether the JDK would report it as runnable while it waits, for example for input. */
+    boolean seemsRunnable;
+
+    /** The object whose monitor it wants to enter or waits in, or the thread that it joins; null if there is none. */
+    @Nullable
+    Object lock;
+
+    /** Whether it must enter a monitor before it continues. */
+    boolean needsMonitor;
+
+    /** The number of times that it was blocked by a monitor. */
+    long blockedCount;
+    /** The number of times that it has waited, slept or parked. */
+    long waitedCount;
 
     boolean isParked;
     /** Whether the next park returns at once. */

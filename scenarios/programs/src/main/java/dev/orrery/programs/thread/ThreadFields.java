@@ -4,6 +4,7 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.stream.Stream;
@@ -37,27 +38,20 @@ final class ThreadFields {
             MethodHandle interrupt = MethodHandles.lookup()
                     .findVirtual(interruptible, "interrupt", MethodType.methodType(void.class, Thread.class));
             MethodType ofBoth = MethodType.methodType(void.class, Object.class, Thread.class);
-            CLOSE_CHANNEL = Runtime.version().feature() < 25
-                    ? List.of(interrupt.asType(ofBoth))
-                    : List.of(
-                            interrupt.asType(ofBoth),
-                            MethodHandles.dropArguments(
-                                            MethodHandles.lookup()
-                                                    .findVirtual(
-                                                            interruptible,
-                                                            "postInterrupt",
-                                                            MethodType.methodType(void.class)),
-                                            1,
-                                            Thread.class)
-                                    .asType(ofBoth));
+            List<MethodHandle> steps = new ArrayList<>(List.of(interrupt.asType(ofBoth)));
+            if (hasMethod(interruptible, "postInterrupt")) {
+                MethodHandle after = MethodHandles.lookup()
+                        .findVirtual(interruptible, "postInterrupt", MethodType.methodType(void.class));
+                steps.add(MethodHandles.dropArguments(after, 1, Thread.class).asType(ofBoth));
+            }
+            CLOSE_CHANNEL = List.copyOf(steps);
             OWNER = MethodHandles.privateLookupIn(AbstractOwnableSynchronizer.class, MethodHandles.lookup())
                     .findVarHandle(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread", Thread.class);
             Class<?> container = Class.forName("jdk.internal.vm.ThreadContainer");
             MethodType ofThread = MethodType.methodType(void.class, Thread.class);
             MethodType general = MethodType.methodType(void.class, Object.class, Thread.class);
             // A JDK between 23 and 25 added these methods, which call the older ones.
-            boolean isLater = Stream.of(container.getMethods())
-                    .anyMatch(method -> method.getName().equals("add"));
+            boolean isLater = hasMethod(container, "add");
             ADD = MethodHandles.lookup()
                     .findVirtual(container, isLater ? "add" : "onStart", ofThread)
                     .asType(general);
@@ -70,6 +64,10 @@ final class ThreadFields {
     }
 
     private ThreadFields() {}
+
+    private static boolean hasMethod(Class<?> type, String name) {
+        return Stream.of(type.getMethods()).anyMatch(method -> method.getName().equals(name));
+    }
 
     static boolean isVirtual(Thread thread) {
         try {

@@ -266,11 +266,11 @@ public final class Threads {
     /** Lets the current thread wait for input, in which the JDK shows it as one that runs. */
     public boolean awaitInput(long nanos) {
         SimulatedThread waiting = current();
-        waiting.isInInput = true;
+        waiting.seemsRunnable = true;
         try {
             return await(nanos);
         } finally {
-            waiting.isInInput = false;
+            waiting.seemsRunnable = false;
         }
     }
 
@@ -292,7 +292,7 @@ public final class Threads {
             SWITCH.suspend();
         } catch (IllegalStateException refused) {
             waiting.state = Thread.State.RUNNABLE;
-            PinnedException pinned = new PinnedException(waiting);
+            PinnedException pinned = new PinnedException(waiting, refused);
             effects.add(pinned::endRun);
             throw pinned;
         }
@@ -339,6 +339,7 @@ public final class Threads {
     /** Lets the current thread sleep. */
     public void sleep(long nanos) throws InterruptedException {
         throwIfInterrupted("sleep interrupted");
+        current().waitedCount++;
         await(Thread.State.TIMED_WAITING, Math.max(1, nanos));
         throwIfInterrupted("sleep interrupted");
     }
@@ -362,7 +363,10 @@ public final class Threads {
         SimulatedThread joined = threads.get(thread);
         if (joined != null && joined.state != Thread.State.TERMINATED) {
             joined.joining.add(current());
+            current().lock = thread;
+            current().waitedCount++;
             await(millis * 1_000_000);
+            current().lock = null;
             joined.joining.remove(current());
             throwIfInterrupted();
         }
@@ -377,6 +381,7 @@ public final class Threads {
         SimulatedThread parking = current();
         if (!parking.hasPermit && !ThreadFields.isInterrupted(parking.thread)) {
             parking.isParked = true;
+            parking.waitedCount++;
             if (lock instanceof AbstractOwnableSynchronizer owned && nanos == 0) {
                 awaitLock(Thread.State.WAITING, () -> threads.get(ThreadFields.owner(owned)));
             } else {
@@ -462,7 +467,16 @@ public final class Threads {
         if (known == null) {
             return Thread.State.NEW;
         }
-        return known.isInInput ? Thread.State.RUNNABLE : known.state;
+        if (known.needsMonitor && known.state == Thread.State.RUNNABLE) {
+            // It was woken, but has not entered the monitor yet.
+            return Thread.State.BLOCKED;
+        }
+        return known.seemsRunnable ? Thread.State.RUNNABLE : known.state;
+    }
+
+    /** Returns the simulated thread for a thread that was started. */
+    SimulatedThread of(Thread thread) {
+        return Objects.requireNonNull(threads.get(thread));
     }
 
     /** Returns the number of a thread. */
@@ -529,7 +543,7 @@ public final class Threads {
             long spun = spinning.spunNanos;
             long step = Math.min(maxStepNanos, Math.max(LOOK_NANOS, spun / LOOK_GROWTH));
             try {
-                await(Thread.State.TIMED_WAITING, step);
+                awaitInput(step);
                 spinning.spunNanos = spun + step;
             } catch (PinnedException pinned) {
                 // Time stands still until it can wait again.

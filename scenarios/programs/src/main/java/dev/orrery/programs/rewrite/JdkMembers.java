@@ -1,0 +1,78 @@
+package dev.orrery.programs.rewrite;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/** A check that this JDK has the methods and fields that the agent changes. A renamed method would otherwise keep using the real machine. */
+final class JdkMembers {
+    private final Map<String, Module> modules = new HashMap<>();
+    private final Map<String, Set<String>> members = new HashMap<>();
+
+    private JdkMembers() {
+        for (Module module : ModuleLayer.boot().modules()) {
+            module.getPackages().forEach(name -> modules.put(name, module));
+        }
+    }
+
+    /**
+     * Checks that one member of each group exists.
+     *
+     * @param groups the alternatives, such as {@code java/lang/Thread.sleep}
+     */
+    static void require(List<List<String>> groups) {
+        JdkMembers jdk = new JdkMembers();
+        String missing = groups.stream()
+                .filter(group -> group.stream().noneMatch(jdk::has))
+                .map(group -> String.join(" or ", group).replace('/', '.'))
+                .collect(Collectors.joining(", "));
+        if (!missing.isEmpty()) {
+            throw new IllegalStateException("cannot simulate programs on JDK " + Runtime.version()
+                    + ", because these members are missing or have changed: " + missing + ". Use JDK 21 or 25");
+        }
+    }
+
+    private boolean has(String member) {
+        String type = member.substring(0, member.indexOf('.'));
+        Module module = modules.get(type.substring(0, type.lastIndexOf('/')).replace('/', '.'));
+        // A program cannot use a module that this JVM does not have.
+        return module == null
+                || members.computeIfAbsent(type, first -> read(module, type))
+                        .contains(member.substring(type.length() + 1));
+    }
+
+    /** Reads the class file, because loading the class would cost more. */
+    private static Set<String> read(Module module, String type) {
+        ClassNode node = new ClassNode();
+        try (InputStream in = module.getResourceAsStream(type + ".class")) {
+            if (in != null) {
+                new ClassReader(in).accept(node, ClassReader.SKIP_CODE);
+            }
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+        Set<String> names = new HashSet<>();
+        Set<String> replaced = JdkChanges.hooks(type).keySet();
+        node.fields.stream().filter(field -> !replaced.contains(field.name)).forEach(field -> names.add(field.name));
+        for (MethodNode method : node.methods) {
+            boolean hasCode = (method.access & (Opcodes.ACC_NATIVE | Opcodes.ACC_ABSTRACT)) == 0;
+            if (hasCode
+                    && (!replaced.contains(method.name)
+                            || JdkRewriter.hasHook(type, method.access, method.name, method.desc))) {
+                names.add(method.name);
+                names.add(method.name + method.desc);
+            }
+        }
+        return names;
+    }
+}

@@ -1,0 +1,41 @@
+package dev.orrery.programs.rewrite;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class JdkMembersTest {
+    private static void assertReported(String expected, String... alternatives) {
+        String message = String.valueOf(
+                assertThrows(IllegalStateException.class, () -> JdkMembers.require(List.of(List.of(alternatives))))
+                        .getMessage());
+        assertTrue(message.endsWith("missing or have changed: " + expected + ". Use JDK 21 or 25"), message);
+    }
+
+    @Test
+    void oneAlternativeIsEnough() {
+        JdkMembers.require(List.of(List.of("java/lang/Math.gone", "java/lang/Math.random")));
+    }
+
+    @Test
+    void missingMethodsAreReported() {
+        assertReported("java.lang.Math.gone or java.lang.Math.lost", "java/lang/Math.gone", "java/lang/Math.lost");
+    }
+
+    @Test
+    void missingClassIsReported() {
+        assertReported("java.lang.Gone.run", "java/lang/Gone.run");
+    }
+
+    @Test
+    void nativeMethodIsReportedBecauseItHasNoCodeToChange() {
+        assertReported("java.lang.System.nanoTime", "java/lang/System.nanoTime");
+    }
+
+    @Test
+    void absentModuleNeedsNoChange() {
+        JdkMembers.require(List.of(List.of("jdk/absent/Tool.run")));
+    }
+}
