@@ -463,28 +463,6 @@ public final class Facilities {
         Journal.add(new Object().toString());
     }
 
-    /** Hides that a thread could not sleep. */
-    public static void sleepInStaticInitializer() {
-        try {
-            Journal.add("slept until " + Sleeper.WOKEN);
-        } catch (ExceptionInInitializerError hidden) {
-            return;
-        }
-    }
-
-    private static final class Sleeper {
-        static final Instant WOKEN = sleep();
-
-        private static Instant sleep() {
-            try {
-                Thread.sleep(10);
-                return Instant.now();
-            } catch (InterruptedException interrupted) {
-                throw new IllegalStateException(interrupted);
-            }
-        }
-    }
-
     /** Sends the body of an HTTP request some time after its header, so that the server's thread has to wait for it. */
     public static void slowUpload() throws Exception {
         HttpServer server = HttpServer.create(new InetSocketAddress(8080), 0);

@@ -123,16 +123,38 @@ public final class JdkTrials {
     }
 
     @Test
-    void initializerThatWaitsInAnotherClassMustBeListed() {
-        Program.Main main = (self, all) -> finish(Indirect.VALUE);
-        String advice = "add com.example.JdkTrials$Indirect to the system property orrery.initializers";
+    void initializerOfTheUsersClassWaitsInAnotherClass() {
+        assertPrintsTwice("paused", MachineSettings.DEFAULT, (self, all) -> finish(Indirect.VALUE));
+    }
+
+    private static final class Hidden {
+        static final String VALUE = Optional.of("").map(unused -> pause()).orElseThrow();
+    }
+
+    @Test
+    void initializerThatWaitsInALambdaExpressionMustBeListed() {
+        Program.Main main = (self, all) -> finish(Hidden.VALUE);
+        String advice = "add com.example.JdkTrials$Hidden to the system property orrery.initializers";
         assertFails(advice, main);
         assertPrintsTwice(
                 "paused",
-                MachineSettings.DEFAULT.property("orrery.initializers", "a.B, com.example.JdkTrials$Indirect"),
+                MachineSettings.DEFAULT.property("orrery.initializers", "a.B, com.example.JdkTrials$Hidden"),
                 main);
         // An earlier run must not change a later run.
         assertFails(advice, main);
+    }
+
+    @Test
+    void monitorOfAJdkObjectDoesNotChangeHashCodesInTheFirstRun() {
+        assertPrintsTwice("entered", MachineSettings.DEFAULT, (self, all) -> {
+            synchronized (Journal.SHARED_LOCK) {
+                finishLater("entered");
+            }
+        });
+    }
+
+    private static void finishLater(String line) {
+        new Thread(() -> assertThrows(InterruptedException.class, () -> finish(line))).start();
     }
 
     private interface Constants {

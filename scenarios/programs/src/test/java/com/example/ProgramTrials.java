@@ -386,15 +386,6 @@ public final class ProgramTrials {
         assertEquals(once, run((self, all) -> Facilities.hashes(), SEED));
     }
 
-    @Test
-    void threadThatCannotWaitEndsTheRunAlthoughTheProgramCatchesTheException() {
-        SimulationException failure = assertThrows(
-                SimulationException.class, () -> run((self, all) -> Facilities.sleepInStaticInitializer(), SEED));
-        assertTrue(
-                String.valueOf(failure.getCause()).contains("thread 'main' waits inside a static initializer"),
-                failure::toString);
-    }
-
     /** Before JDK 24, its thread waits in a monitor of the JDK. */
     @Test
     void httpServerWaitsForTheBodyOfARequest() {

@@ -1,5 +1,6 @@
 package dev.orrery.programs;
 
+import dev.orrery.programs.hook.Hooks;
 import dev.orrery.programs.rewrite.ProgramLoader;
 import java.io.Serializable;
 import java.lang.invoke.MethodHandles;
@@ -61,7 +62,7 @@ record ProgramCode(ClassLoader classes, List<String> files, Entry entry) {
     }
 
     private static Entry main(String type, List<String> arguments) {
-        return (loader, self, servers) -> runMain(Class.forName(type, true, loader), arguments.toArray(String[]::new));
+        return (loader, self, servers) -> runMain(Hooks.forName(type, true, loader), arguments.toArray(String[]::new));
     }
 
     private static void runMain(Class<?> type, String[] arguments) throws Throwable {

@@ -7,6 +7,9 @@ import java.util.List;
 public final class Journal {
     private static final List<String> LINES = new ArrayList<>();
 
+    /** An object that outlives a run, like the JDK's own locks. */
+    public static final Object SHARED_LOCK = new Object();
+
     private Journal() {}
 
     /** Adds a line. */

@@ -204,6 +204,20 @@ final class ClientsTest {
         assertTrue(operationsOf("c2") > 300, history.size() + " operations");
     }
 
+    @Test
+    void restartsOfAClientDoNotDelayItsArrivals() {
+        Clients clients =
+                clients(new Load.Open(1, Arrival.CONSTANT, List.of(new Stage(Rate.parse("1/s"), SECOND))), "read");
+        for (long at = 100 * MS; at < 600 * MS; at += 10 * MS) {
+            simulation.at(at, () -> {
+                simulation.kill(clients.ids().get(0), CrashPolicy.KEEP);
+                simulation.restart(clients.ids().get(0));
+            });
+        }
+        simulation.runUntil(3_500 * MS);
+        assertEquals(4, history.size());
+    }
+
     private long operationsOf(String client) {
         return history.operations().stream()
                 .filter(operation -> operation.client().equals(client))

@@ -404,6 +404,14 @@ public final class Hooks {
         return type;
     }
 
+    /** Replaces the loop of a cleaner's thread. It runs no action, because the timing of garbage collection differs between runs. */
+    public static void runCleaner(Object cleaner) {
+        while (true) {
+            Thread.interrupted();
+            park();
+        }
+    }
+
     // --- time and chance ---
 
     public static long nanoTime() {

@@ -3,6 +3,7 @@ package dev.orrery.programs.rewrite;
 import dev.orrery.programs.hook.Hooks;
 import dev.orrery.programs.hook.Machine;
 import java.lang.instrument.ClassFileTransformer;
+import java.security.CodeSource;
 import java.security.ProtectionDomain;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,10 @@ final class CustomLoaderRewriter implements ClassFileTransformer {
             byte[] bytes) {
         try {
             byte[] rewritten = loader instanceof ProgramLoader ? bytes : rewrite(loader, bytes);
-            if (rewritten != null && (WaitingInitializers.isMarked(rewritten) || isListed(name))) {
+            if (rewritten != null
+                    && (WaitingInitializers.isMarked(rewritten)
+                            || isListed(name)
+                            || (isInDirectory(domain) && WaitingInitializers.callsOtherClasses(rewritten)))) {
                 return MovedInitializer.rewrite(rewritten);
             }
             return loader instanceof ProgramLoader ? null : rewritten;
@@ -40,6 +44,15 @@ final class CustomLoaderRewriter implements ClassFileTransformer {
             return null;
         }
         return program.rewrite(bytes);
+    }
+
+    /** Returns whether a class is not in a jar, and so is probably the user's own. */
+    private static boolean isInDirectory(@Nullable ProtectionDomain domain) {
+        CodeSource source = domain == null ? null : domain.getCodeSource();
+        return source != null
+                && source.getLocation() != null
+                && source.getLocation().getProtocol().equals("file")
+                && source.getLocation().getPath().endsWith("/");
     }
 
     private static boolean isListed(@Nullable String name) {

@@ -45,6 +45,7 @@ final class JdkChanges {
             Map.entry("com/sun/management/internal/OperatingSystemImpl", "getCpuLoad=load getProcessCpuLoad=load"),
             Map.entry("sun/misc/Unsafe", "beforeMemoryAccess invokeCleaner"),
             Map.entry("java/lang/ref/ReferenceQueue", "remove"),
+            Map.entry("jdk/internal/ref/CleanerImpl", "run=runCleaner"),
             Map.entry("java/util/concurrent/locks/LockSupport", "park parkNanos parkUntil unpark"),
             Map.entry("java/util/Random", "seedUniquifier"),
             Map.entry("java/util/concurrent/ThreadLocalRandom", "localInit"),

@@ -168,6 +168,8 @@ public final class ProgramLoader extends ClassLoader {
 
     private MethodHandle find(SerializedLambda code) throws ReflectiveOperationException {
         Class<?> owner = loadClass(code.getImplClass().replace('/', '.'));
+        // A method handle would let the JVM initialize the class, and then the initializer could not wait.
+        Hooks.beforeUse(owner);
         MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(owner, MethodHandles.lookup());
         MethodType type = MethodType.fromMethodDescriptorString(code.getImplMethodSignature(), this);
         String name = code.getImplMethodName();

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import org.objectweb.asm.Attribute;
 import org.objectweb.asm.ByteVector;
+import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
@@ -68,10 +69,27 @@ final class WaitingInitializers extends ClassVisitor {
     private final boolean hasGuards;
     private final Map<String, List<String>> calls = new HashMap<>();
     private String self = "";
+    /** Whether any call of another class outside the JDK counts as blocking. */
+    private boolean isSuspicious;
 
     WaitingInitializers(ClassVisitor next, boolean hasGuards) {
         super(Opcodes.ASM9, next);
         this.hasGuards = hasGuards;
+    }
+
+    /**
+     * Returns whether the initializer of a class calls another class outside the JDK, other than to get a logger. Such a call may open a connection.
+     * This is true of too many library classes to move them all.
+     */
+    static boolean callsOtherClasses(byte[] bytes) {
+        WaitingInitializers scan = new WaitingInitializers(new ClassVisitor(Opcodes.ASM9) {}, /* hasGuards= */ false);
+        scan.isSuspicious = true;
+        new ClassReader(bytes).accept(scan, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+        return scan.waits(INITIALIZER, new HashSet<>());
+    }
+
+    private static boolean isOutsideJdk(String type) {
+        return !type.startsWith("java/") && !type.startsWith("dev/orrery/") && !type.startsWith("[");
     }
 
     /** Returns whether a rewritten class file has the mark. ASM writes unknown attributes last. */
@@ -86,7 +104,7 @@ final class WaitingInitializers extends ClassVisitor {
     }
 
     private boolean isGuarded(String type) {
-        return hasGuards && !type.equals(self) && !type.startsWith("java/") && !type.startsWith("dev/orrery/");
+        return hasGuards && !type.equals(self) && isOutsideJdk(type);
     }
 
     @Override
@@ -100,6 +118,11 @@ final class WaitingInitializers extends ClassVisitor {
                     called.add(name + descriptor);
                 } else if (BLOCKING.getOrDefault(owner, Set.of()).contains(name)
                         || (owner.startsWith("java/util/concurrent/") && CONCURRENT.contains(name))
+                        || (isSuspicious
+                                && isOutsideJdk(owner)
+                                && !name.startsWith("getLog")
+                                && !name.equals("values")
+                                && !name.equals("ordinal"))
                         // Many initializers call synchronized methods of their own class, which are rarely contended.
                         || (name.equals("monitorEnter") && method.equals("<clinit>"))) {
                     called.add(WAIT);

@@ -1,7 +1,6 @@
 package dev.orrery.programs.thread;
 
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 /** The monitors of objects on which the threads of a program synchronize. */
 public final class Monitors {
     private final Threads threads;
-    private final IdentityHashMap<Object, Monitor> monitors = new IdentityHashMap<>();
+    /** The monitors that are in use. A map would hash their objects, and so use up a seeded hash code for a JDK object in the first run only. */
+    private final List<Monitor> monitors = new ArrayList<>();
+
     private final Map<KeyLock, KeyLock> keys = new LinkedHashMap<>();
 
     /** Creates the monitors of an incarnation, all of them free. */
@@ -21,6 +22,8 @@ public final class Monitors {
     }
 
     private static final class Monitor {
+        final Object object;
+
         @Nullable
         SimulatedThread owner;
 
@@ -32,15 +35,30 @@ public final class Monitors {
         final List<SimulatedThread> blocked = new ArrayList<>();
         /** The threads that wait for a notification. */
         final List<SimulatedThread> waiting = new ArrayList<>();
+
+        Monitor(Object object) {
+            this.object = object;
+        }
+    }
+
+    // Monitors belong to objects, whatever their equals says.
+    @SuppressWarnings("ReferenceEquality")
+    private @Nullable Monitor find(Object object) {
+        for (int i = monitors.size() - 1; i >= 0; i--) {
+            if (monitors.get(i).object == object) {
+                return monitors.get(i);
+            }
+        }
+        return null;
     }
 
     /** Enters a monitor, when no other thread is in it. */
     public void enter(Object object) {
         // No lambda expression here: the JDK may use monitors to link it.
-        Monitor monitor = monitors.get(object);
+        Monitor monitor = find(object);
         if (monitor == null) {
-            monitor = new Monitor();
-            monitors.put(object, monitor);
+            monitor = new Monitor(object);
+            monitors.add(monitor);
         }
         monitor.users += monitor.owner == threads.current() ? 0 : 1;
         SimulatedThread self = threads.current();
@@ -80,7 +98,7 @@ public final class Monitors {
         if (known.isParked) {
             owner = lock instanceof AbstractOwnableSynchronizer owned ? ThreadFields.owner(owned) : null;
         } else if (lock != null) {
-            Monitor monitor = monitors.get(lock);
+            Monitor monitor = find(lock);
             owner = monitor == null || monitor.owner == null ? null : monitor.owner.thread;
         }
         return new Contention(lock, owner, known.blockedCount, known.waitedCount);
@@ -94,7 +112,7 @@ public final class Monitors {
             release(monitor);
             monitor.users--;
             if (monitor.users == 0) {
-                monitors.remove(object);
+                monitors.remove(monitors.lastIndexOf(monitor));
             }
         }
     }
@@ -125,7 +143,7 @@ public final class Monitors {
 
     /** Returns whether the current thread is in a monitor. */
     public boolean holds(Object object) {
-        Monitor monitor = monitors.get(object);
+        Monitor monitor = find(object);
         return monitor != null && monitor.owner == threads.current();
     }
 
@@ -170,7 +188,7 @@ public final class Monitors {
     }
 
     private Monitor owned(Object object) {
-        Monitor monitor = monitors.get(object);
+        Monitor monitor = find(object);
         if (monitor == null || monitor.owner != threads.current()) {
             throw new IllegalMonitorStateException("current thread is not owner");
         }
