@@ -109,4 +109,28 @@ public final class Datagrams {
         b.receive(r);
         print("length when a packet is used again " + r.getLength());
     }
+
+    static void socketOfAChannel() throws Exception {
+        DatagramChannel channel = DatagramChannel.open(StandardProtocolFamily.INET);
+        DatagramSocket view = channel.socket(), other = new DatagramSocket(0, LO);
+        print(view.isBound() + " " + view.getLocalPort() + " " + (view.getChannel() == channel));
+        channel.bind(new InetSocketAddress(LO, 0));
+        print(view.isBound() + " " + view.getLocalSocketAddress().equals(channel.getLocalAddress()));
+        attempt("bind again", () -> view.bind(null));
+        view.setReuseAddress(true);
+        print(channel.getOption(StandardSocketOptions.SO_REUSEADDR));
+        view.send(new DatagramPacket(new byte[3], 3, other.getLocalSocketAddress()));
+        DatagramPacket packet = new DatagramPacket(new byte[5], 5);
+        other.receive(packet);
+        other.send(packet);
+        view.setSoTimeout(200);
+        view.receive(packet);
+        print(packet.getLength() + " " + (packet.getPort() == other.getLocalPort()));
+        channel.connect(other.getLocalSocketAddress());
+        print(view.isConnected() + " " + (view.getPort() == other.getLocalPort()));
+        channel.configureBlocking(false);
+        attempt("not blocking", () -> view.receive(packet));
+        view.close();
+        print(channel.isOpen() + " " + view.isClosed() + " " + view.getLocalPort());
+    }
 }

@@ -552,4 +552,56 @@ public final class Storage {
         print(new File("d").renameTo(new File("precious")));
         result("content", () -> Files.readString(Path.of("precious")));
     }
+
+    interface Positioned {
+        long getFilePointer() throws IOException;
+    }
+
+    static class Inheriting extends RandomAccessFile implements Positioned {
+        Inheriting(String name, String mode) throws IOException {
+            super(name, mode);
+        }
+    }
+
+    static final class Overriding extends RandomAccessFile {
+        Overriding(String name, String mode) throws IOException {
+            super(name, mode);
+        }
+
+        @Override
+        public long getFilePointer() throws IOException {
+            return 100 + super.getFilePointer();
+        }
+    }
+
+    static void subclassOfAFile() throws Exception {
+        Files.writeString(Path.of("a"), "data");
+        for (String name : List.of("a", System.getProperty("java.home") + "/release")) {
+            Inheriting inheriting = new Inheriting(name, "r");
+            RandomAccessFile overriding = new Overriding(name, "r");
+            inheriting.read();
+            overriding.seek(2);
+            print(inheriting.getFilePointer() + " " + ((Positioned) inheriting).getFilePointer() + " "
+                    + ((RandomAccessFile) inheriting).getFilePointer() + " " + overriding.getFilePointer());
+        }
+    }
+
+    static void nullDevice() throws Exception {
+        File device = new File("/dev/null");
+        try (var out = new FileOutputStream(device);
+                var channel = FileChannel.open(device.toPath(), WRITE)) {
+            out.write(new byte[10]);
+            print(channel.write(ByteBuffer.allocate(5)) + " " + channel.size());
+        }
+        print(device.exists() + " " + device.isFile() + " " + Files.isRegularFile(device.toPath()) + " "
+                + device.length() + " " + new FileInputStream(device).read());
+    }
+
+    static void defaultPoolOfAsynchronousFiles() throws Exception {
+        try (var channel = AsynchronousFileChannel.open(Path.of("a"), CREATE, READ, WRITE)) {
+            for (int i = 0; i < 3; i++) {
+                print(channel.write(ByteBuffer.allocate(4), 4L * i).get() + " " + channel.size());
+            }
+        }
+    }
 }

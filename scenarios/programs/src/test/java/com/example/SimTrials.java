@@ -41,6 +41,7 @@ import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +50,9 @@ import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import javax.naming.NameNotFoundException;
+import javax.naming.NamingException;
+import javax.naming.directory.InitialDirContext;
 import org.junit.jupiter.api.Test;
 
 /** What a test can do with a {@link Sim}. All runs have seed 0 unless they name another. {@code ProgramsTest} runs these tests on a later JDK. */
@@ -200,6 +204,30 @@ public final class SimTrials {
             assertEquals(
                     "PUT text/plain; charset=UTF-8 42", web.put(PORT, "/", "42").body());
             assertThrows(ConnectException.class, () -> web.get(PORT + 1, "/"));
+        });
+    }
+
+    /** Resolves a name with the JDK's own DNS client, which does not use the resolver of {@link java.net.InetAddress}. */
+    @SuppressWarnings({"BanJNDI", "JdkObsolete"})
+    private static String lookUp(String name) throws NamingException {
+        Hashtable<String, String> settings = new Hashtable<>();
+        settings.put("java.naming.factory.initial", "com.sun.jndi.dns.DnsContextFactory");
+        settings.put("java.naming.provider.url", "dns://127.0.0.1");
+        return new InitialDirContext(settings)
+                .getAttributes(name, new String[] {"A"})
+                .get("A")
+                .get()
+                .toString();
+    }
+
+    @Test
+    void nameServerKnowsNodesThatStartedLater() {
+        Sim.run(new Seed(0), sim -> {
+            Node a = sim.start("a");
+            sim.sleep(ofSeconds(1));
+            sim.start("b");
+            assertEquals("198.18.0.2", a.call(() -> lookUp("b")));
+            assertThrows(NameNotFoundException.class, () -> a.call(() -> lookUp("c")));
         });
     }
 

@@ -10,15 +10,21 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.orrery.junit.SimulationTest;
 import dev.orrery.programs.Expect;
 import dev.orrery.programs.Node;
+import dev.orrery.programs.Program;
 import dev.orrery.programs.Sim;
+import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.sim.random.Seed;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -107,6 +113,110 @@ public final class SimVerdictTrials {
         });
     }
 
+    @Test
+    void exceptionInCodeThatNobodyWaitsForFails() {
+        assertFails("code that the test started on a threw java.nio.file.NoSuchFileException", sim -> {
+            sim.start("a").submit(() -> Files.size(Path.of("missing")));
+            sim.sleep(ofSeconds(1));
+        });
+    }
+
+    @Test
+    void exceptionThatTheTestRetrievesPasses() {
+        assertPasses(sim -> {
+            var size = sim.start("a").submit(() -> Files.size(Path.of("missing")));
+            sim.sleep(ofSeconds(1));
+            assertThrows(IOException.class, size::get);
+        });
+    }
+
+    @SuppressWarnings("UseCorrectAssertInTests")
+    private static void requirePositive(int number) {
+        assert number > 0 : "negative";
+    }
+
+    @Test
+    void assertStatementIsEnabled() {
+        assertFails("negative", sim -> sim.start("a").run(() -> requirePositive(-1)));
+    }
+
+    private static void swallow(Runnable task) {
+        try {
+            task.run();
+        } catch (Throwable any) {
+            System.out.println("a task failed");
+        }
+    }
+
+    @Test
+    void assertionThatACatchAllHandlerSwallowsFails() {
+        assertFails("negative", sim -> sim.start("a").run(() -> swallow(() -> requirePositive(-1))));
+        assertFails("expected: <1>", sim -> sim.start("a").run(() -> swallow(() -> assertEquals(1, 2))));
+    }
+
+    private static void failWithAResource() throws IOException {
+        try (var in = new ByteArrayInputStream(new byte[0])) {
+            requirePositive(in.read());
+        }
+    }
+
+    @Test
+    void assertionThatIsRethrownAndThenHandledPasses() {
+        assertPasses(sim ->
+                sim.start("a").run(() -> assertThrows(AssertionError.class, SimVerdictTrials::failWithAResource)));
+    }
+
+    private static void serveWithAnAssertion() throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(80), 0);
+        server.createContext("/", exchange -> requirePositive(-1));
+        server.start();
+    }
+
+    @Test
+    void assertionInAHandlerOfTheJdksHttpServerFails() {
+        assertFails("negative", sim -> {
+            Node web = sim.start("web");
+            web.run(SimVerdictTrials::serveWithAnAssertion);
+            assertThrows(IOException.class, () -> web.get(80, "/"));
+        });
+    }
+
+    private static int countInTwoThreads() throws InterruptedException {
+        AtomicInteger count = new AtomicInteger();
+        Runnable add = () -> {
+            for (int i = 0; i < 100; i++) {
+                count.set(count.get() + 1);
+            }
+        };
+        Thread other = new Thread(add);
+        other.start();
+        add.run();
+        other.join();
+        return count.get();
+    }
+
+    @Test
+    void interleavedProgramShowsARaceBetweenAtomicCalls() {
+        assertFails("expected: <200>", sim -> {
+            Node a = sim.start("a", Program.of(() -> {}).interleaved());
+            assertEquals(200, a.call(SimVerdictTrials::countInTwoThreads));
+        });
+    }
+
+    @Test
+    void exitsAreCounted() {
+        FinishedRun run = Sim.run(new Seed(0), sim -> {
+            sim.start("a", () -> System.exit(3));
+            sim.sleep(ofMillis(2500));
+        });
+        assertEquals(
+                List.of("a 3"),
+                run.result().metrics().counters().stream()
+                        .filter(counter -> counter.name().equals("node"))
+                        .map(counter -> counter.label() + " " + counter.value())
+                        .toList());
+    }
+
     private static void crashLater() throws InterruptedException {
         Thread.sleep(5000);
         throw new IllegalStateException("no database");
@@ -181,6 +291,12 @@ public final class SimVerdictTrials {
             assertEquals(1, a.call(() -> COUNT.get()));
         }
 
+        @SimulationTest(seeds = 1)
+        void dependsOnEarlierRuns(Sim sim) {
+            sim.sleep(ofSeconds(COUNT.incrementAndGet()));
+            a.run(() -> assertEquals(1, 2));
+        }
+
         @SimulationTest(seeds = 10)
         void rare(Sim sim) {
             boolean isRare = sim.seed().value() == 7;
@@ -221,6 +337,7 @@ public final class SimVerdictTrials {
 
         assertContains("seed 0x0 fails: at 1m, expected: <1> but was: <0>", message);
         assertContains(" random faults to 1:", message);
+        assertEquals(false, message.contains("warning"), message);
         assertContains("Launched#countSurvives' -Dorrery.seed=0x0", message);
         assertEquals(
                 "booted|a is killed|a restarts|booted",
@@ -231,6 +348,11 @@ public final class SimVerdictTrials {
                                 .map(line -> line.replaceFirst(" *\\S+ \\S+ +", ""))
                                 .toList()));
         assertContains("a is killed", Files.readString(Path.of(URI.create(last("report", message)))));
+    }
+
+    @Test
+    void failureThatReplaysDifferentlyHasAWarning() {
+        assertContains("warning: this seed ran differently", launch("dependsOnEarlierRuns"));
     }
 
     @Test

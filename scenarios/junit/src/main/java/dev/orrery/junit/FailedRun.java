@@ -111,7 +111,12 @@ final class FailedRun {
     private void describeScript(ScriptedTrial script, FinishedRun run, Path base, Progress thread)
             throws FolderException {
         int faults = script.stage().admitted().size();
+        long digest = run.result().extent().digest();
         List<String> files = files(script, base, thread);
+        if (script.stage().simulation().digest().value() != digest && !thread.isCancelled()) {
+            add("  warning: this seed ran differently when it was replayed. The test must not depend on real time,"
+                    + " unseeded randomness or the state of earlier runs: use sim.now() and sim.random()");
+        }
         ScriptedTrial shrunk = null;
         String note = "";
         if (faults > 0 && hasTimeToShrink(run.result().extent().wallNanos())) {

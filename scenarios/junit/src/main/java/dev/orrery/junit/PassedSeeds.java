@@ -19,9 +19,9 @@ import java.util.TreeSet;
 final class PassedSeeds {
     private static final String SOMETIMES = "sometimes";
 
-    /** The counters in which programs count their expectations, and what they count. */
+    /** The counters in which programs count their expectations and exits, and what they count. */
     private static final Map<String, String> EXPECTATIONS =
-            Map.of("always", "checked", "exclusive", "entered", SOMETIMES, "true");
+            Map.of("always", "checked", "exclusive", "entered", "node", "exited and restarted", SOMETIMES, "true");
 
     private long seeds;
     private long operations;

@@ -155,7 +155,7 @@ public final class Node {
 
     /**
      * Starts code on a new thread of the node, and returns immediately. Use it to make calls concurrent, or to inject a fault during a call. If
-     * the code throws an exception, the node prints it.
+     * the code throws an exception, and the test never asks for its result, the test fails at its end.
      *
      * @throws NodeDownException if the node is down
      */
@@ -178,6 +178,7 @@ public final class Node {
                     Throwable thrown = pending.execute();
                     if (thrown != null) {
                         process.machine.threads.handle(Thread.currentThread(), thrown);
+                        sim.stage.atEnd(pending::requireRetrieved);
                     }
                 });
         return pending;

@@ -33,6 +33,7 @@ public final class Pending<T, E extends Throwable> {
     private @Nullable Object result;
     private @Nullable Throwable thrown;
     private boolean hasEnded;
+    private boolean isRetrieved;
 
     Pending(Sim sim, Node node, ProgramProcess process, Serializable code) {
         this.sim = sim;
@@ -97,6 +98,7 @@ public final class Pending<T, E extends Throwable> {
         if (!hasEnded) {
             throw new NodeDownException(node + " went down during the call");
         }
+        isRetrieved = true;
         if (thrown != null) {
             thrown.setStackTrace(Stream.concat(ofUser(thrown.getStackTrace()), ofUser(new Throwable().getStackTrace()))
                     .toArray(StackTraceElement[]::new));
@@ -106,6 +108,18 @@ public final class Pending<T, E extends Throwable> {
             throw (E) thrown;
         }
         return (T) result;
+    }
+
+    /** Fails the test if the code threw an exception that the test has not seen. */
+    void requireRetrieved() {
+        if (thrown != null && !isRetrieved) {
+            AssertionError unseen = new AssertionError(
+                    "code that the test started on " + node + " threw " + thrown
+                            + ". If you expect that, catch it in that code, or call get()",
+                    thrown);
+            unseen.setStackTrace(thrown.getStackTrace());
+            throw unseen;
+        }
     }
 
     /** Describes the outcome for the merged log. */

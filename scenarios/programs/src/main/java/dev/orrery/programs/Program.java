@@ -87,7 +87,7 @@ public final class Program implements ServerSupplier {
     }
 
     /**
-     * Returns a copy that can also switch threads between any two field accesses. This finds race conditions within a node, but makes runs
+     * Returns a copy that can also switch threads before each access to a field, an array store, or a call of a collection or an atomic variable. This finds race conditions within a node, but makes runs
      * slower. By default, a thread runs until it blocks.
      */
     public Program interleaved() {

@@ -8,6 +8,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The code of a program.
@@ -73,16 +74,20 @@ record ProgramCode(ClassLoader classes, List<String> files, Entry entry) {
 
     private static Method mainMethod(Class<?> type) {
         for (Class<?> each = type; each != null; each = each.getSuperclass()) {
-            try {
-                Method main = each.getDeclaredMethod("main", String[].class);
-                if (Modifier.isStatic(main.getModifiers())) {
-                    return main;
-                }
-            } catch (NoSuchMethodException inherited) {
-                continue;
+            Method main = declaredMain(each);
+            if (main != null && Modifier.isStatic(main.getModifiers())) {
+                return main;
             }
         }
         throw new IllegalArgumentException(type.getName()
                 + " has no static main(String[]) method: choose another class, or start it in a lambda expression");
+    }
+
+    private static @Nullable Method declaredMain(Class<?> type) {
+        try {
+            return type.getDeclaredMethod("main", String[].class);
+        } catch (NoSuchMethodException missing) {
+            return null;
+        }
     }
 }

@@ -4,9 +4,11 @@ import dev.orrery.programs.file.SystemCalls;
 import dev.orrery.programs.file.Volume;
 import dev.orrery.programs.hook.Hooks;
 import dev.orrery.programs.hook.Machine;
+import dev.orrery.programs.net.NameServer;
 import dev.orrery.programs.net.Network;
 import dev.orrery.programs.net.SimulatedDatagramSocket;
 import dev.orrery.programs.net.SimulatedSocket;
+import dev.orrery.programs.rewrite.ProgramLoader;
 import dev.orrery.programs.thread.Initializers;
 import dev.orrery.programs.thread.Monitors;
 import dev.orrery.programs.thread.Threads;
@@ -166,6 +168,7 @@ final class ProgramMachine extends Machine {
         volume = new Volume(threads, host, this::epochNanos);
         volume.provide("/etc/hostname", hostName + "\n");
         volume.provide("/etc/hosts", network.hosts());
+        volume.provide("/etc/resolv.conf", NameServer.CONFIGURATION);
         files = new SystemCalls(volume);
         startMillis = Math.floorDiv(wallOrigin + host.clock().wall(), 1_000_000L);
         process = new ProcessCalls(threads, monitors, settings, pid(), startMillis);
@@ -372,6 +375,13 @@ final class ProgramMachine extends Machine {
     @Override
     public void assertionFailed(AssertionError failed) {
         threads.assertionFailed(failed);
+    }
+
+    @Override
+    public void assertionCaught(AssertionError failed) {
+        if (loader instanceof ProgramLoader program && program.isOfUser(failed)) {
+            assertionFailed(failed);
+        }
     }
 
     @Override

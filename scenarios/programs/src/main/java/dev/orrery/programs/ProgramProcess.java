@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,10 @@ final class ProgramProcess implements Server {
     private @Nullable Thread main;
 
     private @Nullable ProgramLoader testCode;
+    private boolean isStopping;
+
+    /** Receives the status if the program exits without being asked to. */
+    IntConsumer exited = status -> {};
 
     /** The last exception that was printed with its stack; null if there was none. */
     @Nullable
@@ -61,14 +66,15 @@ final class ProgramProcess implements Server {
         this.isBeforeFaults = isBeforeFaults;
         loader = new ProgramLoader(program.code.classes(), program.isFine);
         machine = new ProgramMachine(
-                host,
-                servers,
-                program.settings(),
-                loader,
-                thrown -> failure = thrown,
-                this::read,
-                status -> host.exit(RESTART_NANOS, "with status " + status + lastLines()));
+                host, servers, program.settings(), loader, thrown -> failure = thrown, this::read, this::exit);
         machine.files.share(program.code.files());
+    }
+
+    private void exit(int status) {
+        if (!isStopping) {
+            exited.accept(status);
+        }
+        host.exit(RESTART_NANOS, "with status " + status + lastLines());
     }
 
     /** Looks at a line that the program prints. */
@@ -157,6 +163,7 @@ final class ProgramProcess implements Server {
 
     @Override
     public boolean beginStop() {
+        isStopping = true;
         machine.terminate();
         host.after("SIGKILL", STOP_NANOS, () -> host.exit(0));
         return true;

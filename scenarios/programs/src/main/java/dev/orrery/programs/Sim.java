@@ -147,7 +147,12 @@ public final class Sim {
         hosts.add(node.id);
         stage.add(name, host -> {
             node.booted();
-            return new ProgramProcess(program, host, hosts, () -> !faults.hasStarted());
+            ProgramProcess process = new ProgramProcess(program, host, hosts, () -> !faults.hasStarted());
+            process.exited = status -> {
+                stage.log(TEST, name + " exits with status " + status);
+                host.metrics().counter("node", name).add(1);
+            };
+            return process;
         });
         return node;
     }

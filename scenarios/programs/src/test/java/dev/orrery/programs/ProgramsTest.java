@@ -86,7 +86,7 @@ final class ProgramsTest {
         // Libraries print stack traces there, too.
         printed.lines().filter(line -> line.matches("\\w+\\(\\)\t.*")).forEach(line -> {
             String[] result = line.split("\t", 2);
-            tests.add(DynamicTest.dynamicTest(result[0], () -> assertEquals(PASSED, result[1])));
+            tests.add(DynamicTest.dynamicTest(result[0], () -> assertEquals(PASSED, result[1], result[0])));
         });
         assertEquals(false, tests.isEmpty(), printed);
         return tests;

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The objects of the JDK in which native methods describe files and file systems. */
 public final class Structures {
+    private static final int DEVICE_MODE = 0x2000;
     private static final int DIRECTORY_MODE = 0x4000;
     private static final int FILE_MODE = 0x8000;
     private static final int LINK_MODE = 0xA000;
@@ -41,11 +42,8 @@ public final class Structures {
     }
 
     static @Nullable Object attributes(Entry entry, Object into, @Nullable Object result) {
-        set(
-                into,
-                "st_mode",
-                (entry.isDirectory ? DIRECTORY_MODE : entry.target != null ? LINK_MODE : FILE_MODE)
-                        | entry.permissions);
+        int kind = entry.isDirectory ? DIRECTORY_MODE : entry.target != null ? LINK_MODE : FILE_MODE;
+        set(into, "st_mode", (entry.isNullDevice ? DEVICE_MODE : kind) | entry.permissions);
         set(into, "st_ino", entry.number);
         set(into, "st_nlink", 1);
         set(into, "st_size", entry.isDirectory ? BLOCK_BYTES : (long) entry.length());

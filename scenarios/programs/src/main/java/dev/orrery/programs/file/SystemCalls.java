@@ -11,7 +11,9 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
+import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Constructor;
 import java.nio.MappedByteBuffer;
@@ -76,6 +78,10 @@ public final class SystemCalls {
     private static final VarHandle APPENDS;
     private static final VarHandle CHANNEL;
     private static final Constructor<?> UNIX_EXCEPTION;
+
+    /** The native method itself, which a subclass may have overridden. */
+    private static final MethodHandle FILE_POINTER;
+
     /** The counter of device numbers. Each incarnation has its own, since the JDK identifies file locks by device. */
     private static final AtomicLong DEVICES = new AtomicLong();
 
@@ -92,6 +98,9 @@ public final class SystemCalls {
                     .findVarHandle(channel, "fd", FileDescriptor.class);
             UNIX_EXCEPTION = Class.forName("sun.nio.fs.UnixException").getDeclaredConstructor(int.class);
             UNIX_EXCEPTION.setAccessible(true);
+            Class<?> file = RandomAccessFile.class;
+            FILE_POINTER = MethodHandles.privateLookupIn(file, MethodHandles.lookup())
+                    .findSpecial(file, "getFilePointer", MethodType.methodType(long.class), file);
         } catch (ReflectiveOperationException other) {
             throw new ExceptionInInitializerError(other);
         }
@@ -206,6 +215,9 @@ public final class SystemCalls {
         boolean isUsual = path != null
                 ? RealFiles.contains(path) || RealFiles.contains(path, shared)
                 : arguments.length > 0 && isUsual(arguments[isKey ? 1 : 0]);
+        if (isUsual && name.equals("RandomAccessFile.getFilePointer")) {
+            return realFilePointer((RandomAccessFile) arguments[0]);
+        }
         if (isUsual && !RealFiles.isChange(name, arguments)) {
             return Hooks.USUAL;
         }
@@ -219,6 +231,16 @@ public final class SystemCalls {
             return perform(name, arguments, path == null ? "" : path);
         } catch (Errno error) {
             throw translate(name, error, path);
+        }
+    }
+
+    private static long realFilePointer(RandomAccessFile file) throws IOException {
+        try {
+            return (long) FILE_POINTER.invokeExact(file);
+        } catch (IOException closed) {
+            throw closed;
+        } catch (Throwable impossible) {
+            throw new IllegalStateException(impossible);
         }
     }
 
@@ -272,7 +294,7 @@ public final class SystemCalls {
                 volume.lookUp(path) == null ? volume.absolute(path) : volume.locateTarget(path);
             case "UnixFileSystem.getBooleanAttributes0" -> {
                 Entry entry = volume.lookUp(path);
-                yield entry == null ? 0 : entry.isDirectory ? 5 : 3;
+                yield entry == null ? 0 : entry.isDirectory ? 5 : entry.isNullDevice ? 1 : 3;
             }
             case "UnixFileSystem.checkAccess0" -> access(path, (int) a[2]) == 0;
             case "UnixFileSystem.getLastModifiedTime0" -> time(path);

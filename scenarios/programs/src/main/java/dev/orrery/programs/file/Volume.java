@@ -72,11 +72,15 @@ public final class Volume {
         disk = host.disk();
         this.clock = clock;
         watches = new FolderWatches(threads);
-        for (String path : List.of("/", "/etc", TEMPORARY)) {
+        for (String path : List.of("/", "/dev", "/etc", TEMPORARY)) {
             Entry folder = entry(/* isDirectory= */ true);
             folder.isOfMachine = true;
             entries.put(path, folder);
         }
+        Entry sink = entry(/* isDirectory= */ false);
+        sink.isOfMachine = true;
+        sink.isNullDevice = true;
+        entries.put("/dev/null", sink);
     }
 
     /** Adds a file that each machine has, and that does not count as a file of the program. */
@@ -103,6 +107,9 @@ public final class Volume {
         int permissions;
         /** Whether it is a system file, which directory listings leave out. */
         boolean isOfMachine;
+
+        /** Whether it discards what is written to it. */
+        boolean isNullDevice;
 
         /** The path to which a symbolic link refers; null for anything else. */
         @Nullable
@@ -398,6 +405,9 @@ public final class Volume {
     }
 
     void write(Entry entry, long offset, byte[] bytes) throws IOException {
+        if (entry.isNullDevice) {
+            return;
+        }
         readMemory(entry);
         int length = entry.length();
         byte[] replaced = new byte[bytes.length];

@@ -210,7 +210,7 @@ public final class Hooks {
         CURRENT.get().pause();
     }
 
-    /** Called before each access to a field in interleaved programs. */
+    /** Called before each access to shared data in interleaved programs. */
     public static void mayPause() {
         if (isSimulated()) {
             CURRENT.get().mayPause();
@@ -469,6 +469,13 @@ public final class Hooks {
         }
     }
 
+    /** Called by a handler for all errors that does not rethrow them. */
+    public static void caught(Throwable thrown) {
+        if (thrown instanceof AssertionError failed && isSimulated()) {
+            CURRENT.get().assertionCaught(failed);
+        }
+    }
+
     public static double random() {
         return (CURRENT.get().random() >>> 11) * 0x1.0p-53;
     }
@@ -515,9 +522,16 @@ public final class Hooks {
         }
     }
 
+    /** Replaces a call of the native method. Each subclass in a program overrides that method, at least with {@link #superFilePointer}. */
     public static long getFilePointer(RandomAccessFile file) throws IOException {
-        Object position = isSimulated() ? callSystem("RandomAccessFile.getFilePointer", new Object[] {file}) : USUAL;
-        return position instanceof Long known ? known : file.getFilePointer();
+        return isSimulated() && file.getClass() == RandomAccessFile.class
+                ? superFilePointer(file)
+                : file.getFilePointer();
+    }
+
+    /** Replaces {@code super.getFilePointer()}. */
+    public static long superFilePointer(RandomAccessFile file) {
+        return (long) Objects.requireNonNull(callSystem("RandomAccessFile.getFilePointer", new Object[] {file}));
     }
 
     /** Hides a checked exception from the compiler; the replaced method declares it. */

@@ -147,6 +147,9 @@ public abstract class Machine {
     /** Fails the run as soon as the current thread waits or ends. */
     public abstract void assertionFailed(AssertionError failed);
 
+    /** Fails the run likewise, unless the assertion is a library's own. */
+    public abstract void assertionCaught(AssertionError failed);
+
     /** Returns this machine's common pool for parallel tasks. */
     public abstract Object commonPool();
 

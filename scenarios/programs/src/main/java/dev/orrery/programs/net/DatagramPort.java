@@ -68,12 +68,16 @@ final class DatagramPort {
         groups.remove(group.getHostAddress());
     }
 
-    /** Restricts sending and receiving to one address; null disconnects. */
-    void connect(@Nullable InetSocketAddress only) throws SocketException {
+    /** Restricts sending and receiving to one address. */
+    void connect(InetSocketAddress only) throws SocketException {
         if (number < 0) {
             bind(0);
         }
         peer = only;
+    }
+
+    void disconnect() {
+        peer = null;
     }
 
     @Nullable

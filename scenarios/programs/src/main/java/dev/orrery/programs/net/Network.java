@@ -361,6 +361,9 @@ public final class Network {
             if (port != null) {
                 port.take(from, datagram);
                 changed();
+            } else if (datagram.toPort() == NameServer.PORT && isSelf(from)) {
+                byte[] response = NameServer.respond(datagram.data(), this);
+                host.send(from, Datagram.of(NameServer.PORT, datagram.fromPort(), datagram.group(), response));
             }
             return;
         }

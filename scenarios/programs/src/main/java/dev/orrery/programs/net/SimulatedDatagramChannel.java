@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedDatagramChannel extends DatagramChannel implements SimulatedSelector.Selectable {
     private final DatagramPort port;
     private final SocketSettings settings = new SocketSettings(SocketSettings.DATAGRAM);
+    private @Nullable DatagramSocket socket;
 
     SimulatedDatagramChannel(SelectorProvider provider, Network network) {
         super(provider);
@@ -120,7 +121,7 @@ final class SimulatedDatagramChannel extends DatagramChannel implements Simulate
 
     @Override
     public DatagramChannel disconnect() throws IOException {
-        port.connect(null);
+        port.disconnect();
         return this;
     }
 
@@ -222,7 +223,10 @@ final class SimulatedDatagramChannel extends DatagramChannel implements Simulate
 
     @Override
     public DatagramSocket socket() {
-        throw new UnsupportedOperationException("the socket of a datagram channel is not simulated; use the channel");
+        if (socket == null) {
+            socket = new DatagramChannelSocket(this, port, settings);
+        }
+        return socket;
     }
 
     @Override

@@ -38,18 +38,21 @@ public final class SimulatedDatagramSocket extends DatagramSocketImpl {
     }
 
     private final DatagramPort port;
-    private final SocketSettings settings = new SocketSettings(SocketSettings.DATAGRAM);
+    private final SocketSettings settings;
     private long timeoutNanos;
 
-    SimulatedDatagramSocket(Network network) {
-        port = new DatagramPort(network);
+    SimulatedDatagramSocket(DatagramPort port, SocketSettings settings) {
+        this.port = port;
+        this.settings = settings;
     }
 
     /** Creates a socket that can also do multicast, and binds it unless the address is null. */
     static DatagramSocket create(Network network, @Nullable SocketAddress address) throws SocketException {
+        DatagramSocketImpl impl =
+                new SimulatedDatagramSocket(new DatagramPort(network), new SocketSettings(SocketSettings.DATAGRAM));
         DatagramSocket socket;
         try {
-            socket = (DatagramSocket) NEW_SOCKET.invokeExact((DatagramSocketImpl) new SimulatedDatagramSocket(network));
+            socket = (DatagramSocket) NEW_SOCKET.invokeExact(impl);
         } catch (Throwable impossible) {
             throw new IllegalStateException(impossible);
         }
@@ -80,11 +83,7 @@ public final class SimulatedDatagramSocket extends DatagramSocketImpl {
 
     @Override
     protected void disconnect() {
-        try {
-            port.connect(null);
-        } catch (SocketException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        port.disconnect();
     }
 
     @Override

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class ClassStore {
     /** The classes that decide how others are rewritten. */
     private static final List<String> REWRITERS = List.of(
+            "CaughtErrors",
             "ClassUses",
             "WaitingInitializers",
             "WaitingInitializers$1",
@@ -26,6 +27,7 @@ final class ClassStore {
             "MonitorHooks",
             "MonitoredMethod",
             "ProgramRewriter",
+            "ProgramRewriter$Monitors",
             "ProgramRewriter$MonitorCalls");
 
     private final Path file;

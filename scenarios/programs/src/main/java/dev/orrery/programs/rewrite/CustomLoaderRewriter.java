@@ -47,7 +47,7 @@ final class CustomLoaderRewriter implements ClassFileTransformer {
     }
 
     /** Returns whether a class is not in a jar, and so is probably the user's own. */
-    private static boolean isInDirectory(@Nullable ProtectionDomain domain) {
+    static boolean isInDirectory(@Nullable ProtectionDomain domain) {
         CodeSource source = domain == null ? null : domain.getCodeSource();
         return source != null
                 && source.getLocation() != null

@@ -103,9 +103,10 @@ class HookCalls extends MethodVisitor {
             "sun/security/ssl/SSLContextImpl$DefaultManagersHolder.trustManagers",
             "sun/security/ssl/TrustStoreManager.tam");
 
-    /** Returns whether a class of the JDK has a static field of which each process has its own. */
+    /** Returns whether a class of the JDK, or a class nested in it, has a static field of which each process has its own. */
     static boolean isOfProcess(String name) {
-        return OF_PROCESS.stream().anyMatch(field -> field.startsWith(name + "."));
+        return name.equals("java/security/Security$SecPropLoader")
+                || OF_PROCESS.stream().anyMatch(field -> field.startsWith(name + ".") || field.startsWith(name + "$"));
     }
 
     HookCalls(MethodVisitor next) {
@@ -124,7 +125,8 @@ class HookCalls extends MethodVisitor {
     /** Returns the replacement of a call, or the call itself. */
     Call replace(Call call) {
         String hook = CALLS.get(call.owner + "." + call.name + call.descriptor);
-        return hook == null ? call : call.to(HOOKS, hook, call.owner);
+        boolean isOfSuperclass = call.opcode == Opcodes.INVOKESPECIAL && "getFilePointer".equals(hook);
+        return hook == null ? call : call.to(HOOKS, isOfSuperclass ? "superFilePointer" : hook, call.owner);
     }
 
     @Override

@@ -145,7 +145,7 @@ final class JdkRewriter implements ClassFileTransformer {
                             return new BeforeChange(next, descriptor);
                         }
                         if (isMonitored(name) && (access & STATIC_SYNCHRONIZED) != STATIC_SYNCHRONIZED) {
-                            return new MonitoredMethod(
+                            MethodVisitor monitored = new MonitoredMethod(
                                     plain,
                                     name,
                                     access,
@@ -153,6 +153,10 @@ final class JdkRewriter implements ClassFileTransformer {
                                     descriptor,
                                     code -> new PoolsAndParking(code, name, true),
                                     code -> new PoolsAndParking(code, name, false));
+                            // The HTTP server discards the errors of its handlers.
+                            return name.startsWith("sun/net/httpserver/")
+                                    ? new CaughtErrors(monitored, access, method, descriptor)
+                                    : monitored;
                         }
                         return next;
                     }

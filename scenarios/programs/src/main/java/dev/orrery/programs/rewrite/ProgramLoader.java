@@ -17,9 +17,11 @@ import java.nio.file.Path;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
 import java.security.cert.Certificate;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProgramLoader extends ClassLoader {
     private static final List<String> SHARED = List.of("java.", "dev.orrery.", "org.junit.", "org.jspecify.");
+
+    /** The prefixes of the classes that throw an assertion on behalf of their caller. */
+    private static final List<String> ASSERTING =
+            List.of("com.google.common.truth.", "org.assertj.", "org.hamcrest.", "org.junit.", "org.testng.");
 
     /** The prefixes of packages that contain both classes of the JDK and classes of libraries. */
     private static final List<String> MIXED =
@@ -49,6 +55,9 @@ public final class ProgramLoader extends ClassLoader {
     }
 
     private final Map<String, Rewritten> rewritten;
+    /** The names of the loaded classes that are not in a jar, and so are probably the user's own. */
+    private final Set<String> own = ConcurrentHashMap.newKeySet();
+
     private final boolean isFine;
     private final @Nullable ClassLoader application;
 
@@ -92,6 +101,20 @@ public final class ProgramLoader extends ClassLoader {
         return application == null ? this : application;
     }
 
+    /** Returns whether an assertion is the user's. Libraries also throw and catch such errors, for example to detect features. */
+    public boolean isOfUser(AssertionError failed) {
+        return Arrays.stream(failed.getStackTrace())
+                .limit(1)
+                .map(StackTraceElement::getClassName)
+                .anyMatch(name -> own.contains(name) || ASSERTING.stream().anyMatch(name::startsWith));
+    }
+
+    /** Returns a constant, because the JVM would choose an identity hash code before the seed can, and libraries keep loaders in hash maps. */
+    @Override
+    public int hashCode() {
+        return 1;
+    }
+
     static boolean isShared(String name) {
         return SHARED.stream().anyMatch(name::startsWith)
                 || (MIXED.stream().anyMatch(name::startsWith)
@@ -104,6 +127,11 @@ public final class ProgramLoader extends ClassLoader {
         if (found == null) {
             found = rewrite(name);
             rewritten.put(name, found);
+        }
+        if (CustomLoaderRewriter.isInDirectory(found.source)) {
+            own.add(name);
+            // Surefire enables assertions only in its own loader.
+            setClassAssertionStatus(name, true);
         }
         return defineClass(name, found.bytes, 0, found.bytes.length, found.source);
     }

@@ -3,6 +3,7 @@ package dev.orrery.programs.rewrite;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
@@ -16,6 +17,8 @@ import org.objectweb.asm.Opcodes;
  */
 final class ProgramRewriter {
     private static final String MAP_CALLS = "dev/orrery/programs/hook/MapCalls";
+    private static final String FILE = "java/io/RandomAccessFile";
+    private static final String FILE_POINTER = "getFilePointer";
 
     private static final Set<String> MAPS =
             Set.of("java/util/Map", "java/util/concurrent/ConcurrentMap", "java/util/concurrent/ConcurrentHashMap");
@@ -48,6 +51,8 @@ final class ProgramRewriter {
     private static final class Monitors extends ClassVisitor {
         private final boolean isFine;
         private String owner = "";
+        /** Whether the class inherits a native method that no hook could replace in a call through this class or an interface. */
+        private boolean inheritsFilePointer;
 
         Monitors(ClassVisitor next, boolean isFine) {
             super(Opcodes.ASM9, next);
@@ -57,6 +62,7 @@ final class ProgramRewriter {
         @Override
         public void visit(int version, int access, String name, String signature, String parent, String[] interfaces) {
             owner = name;
+            inheritsFilePointer = FILE.equals(parent);
             // Older classes, such as those of slf4j 1.7, cannot have the frames of the code that is added.
             super.visit(
                     (version & 0xFFFF) < Opcodes.V1_6 ? Opcodes.V1_6 : version,
@@ -69,12 +75,29 @@ final class ProgramRewriter {
 
         @Override
         public MethodVisitor visitMethod(
-                int access, String name, String descriptor, String signature, String[] exceptions) {
+                int access, String name, String descriptor, @Nullable String signature, String[] exceptions) {
             MethodVisitor next = super.visitMethod(access, name, descriptor, signature, exceptions);
-            return (access & Opcodes.ACC_SYNCHRONIZED) == 0
+            inheritsFilePointer &= !(name.equals(FILE_POINTER) && descriptor.equals("()J"));
+            MethodVisitor monitors = (access & Opcodes.ACC_SYNCHRONIZED) == 0
                     ? new MonitorCalls(next, isFine)
                     : new MonitoredMethod(
                             next, owner, access, name, descriptor, code -> new MonitorCalls(code, isFine), null);
+            return new CaughtErrors(monitors, access, name, descriptor);
+        }
+
+        @Override
+        public void visitEnd() {
+            if (inheritsFilePointer) {
+                MethodVisitor code = visitMethod(
+                        Opcodes.ACC_PUBLIC | Opcodes.ACC_SYNTHETIC, FILE_POINTER, "()J", null, new String[0]);
+                code.visitCode();
+                code.visitVarInsn(Opcodes.ALOAD, 0);
+                code.visitMethodInsn(Opcodes.INVOKESPECIAL, FILE, FILE_POINTER, "()J", false);
+                code.visitInsn(Opcodes.LRETURN);
+                code.visitMaxs(0, 0);
+                code.visitEnd();
+            }
+            super.visitEnd();
         }
     }
 
@@ -119,17 +142,31 @@ final class ProgramRewriter {
 
         @Override
         public void visitInsn(int opcode) {
-            stores += opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE ? 1 : 0;
+            boolean isArrayStore = opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE;
+            stores += isArrayStore ? 1 : 0;
+            mayPause(isArrayStore);
             super.visitInsn(opcode);
         }
 
         @Override
         public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
             stores += opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC ? 1 : 0;
-            if (isFine) {
+            mayPause(/* isShared= */ true);
+            super.visitFieldInsn(opcode, owner, name, descriptor);
+        }
+
+        @Override
+        public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+            // Collections, atomic variables and locks.
+            mayPause(owner.startsWith("java/util/")
+                    && (opcode == Opcodes.INVOKEVIRTUAL || opcode == Opcodes.INVOKEINTERFACE));
+            super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
+        }
+
+        private void mayPause(boolean isShared) {
+            if (isFine && isShared) {
                 super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "mayPause", "()V", false);
             }
-            super.visitFieldInsn(opcode, owner, name, descriptor);
         }
 
         @Override

@@ -97,7 +97,10 @@ public final class Values {
         } else if (ProgramLoader.isShared(value.getClass().getName())) {
             return contents(value, depth);
         } else if (value instanceof Enum<?> constant) {
-            return type(constant.getDeclaringClass()).getEnumConstants()[constant.ordinal()];
+            return Arrays.stream(type(constant.getDeclaringClass()).getEnumConstants())
+                    .filter(each -> ((Enum<?>) each).name().equals(constant.name()))
+                    .findFirst()
+                    .orElseThrow();
         } else if (value instanceof Record) {
             return record(value, depth);
         } else if (value instanceof Serializable) {

@@ -52,6 +52,7 @@ public final class Stage {
     private final Progress progress;
     private final List<Line> log = new ArrayList<>();
     private final List<String> optional = new ArrayList<>();
+    private final List<Runnable> finalChecks = new ArrayList<>();
     private Predicate<String> isWanted = id -> true;
     private @Nullable RunEnd end;
     private @Nullable SimulationException broken;
@@ -79,6 +80,7 @@ public final class Stage {
     RunEnd play(Script script) {
         try {
             script.run(this);
+            finalChecks.forEach(Runnable::run);
         } catch (Throwable own) {
             // After the end of the run, a failure only follows from that end.
             thrown = end == null ? own : null;
@@ -152,6 +154,11 @@ public final class Stage {
         if (end != null) {
             throw new Over();
         }
+    }
+
+    /** Adds a check that runs after the script has returned, and fails the run by throwing. */
+    public void atEnd(Runnable check) {
+        finalChecks.add(check);
     }
 
     /** Adds a node and boots it. */
