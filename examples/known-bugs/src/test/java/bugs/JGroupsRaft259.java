@@ -21,7 +21,7 @@ import org.jgroups.raft.blocks.ReplicatedStateMachine;
 
 /** jgroups-raft 259: If the coordinator crashes during an election, no leader is ever elected, although all servers are up. */
 final class JGroupsRaft259 {
-    @SimulationTest(seeds = 1, regressions = 7)
+    @SimulationTest(seeds = 1, regressions = 9)
     void clusterElectsALeader(Trial trial) {
         trial.servers(3, Program.server((self, servers) -> serve(self, servers, 20)))
                 .clients(3, Program.client(Client::new))

@@ -11,7 +11,7 @@ import org.apache.log4j.Logger;
 
 /** ZOOKEEPER-3642: A follower does not save a snapshot if its sender crashes right after sending it, and lacks that data after a restart. */
 final class ZooKeeper3642 {
-    @SimulationTest(seeds = 1)
+    @SimulationTest(seeds = 1, regressions = 7)
     void readsAreLinearizable(Trial trial) {
         trial.roles("leader", "sender")
                 .servers(

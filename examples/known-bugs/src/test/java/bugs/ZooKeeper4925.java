@@ -18,7 +18,7 @@ import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
 /** ZOOKEEPER-4925: A follower permanently misses writes if it syncs from a leader that had also missed them earlier. */
 final class ZooKeeper4925 {
-    @SimulationTest(seeds = 1)
+    @SimulationTest(seeds = 1, regressions = 1)
     void readsAreLinearizable(Trial trial) {
         trial.roles("leader", "looking")
                 .servers(
