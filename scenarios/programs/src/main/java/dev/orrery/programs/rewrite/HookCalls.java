@@ -103,10 +103,16 @@ class HookCalls extends MethodVisitor {
             "sun/security/ssl/SSLContextImpl$DefaultManagersHolder.trustManagers",
             "sun/security/ssl/TrustStoreManager.tam");
 
-    /** Returns whether a class of the JDK, or a class nested in it, has a static field of which each process has its own. */
+    /** The classes that use such a field of their outer or nested class. */
+    private static final Set<String> NESTMATES = Set.of(
+            "java/security/Security$SecPropLoader",
+            "sun/nio/ch/SimpleAsynchronousFileChannelImpl",
+            "sun/security/provider/AbstractDrbg",
+            "sun/security/provider/SecureRandom");
+
+    /** Returns whether a class of the JDK uses a static field of which each process has its own. */
     static boolean isOfProcess(String name) {
-        return name.equals("java/security/Security$SecPropLoader")
-                || OF_PROCESS.stream().anyMatch(field -> field.startsWith(name + ".") || field.startsWith(name + "$"));
+        return NESTMATES.contains(name) || OF_PROCESS.stream().anyMatch(field -> field.startsWith(name + "."));
     }
 
     HookCalls(MethodVisitor next) {
