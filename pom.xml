@@ -20,7 +20,7 @@
 
   <!--
     Each module depends only on modules above it:
-      maelstrom, algorithms, runs -> sim-core
+      maelstrom, native, algorithms, runs -> sim-core
       reports -> runs
       bench, studies, junit -> algorithms, runs (junit also on reports, and studies on bench)
       programs -> junit
@@ -30,6 +30,7 @@
   <modules>
     <module>sim-core</module>
     <module>sim-core/maelstrom</module>
+    <module>sim-core/native</module>
     <module>algorithms</module>
     <module>scenarios/runs</module>
     <module>reports</module>
@@ -151,6 +152,11 @@
       <dependency>
         <groupId>dev.orrery</groupId>
         <artifactId>maelstrom</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.orrery</groupId>
+        <artifactId>native</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -24,6 +24,11 @@
       <groupId>dev.orrery</groupId>
       <artifactId>sim-core</artifactId>
     </dependency>
+    <!-- Simulated TCP, and real servers as nodes. -->
+    <dependency>
+      <groupId>dev.orrery</groupId>
+      <artifactId>native</artifactId>
+    </dependency>
     <!-- Rewrites classes when they are loaded. -->
     <dependency>
       <groupId>org.ow2.asm</groupId>
@@ -66,6 +71,13 @@
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
       <version>${jedis.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- The client for the real PostgreSQL. -->
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <version>42.7.15</version>
       <scope>test</scope>
     </dependency>
     <dependency>

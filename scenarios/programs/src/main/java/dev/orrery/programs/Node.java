@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 
 import dev.orrery.scenarios.run.Stage;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.tcp.Tcp;
 import java.io.IOException;
 import java.io.Serializable;
 import java.net.URI;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * of the JDK, records, enums and {@code Serializable} objects, but not the test instance.
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
-public final class Node {
+public sealed class Node permits PostgresNode {
     /** Code that runs in a node and returns a result. */
     @FunctionalInterface
     @API(status = EXPERIMENTAL, since = "0.3.0")
@@ -50,10 +51,11 @@ public final class Node {
     public record Line(Duration time, String text) {}
 
     final NodeId id;
-    private final Sim sim;
+    final Sim sim;
     /** For each string that the test has looked for since the last boot, the position in the merged log up to which it is absent. */
     private final Map<String, Integer> searched = new HashMap<>();
 
+    boolean isNative;
     private int logAtBoot;
     private @Nullable Worker caller;
 
@@ -77,6 +79,11 @@ public final class Node {
     /** Returns the node's host name. */
     public String name() {
         return id.name();
+    }
+
+    /** Returns the node's IP address, such as {@code 198.18.0.1}. */
+    public String address() {
+        return Tcp.addressOf(id).getHostAddress();
     }
 
     /** Returns whether the node has a process, which may be paused or still starting. */
@@ -186,6 +193,9 @@ public final class Node {
 
     /** Waits until a process that is still booting has started its main method. */
     private ProgramProcess startedProcess() {
+        if (isNative) {
+            throw new IllegalStateException(this + " runs a native program, so Java code cannot run in it: use sim.call or a Java node");
+        }
         ProgramProcess process = process();
         sim.runFor(Pending.TIMEOUT, () -> process == null || process.hasStarted() || process() != process);
         if (process == null || process() != process) {

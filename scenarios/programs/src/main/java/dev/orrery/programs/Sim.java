@@ -13,6 +13,12 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Probability;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.time.Durations;
+import dev.orrery.sim.ProcessFactory;
+import dev.orrery.sim.node.Host;
+import dev.orrery.supervisor.NativeProcess;
+import dev.orrery.supervisor.NativeProgram;
+import dev.orrery.supervisor.RealServers;
+import java.util.function.Supplier;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -126,6 +132,57 @@ public final class Sim {
 
     /** Starts a node that runs a program with settings, such as environment variables. */
     public Node start(String name, Program program) {
+        return add(available(name), program);
+    }
+
+    /**
+     * Starts a node that runs an unmodified Linux program. If the program exits with an error before the first fault, the test fails. If this
+     * machine cannot run native programs, the test is skipped.
+     *
+     * @param program a path, or a name on the {@code PATH}
+     */
+    public Node command(String name, String program, String... arguments) {
+        return start(name, NativeProgram.command(program, arguments));
+    }
+
+    /** Starts a node that runs an unmodified Linux program with settings, such as configuration files. */
+    public Node start(String name, NativeProgram program) {
+        return addNative(new Node(this, nextId(available(name))), () -> program);
+    }
+
+    /**
+     * Starts a node that runs the installed Redis on port 6379.
+     *
+     * @param configuration lines of {@code redis.conf}, such as {@code appendonly yes} or {@code replicaof r1 6379}
+     */
+    public Node redis(String name, String... configuration) {
+        return start(name, RealServers.redis(configuration));
+    }
+
+    /**
+     * Starts a node that runs the installed PostgreSQL on port 5432.
+     *
+     * @param settings such as {@code synchronous_commit=off}
+     */
+    public PostgresNode postgres(String name, String... settings) {
+        PostgresNode node = new PostgresNode(this, nextId(available(name)), RealServers.postgres(settings));
+        addNative(node, () -> node.program);
+        return node;
+    }
+
+    private Node addNative(Node node, Supplier<NativeProgram> program) {
+        node.isNative = true;
+        return add(
+                node,
+                host -> new NativeProcess(program, host, hosts, (lastLines, status) -> {
+                    if (status != 0 && !faults.hasStarted()) {
+                        throw new IllegalStateException("the program exited with status " + status + lastLines);
+                    }
+                    exited(host, status);
+                }));
+    }
+
+    private String available(String name) {
         if (!name.matches("[a-z]([a-z0-9-]{0,61}[a-z0-9])?")) {
             throw new IllegalArgumentException("'" + name
                     + "' is not a valid host name: use lower-case letters, digits and hyphens, such as db-1");
@@ -134,27 +191,38 @@ public final class Sim {
                 || hosts.stream().anyMatch(host -> host.name().equals(name))) {
             throw new IllegalArgumentException("the name '" + name + "' is taken: choose another name for the node");
         }
-        return add(name, program);
+        return name;
     }
 
     private static Program idle() {
         return new Program(ProgramCode.idle(Thread.currentThread().getContextClassLoader()));
     }
 
-    private Node add(String name, Program program) {
+    private NodeId nextId(String name) {
         requireTestThread();
-        Node node = new Node(this, new NodeId(hosts.size(), name));
-        hosts.add(node.id);
-        stage.add(name, host -> {
-            node.booted();
+        return new NodeId(hosts.size(), name);
+    }
+
+    private Node add(String name, Program program) {
+        return add(new Node(this, nextId(name)), host -> {
             ProgramProcess process = new ProgramProcess(program, host, hosts, () -> !faults.hasStarted());
-            process.exited = status -> {
-                stage.log(TEST, name + " exits with status " + status);
-                host.metrics().counter("node", name).add(1);
-            };
+            process.exited = status -> exited(host, status);
             return process;
         });
+    }
+
+    private Node add(Node node, ProcessFactory process) {
+        hosts.add(node.id);
+        stage.add(node.name(), host -> {
+            node.booted();
+            return process.create(host);
+        });
         return node;
+    }
+
+    private void exited(Host host, int status) {
+        stage.log(TEST, host.self() + " exits with status " + status);
+        host.metrics().counter("node", host.self().name()).add(1);
     }
 
     private Node own() {

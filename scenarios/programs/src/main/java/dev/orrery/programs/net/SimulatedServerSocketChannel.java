@@ -1,5 +1,7 @@
 package dev.orrery.programs.net;
 
+import dev.orrery.tcp.Connection;
+import dev.orrery.tcp.Tcp;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedServerSocketChannel extends ServerSocketChannel implements SimulatedSelector.Selectable {
     private final Network network;
     private final SimulatedSocket impl;
-    private Network.@Nullable Listener listener;
+    private Tcp.@Nullable Listener listener;
     private @Nullable InetAddress address;
     private @Nullable ServerSocket socket;
 
@@ -66,7 +68,7 @@ final class SimulatedServerSocketChannel extends ServerSocketChannel implements 
             throw new AsynchronousCloseException();
         }
         requireOpen();
-        Network.Listener bound = listener;
+        Tcp.Listener bound = listener;
         if (bound == null) {
             throw new NotYetBoundException();
         }

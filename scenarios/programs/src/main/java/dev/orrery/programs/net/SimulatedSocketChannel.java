@@ -1,5 +1,6 @@
 package dev.orrery.programs.net;
 
+import dev.orrery.tcp.Connection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,5 +1,6 @@
 package dev.orrery.programs.net;
 
+import dev.orrery.tcp.KeepAlive;
 import java.net.SocketException;
 import java.net.SocketOption;
 import java.net.SocketOptions;

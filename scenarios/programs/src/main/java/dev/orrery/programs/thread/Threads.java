@@ -7,6 +7,7 @@ import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.StatePanel;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.runtime.OutsideTheClockwork;
+import dev.orrery.tcp.Scheduler;
 import java.io.InterruptedIOException;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayDeque;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * #afterwards when it waits}: the simulation allows only its own thread to touch it.
  */
 @OutsideTheClockwork("It creates the threads of programs, which run one at a time on the thread of the simulation.")
-public final class Threads {
+public final class Threads implements Scheduler {
     /** The maximum time until a thread that can run does so, in nanoseconds. */
     private static final long MAX_DELAY_NANOS = 20_000;
 
@@ -240,6 +241,7 @@ public final class Threads {
     }
 
     /** Does something to the simulation: now, or when the current thread waits. */
+    @Override
     public void afterwards(Runnable effect) {
         if (current == null) {
             effect.run();
@@ -274,7 +276,28 @@ public final class Threads {
         }
     }
 
+    @Override
+    public void await(List<Runnable> wakers, long nanos) {
+        SimulatedThread self = current();
+        Runnable waker = () -> wake(self);
+        wakers.add(waker);
+        try {
+            awaitInput(nanos);
+        } finally {
+            wakers.remove(waker);
+        }
+    }
+
+    @Override
+    public void requireUnableToWait(RuntimeException thrown) {
+        if (!(thrown instanceof PinnedException pinned)) {
+            throw thrown;
+        }
+        pinned.ignore();
+    }
+
     /** Ends the input of a virtual thread that was interrupted. The JDK closes its socket then. */
+    @Override
     public void requireUninterrupted() throws InterruptedIOException {
         Thread thread = current().thread;
         if (ThreadFields.isVirtual(thread) && ThreadFields.isInterrupted(thread)) {
@@ -511,6 +534,7 @@ public final class Threads {
     }
 
     /** Returns the monotonic clock. */
+    @Override
     public long monotonic() {
         return monotonic(LOOK_NANOS);
     }

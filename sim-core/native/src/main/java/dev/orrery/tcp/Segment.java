@@ -1,4 +1,4 @@
-package dev.orrery.programs.net;
+package dev.orrery.tcp;
 
 import dev.orrery.sim.node.Message;
 import java.nio.ByteBuffer;

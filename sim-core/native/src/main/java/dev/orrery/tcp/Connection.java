@@ -1,11 +1,8 @@
-package dev.orrery.programs.net;
+package dev.orrery.tcp;
 
-import dev.orrery.programs.net.Segment.Kind;
-import dev.orrery.programs.thread.PinnedException;
-import dev.orrery.programs.thread.SimulatedThread;
-import dev.orrery.programs.thread.Threads;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Timer;
+import dev.orrery.tcp.Segment.Kind;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -22,7 +19,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** One end of a connection. Segments are sent again until they are acknowledged, and the connection breaks after too many failed tries. */
-final class Connection {
+public final class Connection {
     /** The maximum number of bytes that wait for the program to read them, or for the other end to take them. */
     private static final int BUFFER_BYTES = 65_536;
 
@@ -37,13 +34,13 @@ final class Connection {
     private static final byte[] NOTHING = {};
     private static final String RESET = "Connection reset";
 
-    final NodeId peer;
-    final InetAddress localAddress;
-    final InetAddress peerAddress;
-    final int localPort;
-    final int peerPort;
-    private final Network network;
-    private final Threads threads;
+    public final NodeId peer;
+    public final InetAddress localAddress;
+    public final InetAddress peerAddress;
+    public final int localPort;
+    public final int peerPort;
+    private final Tcp network;
+    private final Scheduler threads;
 
     private final Deque<Segment> unacknowledged = new ArrayDeque<>();
     private long nextNumber;
@@ -68,9 +65,9 @@ final class Connection {
     private boolean isClosed;
     private boolean isFailureKnown;
     private @Nullable String failure;
-    private final List<SimulatedThread> waiting = new ArrayList<>();
+    private final List<Runnable> waiting = new ArrayList<>();
 
-    Connection(Network network, Threads threads, NodeId peer, InetSocketAddress local, InetSocketAddress remote) {
+    Connection(Tcp network, Scheduler threads, NodeId peer, InetSocketAddress local, InetSocketAddress remote) {
         this.network = network;
         this.threads = threads;
         this.peer = peer;
@@ -80,7 +77,7 @@ final class Connection {
         peerPort = remote.getPort();
     }
 
-    // --- for the program's threads ---
+    // --- for the program ---
 
     /** Asks for a connection. */
     void begin() {
@@ -88,7 +85,7 @@ final class Connection {
     }
 
     /** Waits until the connection is established; without a limit if the time is 0. */
-    void finishConnect(long timeoutNanos) throws IOException {
+    public void finishConnect(long timeoutNanos) throws IOException {
         awaitUntil(() -> isConnected, timeoutNanos, "Connect timed out");
     }
 
@@ -98,7 +95,7 @@ final class Connection {
     }
 
     /** Waits for bytes; returns -1 at the end of the stream. */
-    int read(byte[] into, int offset, int length, long timeoutNanos) throws IOException {
+    public int read(byte[] into, int offset, int length, long timeoutNanos) throws IOException {
         Objects.checkFromIndexSize(offset, length, into.length);
         if (length == 0) {
             return 0;
@@ -124,7 +121,7 @@ final class Connection {
     }
 
     /** Returns whether the connection is established; throws if it was refused. */
-    boolean isConnected() throws IOException {
+    public boolean isConnected() throws IOException {
         if (!isConnected && failure != null) {
             throw network.failure(failure);
         }
@@ -132,26 +129,26 @@ final class Connection {
     }
 
     /** Returns whether an attempt to connect has ended, with or without success. */
-    boolean isDecided() {
+    public boolean isDecided() {
         return isConnected || failure != null;
     }
 
     /** Returns whether a read would not wait. */
-    boolean isReadable() {
+    public boolean isReadable() {
         return unread > 0 || hasEnded || isInputShut || isClosed || failure != null;
     }
 
     /** Returns whether a write would not wait. */
-    boolean isWritable() {
+    public boolean isWritable() {
         return isConnected && (room() > 0 || isOutputShut || isClosed || failure != null);
     }
 
-    int available() {
+    public int available() {
         return isInputShut ? 0 : unread;
     }
 
     /** Lets reads find the end of the stream. */
-    void shutdownInput() {
+    public void shutdownInput() {
         isInputShut = true;
         wakeAll();
     }
@@ -174,7 +171,7 @@ final class Connection {
         }
     }
 
-    void write(byte[] bytes, int offset, int length) throws IOException {
+    public void write(byte[] bytes, int offset, int length) throws IOException {
         Objects.checkFromIndexSize(offset, length, bytes.length);
         ByteBuffer from = ByteBuffer.wrap(bytes, offset, length);
         while (from.hasRemaining()) {
@@ -183,14 +180,14 @@ final class Connection {
     }
 
     /** Waits for room, sends at most one segment from a buffer that is not empty, and returns the number of bytes. */
-    int writeSegment(ByteBuffer from) throws IOException {
+    public int writeSegment(ByteBuffer from) throws IOException {
         int allowed = MAX_SEGMENT_BYTES;
         try {
             awaitUntil(() -> isClosed || isOutputShut || failure != null || room() > 0, 0, "");
             allowed = Math.min(allowed, room());
-        } catch (PinnedException pinned) {
-            // A pinned thread cannot wait for room, so the buffer grows.
-            pinned.ignore();
+        } catch (RuntimeException thrown) {
+            // If the thread cannot wait for room, the buffer grows.
+            threads.requireUnableToWait(thrown);
         }
         requireWritable();
         byte[] part = new byte[Math.min(from.remaining(), allowed)];
@@ -205,7 +202,7 @@ final class Connection {
     }
 
     /** Ends the stream to the other end. */
-    void shutdownOutput() {
+    public void shutdownOutput() {
         if (isConnected && failure == null && !isOutputShut) {
             isOutputShut = true;
             send(Kind.END, NOTHING);
@@ -216,7 +213,7 @@ final class Connection {
     }
 
     /** Breaks the connection, and tells the other end so. */
-    void abort() {
+    public void abort() {
         if (!isClosed && failure == null) {
             network.reset(peer, localPort, peerPort);
         }
@@ -225,7 +222,7 @@ final class Connection {
         wakeAll();
     }
 
-    void close() {
+    public void close() {
         if (!isClosed) {
             shutdownOutput();
             isClosed = true;
@@ -239,7 +236,7 @@ final class Connection {
     }
 
     /** Closes this end as the operating system does. With unread data, it only resets the connection, while a socket of the JDK ends the stream first. */
-    void leave() {
+    public void leave() {
         if (unread > 0) {
             abort();
         } else {
@@ -274,18 +271,12 @@ final class Connection {
             if (left < 0 || (left == 0 && timeoutNanos > 0)) {
                 throw new SocketTimeoutException(message);
             }
-            SimulatedThread self = threads.current();
-            waiting.add(self);
-            try {
-                threads.awaitInput(left);
-            } finally {
-                waiting.remove(self);
-            }
+            threads.await(waiting, left);
         }
     }
 
     private void wakeAll() {
-        List.copyOf(waiting).forEach(threads::wake);
+        List.copyOf(waiting).forEach(Runnable::run);
         network.changed();
     }
 
@@ -345,7 +336,7 @@ final class Connection {
     }
 
     /** Starts keep-alive with these settings, or stops it if they are null. */
-    void keepAlive(KeepAlive.@Nullable Settings settings) {
+    public void keepAlive(KeepAlive.@Nullable Settings settings) {
         if (keepAlive == null && settings != null) {
             keepAlive = new KeepAlive(network, this);
         }

@@ -1,10 +1,10 @@
-package dev.orrery.programs.net;
+package dev.orrery.tcp;
 
 import dev.orrery.sim.node.Timer;
 import org.jspecify.annotations.Nullable;
 
 /** TCP keep-alive for one end of a connection. It probes an idle connection, and breaks it if the peer does not respond. */
-final class KeepAlive {
+public final class KeepAlive {
     /**
      * The socket options for keep-alive.
      *
@@ -12,15 +12,15 @@ final class KeepAlive {
      * @param intervalNanos the time between probes
      * @param probes the number of unanswered probes after which the connection breaks
      */
-    record Settings(long idleNanos, long intervalNanos, int probes) {}
+    public record Settings(long idleNanos, long intervalNanos, int probes) {}
 
-    private final Network network;
+    private final Tcp network;
     private final Connection connection;
     private @Nullable Settings settings;
     private @Nullable Timer timer;
     private int unanswered;
 
-    KeepAlive(Network network, Connection connection) {
+    KeepAlive(Tcp network, Connection connection) {
         this.network = network;
         this.connection = connection;
     }

@@ -1,0 +1,202 @@
+// Decides what each system call does. A call is simulated, known to be harmless, or rejected by name.
+#include "supervisor.h"
+
+#include <linux/audit.h>
+#include <linux/filter.h>
+#include <linux/seccomp.h>
+#include <sched.h>
+#include <stddef.h>
+#include <sys/ioctl.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+
+// After this many calls without waiting, a millisecond passes. So a node that polls cannot stop the simulation.
+#define CALLS_PER_MILLISECOND 20000
+
+uint64_t call_hash;
+static unsigned calls_this_turn;
+
+// The build generates this list from the kernel's headers.
+static const char *const NAMES[] = {
+#include "names.inc"
+};
+
+// The kernel executes these calls without a stop. They never block, and their results depend only on the node's earlier calls.
+static const unsigned HARMLESS[] = {
+    // Memory.
+    SYS_brk, SYS_madvise, SYS_mprotect, SYS_mremap, SYS_munmap, SYS_memfd_create, SYS_shmget, SYS_shmat, SYS_shmdt,
+    // File descriptors.
+    SYS_close, SYS_close_range, SYS_dup, SYS_dup2, SYS_dup3, SYS_pipe, SYS_pipe2, SYS_socketpair, SYS_shutdown, SYS_eventfd, SYS_eventfd2,
+    SYS_epoll_create, SYS_epoll_create1, SYS_epoll_ctl, SYS_signalfd, SYS_signalfd4, SYS_lseek,
+    // Paths and permissions.
+    SYS_access, SYS_faccessat, SYS_faccessat2, SYS_readlink, SYS_readlinkat, SYS_getcwd, SYS_chdir, SYS_fchdir, SYS_umask,
+    SYS_chmod, SYS_fchmod, SYS_fchmodat, SYS_chown, SYS_fchown, SYS_lchown, SYS_fchownat,
+    // Signal handlers.
+    SYS_rt_sigaction, SYS_rt_sigprocmask, SYS_rt_sigpending, SYS_rt_sigreturn, SYS_sigaltstack,
+    // Threads, processes and users.
+    SYS_arch_prctl, SYS_set_tid_address, SYS_set_robust_list, SYS_getpid, SYS_getppid, SYS_gettid,
+    SYS_getpgid, SYS_getpgrp, SYS_setpgid, SYS_getsid, SYS_setsid,
+    SYS_getuid, SYS_geteuid, SYS_getgid, SYS_getegid, SYS_getresuid, SYS_getresgid,
+    SYS_setuid, SYS_setgid, SYS_setreuid, SYS_setregid, SYS_setresuid, SYS_setresgid,
+};
+
+#define LOAD(member) BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, member))
+#define RETURN(action) BPF_STMT(BPF_RET | BPF_K, action)
+#define SKIP_UNLESS(test, value, instructions) BPF_JUMP(BPF_JMP | (test) | BPF_K, value, 0, instructions)
+
+// Stops a call only if an argument has one of some bits.
+#define STOP_IF_BITS(call, argument, bits) \
+    SKIP_UNLESS(BPF_JEQ, call, 4), LOAD(args[argument]), SKIP_UNLESS(BPF_JSET, bits, 1), RETURN(SECCOMP_RET_TRACE), RETURN(SECCOMP_RET_ALLOW)
+
+void install_filter(void) {
+    static const struct sock_filter start[] = {
+        LOAD(arch), BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, AUDIT_ARCH_X86_64, 1, 0), RETURN(SECCOMP_RET_KILL_PROCESS), LOAD(nr),
+        STOP_IF_BITS(SYS_mmap, 3, MAP_SHARED),
+        STOP_IF_BITS(SYS_open, 1, O_CREAT | O_TRUNC),
+        STOP_IF_BITS(SYS_openat, 2, O_CREAT | O_TRUNC),
+        SKIP_UNLESS(BPF_JEQ, SYS_fcntl, 6), LOAD(args[1]),
+        SKIP_UNLESS(BPF_JEQ, F_SETLKW, 1), RETURN(SECCOMP_RET_TRACE),
+        SKIP_UNLESS(BPF_JEQ, F_OFD_SETLKW, 1), RETURN(SECCOMP_RET_TRACE), RETURN(SECCOMP_RET_ALLOW),
+    };
+    enum { START = sizeof start / sizeof *start, ALLOWED = sizeof HARMLESS / sizeof *HARMLESS };
+    struct sock_filter filter[START + ALLOWED + 2];
+    memcpy(filter, start, sizeof start);
+    for (int i = 0; i < ALLOWED; i++) filter[START + i] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, HARMLESS[i], ALLOWED - i, 0);
+    filter[START + ALLOWED] = (struct sock_filter)RETURN(SECCOMP_RET_TRACE);
+    filter[START + ALLOWED + 1] = (struct sock_filter)RETURN(SECCOMP_RET_ALLOW);
+    if (prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &(struct sock_fprog){sizeof filter / sizeof *filter, filter})) {
+        perror("orrery: cannot install the seccomp filter");
+        _exit(126);
+    }
+}
+
+// FNV-1a, on words where possible.
+void hash_bytes(const void *bytes, size_t length) {
+    for (const char *next = bytes; length;) {
+        uint64_t word = 0;
+        size_t count = length < sizeof word ? length : sizeof word;
+        memcpy(&word, next, count);
+        call_hash = (call_hash ^ word) * 0x100000001b3;
+        call_hash ^= call_hash >> 29;
+        next += count;
+        length -= count;
+    }
+}
+
+void reset_call_budget(void) { calls_this_turn = 0; }
+
+Outcome refuse(Thread *t, const char *what, int error) {
+    send_frame((Frame){.type = REFUSED, .length = strlen(what)}, what);
+    return respond(t, -error);
+}
+
+static Outcome refuse_by_name(Thread *t) {
+    char what[64];
+    bool has_name = t->number >= 0 && t->number < (long)(sizeof NAMES / sizeof *NAMES) && NAMES[t->number];
+    if (has_name) snprintf(what, sizeof what, "the system call %s", NAMES[t->number]);
+    else snprintf(what, sizeof what, "the system call %ld", t->number);
+    return refuse(t, what, ENOSYS);
+}
+
+static bool has_other_threads(const Thread *t) {
+    for (const Thread *each = threads; each; each = each->next) {
+        if (each != t && each->process == t->process) return true;
+    }
+    return false;
+}
+
+static Outcome control_process(Thread *t) {
+    switch ((int)t->arg[0]) {
+    case PR_SET_NAME: case PR_GET_NAME: case PR_SET_PDEATHSIG: case PR_GET_PDEATHSIG: case PR_GET_DUMPABLE: case PR_SET_NO_NEW_PRIVS: return RUNS;
+    case PR_SET_DUMPABLE: case PR_SET_THP_DISABLE: case PR_SET_TIMERSLACK: return respond(t, 0);
+    default: return respond(t, -EINVAL);
+    }
+}
+
+static Outcome control_file(Thread *t) {
+    switch ((unsigned)t->arg[1]) {
+    case FIONBIO: case FIONREAD: case FIOCLEX: case FIONCLEX: return RUNS;
+    default: return respond(t, -ENOTTY);
+    }
+}
+
+static Outcome dispatch(Thread *t) {
+    switch (t->number) {
+    case SYS_clock_gettime: case SYS_clock_getres: case SYS_gettimeofday: case SYS_time: case SYS_times: case SYS_getrandom:
+    case SYS_getrusage: case SYS_getcpu: case SYS_sched_getaffinity: case SYS_sysinfo: case SYS_uname: return describe_machine(t);
+    case SYS_getrlimit: case SYS_setrlimit: case SYS_prlimit64: return resource_limit(t);
+    case SYS_alarm: case SYS_setitimer: case SYS_getitimer: return set_alarm(t);
+
+    case SYS_nanosleep: case SYS_clock_nanosleep: return sleep_thread(t);
+    case SYS_futex: return futex(t);
+    case SYS_poll: case SYS_ppoll: case SYS_select: case SYS_pselect6:
+    case SYS_epoll_wait: case SYS_epoll_pwait: case CALL_EPOLL_PWAIT2: return await_files(t);
+    case SYS_wait4: case SYS_waitid: return await_child(t);
+    case SYS_pause: case SYS_rt_sigsuspend: case SYS_rt_sigtimedwait: return await_signal(t);
+    case SYS_flock: case SYS_fcntl: return await_lock(t);
+    case SYS_read: case SYS_readv: case SYS_pread64: case SYS_preadv: case SYS_recvfrom: case SYS_recvmsg:
+    case SYS_accept: case SYS_accept4: return transfer(t, POLLIN);
+    case SYS_write: case SYS_writev: case SYS_pwrite64: case SYS_pwritev: case SYS_sendto: case SYS_sendmsg: return transfer(t, POLLOUT);
+    case SYS_sched_yield:
+        now += MICROSECOND;
+        respond(t, 0);
+        return YIELDS;
+
+    case SYS_stat: case SYS_lstat: case SYS_fstat: case SYS_newfstatat: return file_status(t);
+    case SYS_statfs: case SYS_fstatfs: return file_system_status(t);
+    case SYS_getdents64: return list_directory(t);
+    case SYS_open: case SYS_openat: case SYS_creat: return open_file(t);
+    case SYS_truncate: case SYS_ftruncate: case SYS_fallocate: return resize_file(t);
+    case SYS_mkdir: case SYS_mkdirat: return make_directory(t);
+    case SYS_rename: case SYS_renameat: case SYS_renameat2: case SYS_unlink: case SYS_unlinkat: case SYS_rmdir: return change_name(t);
+    case SYS_link: case SYS_linkat: case SYS_symlink: case SYS_symlinkat: return make_link(t);
+    case SYS_fsync: case SYS_fdatasync: case SYS_sync: case SYS_syncfs: return sync_file(t);
+    case SYS_mmap: return map_shared(t);
+    case SYS_ioctl: return control_file(t);
+
+    case SYS_socket: return open_socket(t);
+    case SYS_bind: return bind_socket(t);
+    case SYS_listen: return listen_socket(t);
+    case SYS_connect: return connect_socket(t);
+    case SYS_getsockname: case SYS_getpeername: return socket_address(t);
+    case SYS_setsockopt: return set_socket_option(t);
+    case SYS_getsockopt: return get_socket_option(t);
+
+    case SYS_kill: case SYS_tkill: case SYS_tgkill: return send_signal(t);
+    case SYS_prctl: return control_process(t);
+    case SYS_clone:
+        return t->arg[0] & (CLONE_UNTRACED | CLONE_NEWUSER | CLONE_PIDFD) ? refuse(t, "clone with a namespace or a pidfd", EINVAL) : RUNS;
+    case SYS_execve: return has_other_threads(t) && t->id != t->process ? refuse(t, "execve in a second thread", EAGAIN) : RUNS;
+    case SYS_exit:
+        // The kernel would not report this exit before the other threads have ended, so the thread waits for them instead.
+        if (t->id != t->process || !has_other_threads(t)) return RUNS;
+        t->deadline = FOREVER;
+        return park(t);
+    case SYS_fork: case SYS_vfork: case SYS_exit_group: case SYS_shmctl: return RUNS;
+
+    // Hints and attributes without an effect in a simulation.
+    case SYS_sched_setaffinity: case SYS_setpriority: case SYS_fadvise64: case SYS_readahead: case SYS_sync_file_range: case SYS_msync:
+    case SYS_mlock: case SYS_munlock: case SYS_mlockall: case SYS_munlockall: case SYS_getgroups: case SYS_sched_getscheduler:
+    case SYS_utime: case SYS_utimes: case SYS_utimensat: return respond(t, 0);
+    case SYS_getpriority: return respond(t, 20);
+    case SYS_getxattr: case SYS_lgetxattr: case SYS_fgetxattr: case SYS_listxattr: case SYS_llistxattr: case SYS_flistxattr:
+    case SYS_setxattr: case SYS_lsetxattr: case SYS_fsetxattr: return respond(t, -ENOTSUP);
+
+    // Libraries try these calls, and use older ones if the kernel lacks them.
+    case SYS_rseq: case SYS_clone3: case SYS_statx: case SYS_membarrier: case SYS_pidfd_open: case SYS_io_uring_setup:
+    case SYS_copy_file_range: case SYS_splice: return respond(t, -ENOSYS);
+
+    default: return refuse_by_name(t);
+    }
+}
+
+Outcome handle_call(Thread *t) {
+    read_call(t);
+    uint64_t call[] = {t->id, t->number, now};
+    hash_bytes(call, sizeof call);
+    if (++calls_this_turn <= CALLS_PER_MILLISECOND || t->is_retry) return dispatch(t);
+    t->deadline = now + MILLISECOND;
+    park(t);
+    t->was_parked = false;
+    return YIELDS;
+}

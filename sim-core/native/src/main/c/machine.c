@@ -1,0 +1,125 @@
+// What a program can learn about its machine: clocks, random bytes, the kernel's version, memory and limits.
+#include "supervisor.h"
+
+#include <sys/resource.h>
+#include <sys/sysinfo.h>
+#include <sys/time.h>
+#include <sys/times.h>
+#include <sys/utsname.h>
+#include <time.h>
+
+// Reading a clock takes time, so that a loop that waits for the clock ends.
+#define CLOCK_READ_TIME 20
+
+#define TICK (10 * MILLISECOND)
+#define MEMORY_BYTES (4UL << 30)
+#define TWO_PROCESSORS 3
+
+// The kernel's structure, without the padding that the C library adds.
+#define RUSAGE_BYTES 144
+#define SYSINFO_BYTES 112
+
+int64_t now, wall_offset;
+uint64_t random_state;
+
+// SplitMix64.
+uint64_t next_random(void) {
+    uint64_t z = random_state += 0x9e3779b97f4a7c15;
+    z = (z ^ z >> 30) * 0xbf58476d1ce4e5b9;
+    z = (z ^ z >> 27) * 0x94d049bb133111eb;
+    return z ^ z >> 31;
+}
+
+int64_t read_clock(void) { return now += CLOCK_READ_TIME; }
+
+long poke_random(Thread *t, uint64_t address, size_t bytes) {
+    uint64_t words[512];
+    if (bytes > sizeof words) bytes = sizeof words;
+    for (size_t i = 0; i * sizeof *words < bytes; i++) words[i] = next_random();
+    poke(t, address, words, bytes);
+    return bytes;
+}
+
+static int64_t time_of(clockid_t clock) {
+    bool is_wall = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
+    return read_clock() + (is_wall ? wall_offset : 0);
+}
+
+Outcome describe_machine(Thread *t) {
+    const uint64_t *arg = t->arg;
+    switch (t->number) {
+    case SYS_clock_gettime: poke_time(t, arg[1], time_of(arg[0]), 1); break;
+    case SYS_clock_getres: poke_time(t, arg[1], 1, 1); break;
+    case SYS_gettimeofday:
+        poke_time(t, arg[0], time_of(CLOCK_REALTIME), MICROSECOND);
+        poke_zeros(t, arg[1], sizeof(struct timezone));
+        break;
+    case SYS_time: {
+        int64_t seconds = time_of(CLOCK_REALTIME) / SECOND;
+        poke(t, arg[0], &seconds, sizeof seconds);
+        return respond(t, seconds);
+    }
+    case SYS_times:
+        poke_zeros(t, arg[0], sizeof(struct tms));
+        return respond(t, read_clock() / TICK);
+    case SYS_getrandom: return respond(t, poke_random(t, arg[0], arg[1]));
+    case SYS_getrusage: poke_zeros(t, arg[1], RUSAGE_BYTES); break;
+    case SYS_getcpu:
+        poke_zeros(t, arg[0], sizeof(int));
+        poke_zeros(t, arg[1], sizeof(int));
+        break;
+    case SYS_sched_getaffinity:
+        poke(t, arg[2], &(long){TWO_PROCESSORS}, sizeof(long));
+        return respond(t, sizeof(long));
+    case SYS_sysinfo: {
+        struct sysinfo info = {.uptime = now / SECOND, .totalram = MEMORY_BYTES, .freeram = MEMORY_BYTES / 2, .procs = 1, .mem_unit = 1};
+        poke(t, arg[0], &info, SYSINFO_BYTES);
+        break;
+    }
+    case SYS_uname: {
+        struct utsname name = {.sysname = "Linux", .release = "6.12.0", .version = "#1 SMP", .machine = "x86_64"};
+        gethostname(name.nodename, sizeof name.nodename);
+        poke(t, arg[0], &name, sizeof name);
+        break;
+    }
+    }
+    return respond(t, 0);
+}
+
+// The limits are fixed. Lowering one succeeds without an effect.
+Outcome resource_limit(Thread *t) {
+    bool is_combined = t->number == SYS_prlimit64;
+    int resource = t->arg[is_combined];
+    uint64_t wanted_at = is_combined ? t->arg[2] : t->number == SYS_setrlimit ? t->arg[1] : 0;
+    uint64_t current_at = is_combined ? t->arg[3] : t->number == SYS_getrlimit ? t->arg[1] : 0;
+    rlim_t value = resource == RLIMIT_NOFILE ? MAX_FILES : resource == RLIMIT_STACK ? STACK_BYTES : resource == RLIMIT_CORE ? 0 : RLIM_INFINITY;
+    struct rlimit wanted;
+    if (wanted_at && peek(t, wanted_at, &wanted, sizeof wanted) && wanted.rlim_max > value) return respond(t, -EPERM);
+    poke(t, current_at, &(struct rlimit){value, value}, sizeof wanted);
+    return respond(t, 0);
+}
+
+Outcome set_alarm(Thread *t) {
+    Thread *leader = find_thread(t->process);
+    int64_t left = leader->alarm_at == FOREVER || leader->alarm_at < now ? 0 : leader->alarm_at - now;
+    if (t->number == SYS_alarm) {
+        unsigned seconds = t->arg[0];
+        leader->alarm_at = seconds ? now + seconds * SECOND : FOREVER;
+        leader->alarm_interval = 0;
+        return respond(t, (left + SECOND - 1) / SECOND);
+    }
+    uint64_t current_at = t->arg[t->number == SYS_getitimer ? 1 : 2];
+    // Computing takes no time, so the timers for CPU time never expire.
+    poke_zeros(t, current_at, sizeof(struct itimerval));
+    if (t->arg[0] != ITIMER_REAL) return respond(t, 0);
+    if (current_at) {
+        poke_time(t, current_at, leader->alarm_interval, MICROSECOND);
+        poke_time(t, current_at + sizeof(struct timeval), left, MICROSECOND);
+    }
+    if (t->number == SYS_setitimer) {
+        int64_t delay = peek_time(t, t->arg[1] + sizeof(struct timeval), MICROSECOND), interval = peek_time(t, t->arg[1], MICROSECOND);
+        leader->alarm_at = delay && delay != FOREVER ? now + delay : FOREVER;
+        leader->alarm_interval = interval == FOREVER ? 0 : interval;
+    }
+    return respond(t, 0);
+}

@@ -1,0 +1,72 @@
+// Runs one boot of a Linux program, with all its threads and child processes, as a node of a simulation.
+#include "supervisor.h"
+
+#include <sched.h>
+
+// Lists of strings that end with a null pointer.
+static char **shared, **arguments, **environment;
+
+static void add(char ***list, const char *string) {
+    size_t count = 0;
+    while (*list && (*list)[count]) count++;
+    *list = resize(*list, (count + 2) * sizeof **list);
+    (*list)[count] = strdup(string);
+    (*list)[count + 1] = NULL;
+}
+
+// Only one thread runs at a time, and a switch costs least on the same processor.
+static void stay_on_this_processor(void) {
+    cpu_set_t one;
+    CPU_ZERO(&one);
+    CPU_SET(sched_getcpu(), &one);
+    sched_setaffinity(0, sizeof one, &one);
+}
+
+// Handles frames until the simulator lets the program run.
+static void await_turn(void) {
+    for (;;) {
+        Frame frame;
+        char *data = receive_frame(&frame);
+        switch (frame.type) {
+        case SHARE: add(&shared, data); break;
+        case ARGUMENT: add(&arguments, data); break;
+        case VARIABLE: add(&environment, data); break;
+        case BOOT:
+            random_state = frame.first;
+            own_address = frame.second;
+            enter_sandbox(data, shared);
+            start_watchdog(frame.id);
+            break;
+        case PUT_FILE: put_file(frame, data); break;
+        case SIGNAL: signal_program(frame.id); break;
+        case DISK_DONE: finish_disk_call(frame); break;
+        case ACCEPTED: deliver_connection(frame, data); break;
+        case GO:
+            // Reading the clock may have moved it ahead of the simulation.
+            if (frame.first > now) now = frame.first;
+            wall_offset = frame.second - frame.first;
+            return;
+        default: handle_stream_frame(frame, data);
+        }
+    }
+}
+
+int main(void) {
+    signal(SIGPIPE, SIG_IGN);
+    await_turn();
+    stay_on_this_processor();
+    int output[2];
+    MUST(pipe2(output, O_CLOEXEC));
+    set_console(output[0]);
+    adopt_program(launch(arguments, environment, output[1]));
+    for (;;) {
+        while (run_ready_thread()) {}
+        int64_t deadline = wake_due_threads();
+        if (run_ready_thread() || pump_streams()) continue;
+        send_frame((Frame){.type = IDLE, .first = deadline, .second = call_hash}, NULL);
+        flush_frames();
+        reset_call_budget();
+        await_turn();
+        pump_streams();
+    }
+}

@@ -1,0 +1,135 @@
+// Gives the node its own user, processes, host name and file tree, and no network.
+#include "supervisor.h"
+
+#include <sched.h>
+#include <sys/mount.h>
+#include <sys/personality.h>
+#include <sys/prctl.h>
+#include <sys/ptrace.h>
+#include <sys/resource.h>
+#include <sys/wait.h>
+
+// Where the real file tree is while the node's tree is built.
+#define REAL "/.real"
+
+// From linux/mount.h, which conflicts with sys/mount.h.
+#define CALL_MOUNT_SETATTR 442
+#define RECURSIVE 0x8000
+#define READ_ONLY 1
+
+int real_proc;
+dev_t disk_device;
+
+static void set(const char *path, const char *text) {
+    int file = MUST(open(path, O_WRONLY));
+    require(write(file, text, strlen(text)), path);
+    close(file);
+}
+
+static void enter_namespaces(void) {
+    char users[64], groups[64];
+    snprintf(users, sizeof users, "%d %d 1", USER, (int)geteuid());
+    snprintf(groups, sizeof groups, "%d %d 1", USER, (int)getegid());
+    MUST(unshare(CLONE_NEWUSER | CLONE_NEWPID | CLONE_NEWNET | CLONE_NEWIPC | CLONE_NEWNS | CLONE_NEWUTS));
+    set("/proc/self/setgroups", "deny");
+    set("/proc/self/uid_map", users);
+    set("/proc/self/gid_map", groups);
+    // Only a child is in the new namespace for processes.
+    if (MUST(fork())) {
+        wait(NULL);
+        _exit(0);
+    }
+    MUST(prctl(PR_SET_PDEATHSIG, SIGKILL));
+    // Otherwise a signal to the program's process group would reach Orrery.
+    MUST(setsid());
+}
+
+static void make_parents(const char *path) {
+    char copy[PATH_MAX];
+    snprintf(copy, sizeof copy, "%s", path);
+    for (char *slash = strchr(copy + 1, '/'); slash; slash = strchr(slash + 1, '/')) {
+        *slash = 0;
+        mkdir(copy, 0755);
+        *slash = '/';
+    }
+}
+
+// Shows a real file, directory or symbolic link at the same path, read-only. One that does not exist is skipped.
+static void share(const char *path) {
+    char real[PATH_MAX], target[PATH_MAX] = "";
+    struct stat status;
+    snprintf(real, sizeof real, REAL "%s", path);
+    if (lstat(real, &status) || !access(path, F_OK)) return;
+    make_parents(path);
+    if (S_ISLNK(status.st_mode)) {
+        MUST(readlink(real, target, sizeof target - 1));
+        MUST(symlink(target, path));
+        return;
+    }
+    require(S_ISDIR(status.st_mode) ? mkdir(path, 0755) : close(creat(path, 0644)), path);
+    require(mount(real, path, NULL, MS_BIND | MS_REC, NULL), path);
+    uint64_t attributes[4] = {READ_ONLY};
+    MUST(syscall(CALL_MOUNT_SETATTR, AT_FDCWD, path, RECURSIVE, attributes, sizeof attributes));
+}
+
+void enter_sandbox(const char *host_name, char **shared) {
+    enter_namespaces();
+    umask(022);
+    real_proc = MUST(open("/proc", O_PATH | O_CLOEXEC));
+    MUST(mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL));
+    // The node's files are in memory, and disappear with it. Any directory can serve as the mount point.
+    MUST(mount("none", "/sys", "tmpfs", 0, "size=1g,mode=755"));
+    MUST(mkdir("/sys" REAL, 0755));
+    MUST(syscall(SYS_pivot_root, "/sys", "/sys" REAL));
+    MUST(chdir("/"));
+    static const char *const directories[] = {"/dev", "/dev/shm", "/etc", "/proc", "/proc/self", "/run", "/tmp", DATA, NULL};
+    for (const char *const *each = directories; *each; each++) MUST(mkdir(*each, 0755));
+    static const char *const devices[] = {"/dev/null", "/dev/zero", "/dev/random", "/dev/urandom", NULL};
+    for (const char *const *each = devices; *each; each++) share(*each);
+    for (char **each = shared; each && *each; each++) share(*each);
+    MUST(umount2(REAL, MNT_DETACH));
+    MUST(rmdir(REAL));
+    MUST(mount("none", DATA, "tmpfs", 0, "size=4g,mode=700"));
+    MUST(chdir(DATA));
+    struct stat status;
+    MUST(stat(DATA, &status));
+    disk_device = status.st_dev;
+    MUST(sethostname(host_name, strlen(host_name)));
+}
+
+static void limit(int resource, rlim_t value) { MUST(setrlimit(resource, &(struct rlimit){value, value})); }
+
+static _Noreturn void execute(char **arguments, char **environment, int output) {
+    // These may fail, and are reported while standard output is still the channel.
+    limit(RLIMIT_NOFILE, MAX_FILES);
+    limit(RLIMIT_STACK, STACK_BYTES);
+    limit(RLIMIT_CORE, 0);
+    MUST(personality(ADDR_NO_RANDOMIZE));
+    MUST(prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0));
+    MUST(prctl(PR_SET_TSC, PR_TSC_SIGSEGV));
+    MUST(ptrace(PTRACE_TRACEME, 0, 0, 0));
+    dup2(open("/dev/null", O_RDONLY), STDIN_FILENO);
+    dup2(output, STDOUT_FILENO);
+    dup2(output, STDERR_FILENO);
+    syscall(SYS_close_range, 3, ~0U, 0);
+    for (int each = 1; each < NSIG; each++) signal(each, SIG_DFL);
+    sigset_t none;
+    sigemptyset(&none);
+    sigprocmask(SIG_SETMASK, &none, NULL);
+    setpgid(0, 0);
+    kill(getpid(), SIGSTOP);
+    install_filter();
+    execve(arguments[0], arguments, environment);
+    dprintf(STDERR_FILENO, "orrery: cannot execute %s: %s\n", arguments[0], strerror(errno));
+    _exit(127);
+}
+
+pid_t launch(char **arguments, char **environment, int output) {
+    pid_t child = MUST(fork());
+    if (!child) execute(arguments, environment, output);
+    // The supervisor has the other end of each connection, and copies of watched files.
+    struct rlimit files;
+    MUST(getrlimit(RLIMIT_NOFILE, &files));
+    limit(RLIMIT_NOFILE, files.rlim_max);
+    return child;
+}

@@ -1,0 +1,229 @@
+// The types and functions that the parts of the supervisor share. The README of this module explains the method.
+#pragma once
+#define _GNU_SOURCE
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdbool.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <sys/user.h>
+#include <unistd.h>
+
+// All times are in nanoseconds.
+#define MICROSECOND 1000LL
+#define MILLISECOND 1000000LL
+#define SECOND 1000000000LL
+#define FOREVER INT64_MAX
+
+// The directory that is backed by the node's disk.
+#define DATA "/data"
+
+// The user and group of the program. PostgreSQL does not run as root.
+#define USER 1000
+
+#define MAX_FILES 1024
+#define STACK_BYTES (8 << 20)
+
+// Ends the supervisor if a call fails, and otherwise returns its result.
+#define MUST(call) require((long)(call), #call)
+
+// Newer than the headers of the C library.
+#define CALL_EPOLL_PWAIT2 441
+
+// --- frames.c: the channel to the simulator. Frame.java documents the types.
+
+enum FrameType {
+    // To the supervisor.
+    SHARE, ARGUMENT, VARIABLE, BOOT, PUT_FILE, GO, SIGNAL, DISK_DONE, ACCEPTED, CONNECTED,
+    // In both directions.
+    BYTES, CREDIT, END, CLOSE,
+    // To the simulator.
+    IDLE, EXITED, FAILED, REFUSED, OUTPUT, LISTEN, UNLISTEN, CONNECT, KEEP_ALIVE, WRITE, TRUNCATE, RENAME, DELETE, SYNC
+};
+
+typedef struct {
+    int32_t type, id;
+    int64_t first, second, length;
+} Frame;
+
+void send_frame(Frame frame, const void *data);
+void flush_frames(void);
+// Returns the frame's data, followed by a zero byte. It is valid until the next call.
+char *receive_frame(Frame *frame);
+_Noreturn void fail(const char *format, ...) __attribute__((format(printf, 1, 2)));
+long require(long result, const char *call);
+void *resize(void *memory, size_t bytes);
+
+// --- threads.c: the threads of the program, and their scheduler
+
+typedef enum {
+    READY,
+    // It is in front of its system call, which it makes again when it is woken.
+    PARKED,
+    // It is inside a system call until the simulator responds, or until the child of its vfork lets it continue.
+    HELD
+} State;
+
+typedef struct Thread {
+    struct Thread *next;
+    pid_t id, process, vfork_parent;
+    State state;
+    int signal;
+
+    // Only for the first thread of a process.
+    int pidfd;
+    pid_t real_id;
+    int64_t alarm_at, alarm_interval;
+
+    // Its current system call.
+    struct user_regs_struct registers;
+    long number;
+    uint64_t arg[6];
+    // Whether it was parked in this call, and whether it has made the call again since.
+    bool was_parked, is_retry;
+
+    // What wakes it: a time, a futex, the end of a change on the disk, or copies of its file descriptors.
+    int64_t deadline;
+    uint64_t futex;
+    bool awaits_disk;
+    struct pollfd *watched;
+    int watched_count;
+} Thread;
+
+// Whether a thread keeps running after a system call.
+typedef enum { RUNS, YIELDS } Outcome;
+
+extern Thread *threads;
+Thread *find_thread(pid_t id);
+void adopt_program(pid_t id);
+void signal_program(int signal);
+bool run_ready_thread(void);
+int64_t wake_due_threads(void);
+void watch(Thread *t, int file, short events);
+void wake(Thread *t);
+// Wakes the threads of a process; of all processes if the ID is not positive.
+void wake_process(pid_t process);
+Outcome send_signal(Thread *t);
+
+// --- tracee.c: the memory, registers and files of a stopped thread
+
+bool peek(Thread *t, uint64_t address, void *to, size_t bytes);
+bool peek_path(Thread *t, uint64_t address, char path[PATH_MAX]);
+void poke(Thread *t, uint64_t address, const void *from, size_t bytes);
+void poke_zeros(Thread *t, uint64_t address, size_t bytes);
+// Reads a timespec (unit 1) or a timeval (unit MICROSECOND); FOREVER if there is none.
+int64_t peek_time(Thread *t, uint64_t address, int64_t unit);
+void poke_time(Thread *t, uint64_t address, int64_t time, int64_t unit);
+// Returns a copy of one of its file descriptors; -1 if that is not open.
+int borrow(Thread *t, int file);
+void read_call(Thread *t);
+// Ends the call with a result, or with a negated error number.
+Outcome respond(Thread *t, long result);
+// Lets the kernel execute a call instead, which must not block. At most once for each call.
+long perform(Thread *t, long number, const uint64_t arg[6]);
+Outcome park(Thread *t);
+void interrupt_parked_call(Thread *t);
+bool emulate_counter(Thread *t);
+void prepare_executable(Thread *t);
+// Waits for a change of a thread's state, or of any thread for -1, and reports a thread that does not stop.
+pid_t await_thread(pid_t id, const Thread *running, int *status);
+void start_watchdog(int cpu_seconds);
+
+// --- machine.c: time, randomness and the identity of the machine
+
+extern int64_t now, wall_offset;
+extern uint64_t random_state;
+uint64_t next_random(void);
+int64_t read_clock(void);
+long poke_random(Thread *t, uint64_t address, size_t bytes);
+Outcome describe_machine(Thread *t);
+Outcome resource_limit(Thread *t);
+Outcome set_alarm(Thread *t);
+
+// --- waits.c: the calls that can block
+
+// Sets the deadline, unless the call is a retry, and returns whether it has passed.
+bool has_timed_out(Thread *t, int64_t timeout);
+Outcome sleep_thread(Thread *t);
+Outcome futex(Thread *t);
+Outcome await_files(Thread *t);
+Outcome await_child(Thread *t);
+Outcome await_signal(Thread *t);
+Outcome await_lock(Thread *t);
+Outcome transfer(Thread *t, short events);
+
+// --- inodes.c: the metadata of files
+
+typedef struct {
+    dev_t device;
+    ino_t real_number, number;
+    int64_t modified;
+    // For a socket: whether keep-alive is on, the idle time and the interval in seconds, and the number of probes.
+    int32_t keep_alive[4];
+} Inode;
+
+Inode *inode_of(const struct stat *status);
+Outcome file_status(Thread *t);
+Outcome file_system_status(Thread *t);
+Outcome list_directory(Thread *t);
+
+// --- disk.c: changes of files
+
+void put_file(Frame frame, char *data);
+bool is_on_disk(const struct stat *status);
+Outcome write_file(Thread *t, int copy, const struct stat *status);
+Outcome open_file(Thread *t);
+Outcome resize_file(Thread *t);
+Outcome make_directory(Thread *t);
+Outcome change_name(Thread *t);
+Outcome make_link(Thread *t);
+Outcome map_shared(Thread *t);
+Outcome sync_file(Thread *t);
+void finish_disk_call(Frame frame);
+
+// --- sockets.c and streams.c: TCP
+
+extern uint32_t own_address;
+Outcome open_socket(Thread *t);
+Outcome bind_socket(Thread *t);
+Outcome listen_socket(Thread *t);
+Outcome connect_socket(Thread *t);
+Outcome socket_address(Thread *t);
+Outcome set_socket_option(Thread *t);
+Outcome get_socket_option(Thread *t);
+void finish_accept(Thread *t, int file);
+void deliver_connection(Frame frame, const char *data);
+
+// Adds the supervisor's end of a connection. One that is not open yet has filler bytes in it, or a thread that waits for it.
+void add_stream(int id, int file, bool is_open, int filler, pid_t connecting);
+void handle_stream_frame(Frame frame, const char *data);
+// Returns and clears the error with which an attempt to connect has failed.
+int take_connect_error(int id);
+void set_console(int file);
+// Moves bytes between the simulator and the program, and returns whether any have moved.
+bool pump_streams(void);
+
+// --- calls.c: what each system call does
+
+extern uint64_t call_hash;
+void hash_bytes(const void *bytes, size_t length);
+void install_filter(void);
+Outcome handle_call(Thread *t);
+Outcome refuse(Thread *t, const char *what, int error);
+// Tells the limit for calls that virtual time has had a chance to pass.
+void reset_call_budget(void);
+
+// --- sandbox.c: the namespaces of the node
+
+// The real /proc, which the program does not see.
+extern int real_proc;
+extern dev_t disk_device;
+void enter_sandbox(const char *host_name, char **shared);
+pid_t launch(char **arguments, char **environment, int output);

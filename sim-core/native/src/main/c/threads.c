@@ -1,0 +1,234 @@
+// The threads of the program. One runs at a time, until it would wait, and the seed chooses the next.
+#include "supervisor.h"
+
+#include <sched.h>
+#include <sys/ptrace.h>
+#include <sys/wait.h>
+
+Thread *threads;
+
+// The first process, with which the program ends.
+static pid_t program;
+
+Thread *find_thread(pid_t id) {
+    Thread *t = threads;
+    while (t && t->id != id) t = t->next;
+    return t;
+}
+
+// Returns the ID under which the real /proc lists a process.
+static pid_t real_id(int pidfd) {
+    char path[64], text[512] = "";
+    snprintf(path, sizeof path, "self/fdinfo/%d", pidfd);
+    int file = MUST(openat(real_proc, path, O_RDONLY));
+    MUST(read(file, text, sizeof text - 1));
+    close(file);
+    const char *label = strstr(text, "Pid:");
+    return label ? atoi(label + strlen("Pid:")) : 0;
+}
+
+static Thread *add_thread(pid_t id, pid_t process) {
+    Thread *t = resize(NULL, sizeof *t), **last = &threads;
+    *t = (Thread){.id = id, .process = process, .pidfd = -1, .alarm_at = FOREVER};
+    if (id == process) {
+        t->pidfd = MUST(syscall(SYS_pidfd_open, id, 0));
+        t->real_id = real_id(t->pidfd);
+    }
+    while (*last) last = &(*last)->next;
+    *last = t;
+    return t;
+}
+
+void adopt_program(pid_t id) {
+    int status;
+    await_thread(id, NULL, &status);
+    // The child has reported why it could not start.
+    if (!WIFSTOPPED(status)) _exit(1);
+    MUST(ptrace(PTRACE_SETOPTIONS, id, 0,
+                PTRACE_O_TRACESECCOMP | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK | PTRACE_O_TRACECLONE | PTRACE_O_TRACEEXEC |
+                    PTRACE_O_TRACESYSGOOD | PTRACE_O_EXITKILL));
+    program = id;
+    add_thread(id, id);
+}
+
+void watch(Thread *t, int file, short events) {
+    t->watched = resize(t->watched, (t->watched_count + 1) * sizeof *t->watched);
+    t->watched[t->watched_count++] = (struct pollfd){borrow(t, file), events, 0};
+}
+
+void wake(Thread *t) {
+    if (t->state != PARKED) return;
+    while (t->watched_count) close(t->watched[--t->watched_count].fd);
+    t->state = READY;
+    t->futex = 0;
+    t->awaits_disk = false;
+}
+
+// After a signal, the threads must look for themselves: a signalfd is never ready for another process.
+void wake_process(pid_t process) {
+    for (Thread *t = threads; t; t = t->next) {
+        if (process <= 0 || t->process == process) wake(t);
+    }
+}
+
+void signal_program(int signal) {
+    if (!program) return;
+    kill(program, signal);
+    wake_process(program);
+}
+
+static void release_vfork_parent(Thread *t) {
+    Thread *parent = find_thread(t->vfork_parent);
+    if (parent) parent->state = READY;
+    t->vfork_parent = 0;
+}
+
+static _Noreturn void finish(int status) {
+    pump_streams();
+    int code = WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
+    send_frame((Frame){.type = EXITED, .id = code, .second = call_hash}, NULL);
+    flush_frames();
+    _exit(0);
+}
+
+static void remove_thread(pid_t id, int status) {
+    Thread **link = &threads;
+    while (*link && (*link)->id != id) link = &(*link)->next;
+    Thread *t = *link;
+    if (!t) return;
+    if (id == program) finish(status);
+    wake(t);
+    release_vfork_parent(t);
+    close(t->pidfd);
+    *link = t->next;
+    // The parent of a process now has a signal. For a thread, the kernel has cleared the futex on which others join it.
+    wake_process(id == t->process ? 0 : t->process);
+    free(t->watched);
+    free(t);
+}
+
+static void await_death(pid_t process) {
+    while (find_thread(process)) {
+        int status;
+        pid_t id = await_thread(-1, NULL, &status);
+        if (!WIFSTOPPED(status)) remove_thread(id, status);
+    }
+}
+
+static bool is_target(const Thread *sender, pid_t target, pid_t process) {
+    if (target > 0) return process == target;
+    if (target == -1) return process != sender->process;
+    return getpgid(process) == (target ? -target : getpgid(sender->process));
+}
+
+// SIGKILL acts on a stopped process immediately, so the sender waits until the kernel has finished.
+static Outcome kill_processes(Thread *t, pid_t target) {
+    pid_t own = t->process;
+    bool includes_sender = is_target(t, target, own), is_found = includes_sender;
+    for (Thread *each = threads; each;) {
+        pid_t process = each->process;
+        if (process != own && is_target(t, target, process)) {
+            kill(process, SIGKILL);
+            await_death(process);
+            is_found = true;
+            each = threads;
+        } else {
+            each = each->next;
+        }
+    }
+    if (!includes_sender) return respond(t, is_found ? 0 : -ESRCH);
+    kill(own, SIGKILL);
+    await_death(own);
+    return YIELDS;
+}
+
+Outcome send_signal(Thread *t) {
+    int signal = t->arg[t->number == SYS_tgkill ? 2 : 1];
+    pid_t target = t->arg[0];
+    if (t->number == SYS_tkill && find_thread(target)) target = find_thread(target)->process;
+    if (signal == SIGSTOP) return refuse(t, "SIGSTOP", EPERM);
+    if (target == getpid()) return respond(t, -EPERM);
+    if (signal == SIGKILL) return kill_processes(t, target);
+    if (signal) wake_process(target);
+    return RUNS;
+}
+
+static Outcome adopt_child(Thread *t, int event) {
+    unsigned long child;
+    ptrace(PTRACE_GETEVENTMSG, t->id, 0, &child);
+    // Its first stop may have been collected already.
+    struct user_regs_struct registers;
+    for (int status; ptrace(PTRACE_GETREGS, child, 0, &registers);) await_thread(child, NULL, &status);
+    bool is_thread = t->number == SYS_clone && (t->arg[0] & CLONE_THREAD);
+    Thread *added = add_thread(child, is_thread ? t->process : (pid_t)child);
+    if (event != PTRACE_EVENT_VFORK) return RUNS;
+    added->vfork_parent = t->id;
+    t->state = HELD;
+    return YIELDS;
+}
+
+static Outcome handle_stop(Thread *t, int status) {
+    int event = status >> 16;
+    if (event == PTRACE_EVENT_SECCOMP) return handle_call(t);
+    if (event == PTRACE_EVENT_EXEC) {
+        prepare_executable(t);
+        release_vfork_parent(t);
+    } else if (event) {
+        return adopt_child(t, event);
+    } else if (WSTOPSIG(status) != SIGSEGV || !emulate_counter(t)) {
+        t->signal = WSTOPSIG(status);
+        interrupt_parked_call(t);
+    }
+    return RUNS;
+}
+
+static void run(Thread *t) {
+    pid_t id = t->id, process = t->process;
+    int status;
+    do {
+        bool ends_process = t->number == SYS_exit_group;
+        ptrace(PTRACE_CONT, id, 0, t->signal);
+        t->signal = 0;
+        // If the process ends, its other threads are reported first.
+        for (pid_t other; (other = await_thread(-1, t, &status)) != id;) {
+            if (!WIFSTOPPED(status)) remove_thread(other, status);
+        }
+        if (!WIFSTOPPED(status)) {
+            remove_thread(id, status);
+            if (ends_process || WIFSIGNALED(status)) await_death(process);
+            return;
+        }
+    } while (handle_stop(t, status) == RUNS);
+}
+
+bool run_ready_thread(void) {
+    int count = 0;
+    for (Thread *t = threads; t; t = t->next) count += t->state == READY;
+    int skipped = count > 1 ? next_random() % count : 0;
+    for (Thread *t = threads; t; t = t->next) {
+        if (t->state == READY && !skipped--) {
+            run(t);
+            return true;
+        }
+    }
+    return false;
+}
+
+// Wakes the threads whose deadline has passed or whose files are ready, and returns the next deadline.
+int64_t wake_due_threads(void) {
+    int64_t next = FOREVER;
+    for (Thread *t = threads; t; t = t->next) {
+        if (t->alarm_at <= now) {
+            t->alarm_at = t->alarm_interval ? now + t->alarm_interval : FOREVER;
+            kill(t->id, SIGALRM);
+            wake_process(t->id);
+        }
+        if (t->alarm_at < next) next = t->alarm_at;
+        if (t->state != PARKED) continue;
+        int ready = 0;
+        while (t->watched_count && (ready = poll(t->watched, t->watched_count, 0)) < 0 && errno == EINTR) {}
+        if (t->deadline <= now || ready > 0) wake(t);
+        else if (t->deadline < next) next = t->deadline;
+    }
+    return next;
+}

@@ -1,0 +1,212 @@
+// The calls that can block. The kernel executes each without waiting, and if nothing is ready, the thread is parked.
+#include "supervisor.h"
+
+#include <linux/futex.h>
+#include <sys/file.h>
+#include <sys/select.h>
+#include <sys/socket.h>
+#include <sys/sysmacros.h>
+#include <sys/time.h>
+#include <sys/uio.h>
+#include <sys/wait.h>
+#include <time.h>
+
+// Timeouts end at multiples of this, so that one turn serves several threads.
+#define TIMER_SLACK (100 * MICROSECOND)
+
+#define LOCK_RETRY_TIME MILLISECOND
+
+// Beyond the 128 bytes below the stack pointer that a function may use.
+#define SCRATCH_OFFSET 160
+
+#define RUSAGE_BYTES 144
+
+bool has_timed_out(Thread *t, int64_t timeout) {
+    if (!t->is_retry) {
+        int64_t end = timeout > 0 && timeout < FOREVER / 2 ? (now + timeout + TIMER_SLACK - 1) / TIMER_SLACK * TIMER_SLACK : FOREVER;
+        t->deadline = timeout ? end : now;
+    }
+    return t->deadline <= now;
+}
+
+static Outcome park_forever(Thread *t) {
+    t->deadline = FOREVER;
+    return park(t);
+}
+
+static int64_t time_until(int64_t time, bool is_wall) {
+    if (time == FOREVER) return FOREVER;
+    int64_t left = time - now - (is_wall ? wall_offset : 0);
+    return left < 0 ? 0 : left;
+}
+
+// Returns the address of a timeout of zero in the thread's memory.
+static uint64_t zero_timeout(Thread *t) {
+    uint64_t address = t->registers.rsp - SCRATCH_OFFSET;
+    poke_time(t, address, 0, 1);
+    return address;
+}
+
+Outcome sleep_thread(Thread *t) {
+    bool has_clock = t->number == SYS_clock_nanosleep;
+    int64_t time = peek_time(t, t->arg[has_clock ? 2 : 0], 1);
+    if (has_clock && (t->arg[1] & TIMER_ABSTIME)) time = time_until(time, t->arg[0] == CLOCK_REALTIME);
+    return has_timed_out(t, time) ? respond(t, 0) : park(t);
+}
+
+// Shared memory must have the same address in all processes, as it has after a fork.
+static int wake_futex(Thread *t, int most) {
+    int woken = 0;
+    for (Thread *each = threads; each && woken < most; each = each->next) {
+        if (each->futex != t->arg[0] || (each->process != t->process && (t->arg[1] & FUTEX_PRIVATE_FLAG))) continue;
+        wake(each);
+        respond(each, 0);
+        woken++;
+    }
+    return woken;
+}
+
+Outcome futex(Thread *t) {
+    int command = t->arg[1] & FUTEX_CMD_MASK, value;
+    if (!peek(t, t->arg[0], &value, sizeof value)) return respond(t, -EFAULT);
+    switch (command) {
+    case FUTEX_WAIT: case FUTEX_WAIT_BITSET: {
+        if (value != (int)t->arg[2]) return respond(t, -EAGAIN);
+        int64_t time = peek_time(t, t->arg[3], 1);
+        if (command == FUTEX_WAIT_BITSET) time = time_until(time, t->arg[1] & FUTEX_CLOCK_REALTIME);
+        if (has_timed_out(t, time)) return respond(t, -ETIMEDOUT);
+        t->futex = t->arg[0];
+        return park(t);
+    }
+    case FUTEX_WAKE: case FUTEX_WAKE_BITSET: return respond(t, wake_futex(t, t->arg[2]));
+    // Waking too many threads is allowed.
+    case FUTEX_REQUEUE: case FUTEX_CMP_REQUEUE: return respond(t, wake_futex(t, INT_MAX));
+    default: return refuse(t, "a futex with priority inheritance or FUTEX_WAKE_OP", ENOSYS);
+    }
+}
+
+static Outcome await_select(Thread *t) {
+    int count = t->arg[0];
+    if (count < 0 || count > FD_SETSIZE) return respond(t, -EINVAL);
+    size_t bytes = (count + 63) / 64 * sizeof(long);
+    fd_set sets[3] = {0};
+    for (int i = 0; i < 3; i++) peek(t, t->arg[1 + i], &sets[i], bytes);
+    int64_t unit = t->number == SYS_select ? MICROSECOND : 1;
+    bool is_over = has_timed_out(t, peek_time(t, t->arg[4], unit));
+    long found = perform(t, t->number, (uint64_t[]){t->arg[0], t->arg[1], t->arg[2], t->arg[3], zero_timeout(t), t->arg[5]});
+    if (found || is_over) {
+        if (t->deadline != FOREVER) poke_time(t, t->arg[4], time_until(t->deadline, false), unit);
+        return respond(t, found);
+    }
+    static const short events[] = {POLLIN, POLLOUT, POLLPRI};
+    for (int i = 0; i < 3; i++) {
+        // The kernel has cleared the sets.
+        poke(t, t->arg[1 + i], &sets[i], bytes);
+        for (int file = 0; file < count; file++) {
+            if (FD_ISSET(file, &sets[i])) watch(t, file, events[i]);
+        }
+    }
+    return park(t);
+}
+
+Outcome await_files(Thread *t) {
+    if (t->number == SYS_select || t->number == SYS_pselect6) return await_select(t);
+    bool is_poll = t->number == SYS_poll || t->number == SYS_ppoll;
+    bool has_timespec = t->number == SYS_ppoll || t->number == CALL_EPOLL_PWAIT2;
+    int timeout = is_poll ? 2 : 3;
+    bool is_over = has_timed_out(t, has_timespec ? peek_time(t, t->arg[timeout], 1) : (int)t->arg[timeout] * MILLISECOND);
+    uint64_t arg[6];
+    memcpy(arg, t->arg, sizeof arg);
+    arg[timeout] = has_timespec ? zero_timeout(t) : 0;
+    long found = perform(t, t->number, arg);
+    if (found || is_over) return respond(t, found);
+    struct pollfd each;
+    for (size_t i = 0; is_poll && i < t->arg[1] && peek(t, t->arg[0] + i * sizeof each, &each, sizeof each); i++) watch(t, each.fd, each.events);
+    if (!is_poll) watch(t, t->arg[0], POLLIN);
+    return park(t);
+}
+
+// The end of any process wakes all threads.
+Outcome await_child(Thread *t) {
+    bool has_info = t->number == SYS_waitid;
+    int options = has_info ? 3 : 2;
+    uint64_t arg[6];
+    memcpy(arg, t->arg, sizeof arg);
+    arg[options] |= WNOHANG;
+    // The real resource usage is never passed on.
+    arg[options + 1] = 0;
+    poke_zeros(t, t->arg[options + 1], RUSAGE_BYTES);
+    long result = perform(t, t->number, arg);
+    siginfo_t info = {0};
+    if (has_info && !result) peek(t, t->arg[2], &info, sizeof info);
+    return result || info.si_pid || (t->arg[options] & WNOHANG) ? respond(t, result) : park_forever(t);
+}
+
+Outcome await_signal(Thread *t) {
+    if (t->number == SYS_pause) return park_forever(t);
+    if (t->number == SYS_rt_sigsuspend) {
+        bool has_signal = perform(t, SYS_ppoll, (uint64_t[6]){0, 0, zero_timeout(t), t->arg[0], t->arg[1]});
+        return has_signal ? respond(t, -EINTR) : park_forever(t);
+    }
+    bool is_over = has_timed_out(t, peek_time(t, t->arg[2], 1));
+    long result = perform(t, t->number, (uint64_t[6]){t->arg[0], t->arg[1], zero_timeout(t), t->arg[3]});
+    return result != -EAGAIN || is_over ? respond(t, result) : park(t);
+}
+
+// Handles flock, and the commands of fcntl that wait for a lock.
+Outcome await_lock(Thread *t) {
+    bool is_flock = t->number == SYS_flock;
+    if (is_flock && (t->arg[1] & LOCK_NB)) return RUNS;
+    uint64_t command = is_flock ? t->arg[1] | LOCK_NB : (int)t->arg[1] == F_SETLKW ? F_SETLK : F_OFD_SETLK;
+    long result = perform(t, t->number, (uint64_t[6]){t->arg[0], command, t->arg[2]});
+    if (result != -EAGAIN && result != -EACCES) return respond(t, result);
+    t->deadline = now + LOCK_RETRY_TIME;
+    return park(t);
+}
+
+static int message_flags(const Thread *t) {
+    if (t->number == SYS_recvfrom || t->number == SYS_sendto) return t->arg[3];
+    return t->number == SYS_recvmsg || t->number == SYS_sendmsg ? t->arg[2] : 0;
+}
+
+static int64_t socket_timeout(int copy, short events) {
+    struct timeval time = {0};
+    getsockopt(copy, SOL_SOCKET, events == POLLIN ? SO_RCVTIMEO : SO_SNDTIMEO, &time, &(socklen_t){sizeof time});
+    return time.tv_sec || time.tv_usec ? time.tv_sec * SECOND + time.tv_usec * MICROSECOND : FOREVER;
+}
+
+static Outcome read_random(Thread *t) {
+    struct iovec part = {(void *)t->arg[1], t->arg[2]};
+    if (t->number == SYS_readv || t->number == SYS_preadv) peek(t, t->arg[1], &part, sizeof part);
+    return respond(t, poke_random(t, (uint64_t)part.iov_base, part.iov_len));
+}
+
+static Outcome transfer_copy(Thread *t, short events, int copy) {
+    struct stat status;
+    MUST(fstat(copy, &status));
+    bool is_random = S_ISCHR(status.st_mode) && (status.st_rdev == makedev(1, 8) || status.st_rdev == makedev(1, 9));
+    if (is_random && events == POLLIN) return read_random(t);
+    if (S_ISREG(status.st_mode)) return events == POLLOUT ? write_file(t, copy, &status) : RUNS;
+    int flags = fcntl(copy, F_GETFL);
+    bool is_accept = t->number == SYS_accept || t->number == SYS_accept4;
+    bool may_wait = !(flags & O_NONBLOCK) && !(message_flags(t) & MSG_DONTWAIT);
+    if (!may_wait && !is_accept) return RUNS;
+    fcntl(copy, F_SETFL, flags | O_NONBLOCK);
+    long result = perform(t, t->number, is_accept ? (uint64_t[6]){t->arg[0], 0, 0, t->arg[3]} : t->arg);
+    fcntl(copy, F_SETFL, flags);
+    if (result == -EAGAIN && may_wait && !has_timed_out(t, socket_timeout(copy, events))) {
+        watch(t, t->arg[0], events);
+        return park(t);
+    }
+    if (is_accept && result >= 0) finish_accept(t, result);
+    return respond(t, result);
+}
+
+// Handles a read or accept (POLLIN) or a write (POLLOUT), for any kind of file.
+Outcome transfer(Thread *t, short events) {
+    int copy = borrow(t, t->arg[0]);
+    if (copy < 0) return respond(t, -EBADF);
+    Outcome outcome = transfer_copy(t, events, copy);
+    close(copy);
+    return outcome;
+}

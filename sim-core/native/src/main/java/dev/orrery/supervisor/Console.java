@@ -1,0 +1,64 @@
+package dev.orrery.supervisor;
+
+import dev.orrery.sim.node.Host;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+
+/** A program's standard output and standard error. Each line becomes an event of its node. */
+final class Console {
+    private static final int MAX_LINE_BYTES = 1 << 14;
+    private static final int MAX_LAST_LINES = 5;
+    private static final int MAX_QUOTED_LENGTH = 300;
+
+    private final Host host;
+    private final Map<String, String> roles;
+    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+    private final Deque<String> last = new ArrayDeque<>();
+
+    /** Creates a console that also reports a role, if a line contains its key. */
+    Console(Host host, Map<String, String> roles) {
+        this.host = host;
+        this.roles = roles;
+    }
+
+    void write(byte[] bytes) {
+        for (byte each : bytes) {
+            if (each != '\n') {
+                line.write(each);
+            }
+            if (each == '\n' || line.size() == MAX_LINE_BYTES) {
+                finish();
+            }
+        }
+    }
+
+    /** Ends the current line. */
+    void finish() {
+        String text = line.toString(StandardCharsets.UTF_8).strip();
+        line.reset();
+        if (!text.isEmpty()) {
+            print(text);
+        }
+    }
+
+    void print(String text) {
+        host.print(text);
+        roles.forEach((part, role) -> {
+            if (text.contains(part)) {
+                host.role(role);
+            }
+        });
+        last.add(text.length() > MAX_QUOTED_LENGTH ? text.substring(0, MAX_QUOTED_LENGTH) + "…" : text);
+        if (last.size() > MAX_LAST_LINES) {
+            last.remove();
+        }
+    }
+
+    /** Returns the last lines, for the end of a message. */
+    String lastLines() {
+        return last.isEmpty() ? "" : "; its last lines: \"" + String.join("\", \"", last) + "\"";
+    }
+}

@@ -1,0 +1,99 @@
+package dev.orrery.supervisor;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** The programs that are installed on this machine. */
+final class Executables {
+    /** The system property with directories to search first, separated by colons. */
+    private static final String PATH = "orrery.path";
+
+    private static final List<String> SYSTEM = List.of("/usr", "/bin", "/sbin", "/lib", "/lib64", "/etc/alternatives");
+
+    private Executables() {}
+
+    /**
+     * Returns the absolute path of a program.
+     *
+     * @throws IllegalArgumentException if it is not installed
+     */
+    static Path find(String name) {
+        Stream<Path> candidates =
+                name.contains("/") ? Stream.of(Path.of(name)) : directories().map(directory -> directory.resolve(name));
+        Path found = candidates
+                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(missing(name)));
+        // The file itself may be a link whose name matters, as for redis-server.
+        return real(directory(found.toAbsolutePath())).resolve(found.getFileName());
+    }
+
+    private static String missing(String name) {
+        if (name.contains("/")) {
+            return Path.of(name).toAbsolutePath() + " is not an executable file";
+        }
+        String install = switch (name) {
+            case "redis-server" -> " with 'apt install redis-server' or 'dnf install redis'";
+            case "postgres" -> " with 'apt install postgresql' or 'dnf install postgresql-server'";
+            case "etcd" -> " with 'apt install etcd-server' or 'dnf install etcd'";
+            default -> "";
+        };
+        return name + " is not on the PATH: install it" + install + ", or set the system property " + PATH
+                + " to its directory";
+    }
+
+    private static Stream<Path> directories() {
+        String path = System.getProperty(PATH, "") + ":" + Objects.requireNonNullElse(System.getenv("PATH"), "")
+                + ":/usr/local/bin:/usr/bin:/usr/sbin:/bin";
+        return Stream.of(
+                        Stream.of(path.split(":", -1))
+                                .filter(each -> !each.isEmpty())
+                                .map(Path::of),
+                        postgresVersions(Path.of("/usr/lib/postgresql"), ""),
+                        postgresVersions(Path.of("/usr"), "pgsql-"))
+                .flatMap(each -> each);
+    }
+
+    /** Returns the directories of PostgreSQL's packages, which are not on the PATH, starting with the newest. */
+    private static Stream<Path> postgresVersions(Path parent, String prefix) {
+        return Stream.of(Objects.requireNonNullElse(parent.toFile().list(), new String[0]))
+                .filter(name -> name.matches(prefix + "\\d\\d"))
+                .sorted(Comparator.reverseOrder())
+                .map(name -> parent.resolve(name).resolve("bin"));
+    }
+
+    /** Returns the real files and directories that a program needs to read: the system's, and those of its own installation. */
+    static List<String> sharedWith(Path executable) {
+        List<String> paths = new ArrayList<>(SYSTEM);
+        for (Path file : List.of(executable, real(executable))) {
+            Path directory = directory(file);
+            if (directory.endsWith("bin") || directory.endsWith("sbin")) {
+                Stream.of("bin", "sbin", "lib", "lib64", "libexec", "share")
+                        .forEach(
+                                name -> paths.add(directory.resolveSibling(name).toString()));
+            } else {
+                paths.add(file.toString());
+            }
+        }
+        return paths.stream().distinct().toList();
+    }
+
+    static Path directory(Path file) {
+        return Objects.requireNonNull(file.getParent());
+    }
+
+    private static Path real(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package dev.orrery.supervisor;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+
+/** A message between the simulator and the supervisor. The meaning of its numbers and its data depends on its type. */
+// Frames are never compared.
+@SuppressWarnings("ArrayRecordComponent")
+record Frame(Type type, int id, long first, long second, byte[] data) {
+    static final byte[] NOTHING = {};
+
+    /** The types, in the order of {@code FrameType} in {@code supervisor.h}. A path in the data ends with a zero byte. */
+    enum Type {
+        /** A real path that the program may read. */
+        SHARE,
+        /** A word of the command. */
+        ARGUMENT,
+        /** An environment variable. */
+        VARIABLE,
+        /** Creates the sandbox: the CPU seconds of an infinite loop as the ID, the seed, the IP address and the host name. */
+        BOOT,
+        /** Part of a file: its offset, the file's length, the path and the bytes. */
+        PUT_FILE,
+        /** Lets the program run until it is idle: the monotonic clock and the wall clock, in nanoseconds. */
+        GO,
+        /** Sends the signal in the ID to the first process. */
+        SIGNAL,
+        /** The result for the thread in the ID: an error number, or 0. */
+        DISK_DONE,
+        /** A new stream: the listener's address and port, and the peer's address and port as data. */
+        ACCEPTED,
+        /** An outgoing stream is established. */
+        CONNECTED,
+        /** Bytes of a stream. */
+        BYTES,
+        /** The number of further bytes that the other side may send. */
+        CREDIT,
+        /** The end of one direction of a stream. */
+        END,
+        /** The end of a stream, with an error number if it was never established. */
+        CLOSE,
+        /** All threads wait: the next deadline and the hash of all calls. */
+        IDLE,
+        /** The program has exited with the status in the ID. The second number is the hash of all calls. */
+        EXITED,
+        /** The supervisor cannot continue, for the reason in the data. */
+        FAILED,
+        /** The program has tried something that is not simulated. */
+        REFUSED,
+        /** Bytes on standard output or standard error. */
+        OUTPUT,
+        /** The program listens at an address and a port. */
+        LISTEN,
+        /** It no longer listens there. */
+        UNLISTEN,
+        /** A new stream to an address and a port, with the local port as data. */
+        CONNECT,
+        /** Four integers: whether keep-alive is on, the idle time and interval in seconds, and the number of probes. 0 is the default. */
+        KEEP_ALIVE,
+        /** A thread creates or writes a file: the offset, whether to sync it, the path and the bytes. */
+        WRITE,
+        /** A thread shortens a file to a length. */
+        TRUNCATE,
+        /** A thread has renamed the first path to the second. */
+        RENAME,
+        /** A thread has deleted a path. */
+        DELETE,
+        /** A thread syncs a path, or all files if the path is empty. */
+        SYNC
+    }
+
+    static Frame of(Type type, int id, long first) {
+        return new Frame(type, id, first, 0, NOTHING);
+    }
+
+    static Frame of(Type type, String text) {
+        return new Frame(type, 0, 0, 0, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns a buffer with the supervisor's byte order. */
+    static ByteBuffer buffer(byte[] bytes) {
+        return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    String text() {
+        return new String(data, StandardCharsets.UTF_8);
+    }
+}

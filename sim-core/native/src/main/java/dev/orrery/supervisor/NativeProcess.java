@@ -1,0 +1,280 @@
+package dev.orrery.supervisor;
+
+import dev.orrery.sim.node.Host;
+import dev.orrery.sim.node.Message;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.Reply;
+import dev.orrery.sim.node.Server;
+import dev.orrery.sim.node.Timer;
+import dev.orrery.supervisor.Frame.Type;
+import dev.orrery.tcp.Tcp;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.ObjIntConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One boot of a {@link NativeProgram}. Virtual time stands still while the program runs, and the program stands still at all other times. */
+public final class NativeProcess implements Server {
+    /** 1 January 2026, 0:00 UTC, in nanoseconds since 1970: the wall clock at the start of a run. */
+    static final long START_NANOS = 1_767_225_600L * 1_000_000_000;
+
+    private static final long RESTART_NANOS = 1_000_000_000;
+    private static final long STOP_NANOS = 30_000_000_000L;
+    private static final long MAX_CLOCK_OFFSET_NANOS = 1_000_000;
+
+    /** Some programs take a monotonic time near 0 for "never". */
+    private static final long MIN_UPTIME_NANOS = 1_000_000_000_000L;
+
+    /** The system property with the CPU seconds after which a program that makes no system call is reported. */
+    private static final String LOOP_SECONDS = "orrery.loopSeconds";
+
+    private static final int DEFAULT_LOOP_SECONDS = 10;
+
+    private final Supplier<NativeProgram> program;
+    private final Host host;
+    private final List<NodeId> nodes;
+    private final ObjIntConsumer<String> exited;
+    private final long wallOrigin;
+    private final long uptime;
+    private final Tcp tcp;
+    private final Streams streams;
+    private final StoredFiles files;
+    private final Console console;
+    private final Timer deadline;
+    private final Timer change;
+    private final Set<String> refusals = new TreeSet<>();
+
+    /** Null before the boot and after the end. */
+    private @Nullable Supervisor supervisor;
+
+    /** Whether the program has been started, and is not inside {@link #advance}. */
+    private boolean isIdle;
+
+    private boolean hasNews;
+    private boolean isStopping;
+    private int knownNodes;
+    private long callHash;
+
+    /**
+     * Creates the process of a node.
+     *
+     * @param program returns the program, from the node's first event on
+     * @param nodes the nodes that have names; the list may grow during the run
+     * @param exited receives the end of a message with the last lines, and the status, if the program exits without being asked to
+     */
+    public NativeProcess(Supplier<NativeProgram> program, Host host, List<NodeId> nodes, ObjIntConsumer<String> exited) {
+        this(program, host, nodes, START_NANOS, exited);
+    }
+
+    NativeProcess(Supplier<NativeProgram> program, Host host, List<NodeId> nodes, long startNanos, ObjIntConsumer<String> exited) {
+        this.program = program;
+        this.host = host;
+        this.nodes = nodes;
+        this.exited = exited;
+        // Programs seed their timeouts from the clock. With equal clocks, etcd's nodes never elect a leader.
+        wallOrigin = startNanos + host.random().below(MAX_CLOCK_OFFSET_NANOS);
+        uptime = MIN_UPTIME_NANOS + host.random().below(MIN_UPTIME_NANOS);
+        files = new StoredFiles(host);
+        console = new Console(host, program.get().roles());
+        deadline = host.timer("deadline", () -> advance(/* isDue= */ true));
+        change = host.timer("sockets", () -> advance(/* isDue= */ false));
+        tcp = new Tcp(
+                host,
+                () -> host.clock().monotonic(),
+                host.random(),
+                nodes,
+                host.self().name()) {
+            @Override
+            public void changed() {
+                // A connection has timed out.
+                if (isIdle) {
+                    change.set(0);
+                }
+            }
+        };
+        streams = new Streams(tcp, this::send);
+    }
+
+    @Override
+    public void start() {
+        // Not immediately, because the nodes that the program connects to may not exist yet.
+        host.after("boot", 0, this::boot);
+    }
+
+    private void boot() {
+        supervisor = Supervisor.start();
+        String name = host.self().name();
+        program.get().sharedPaths().forEach(path -> send(Frame.of(Type.SHARE, path)));
+        program.get().words(host.self()).forEach(word -> send(Frame.of(Type.ARGUMENT, word)));
+        program.get().variables(host.self()).forEach(variable -> send(Frame.of(Type.VARIABLE, variable)));
+        int loopSeconds = Integer.getInteger(LOOP_SECONDS, DEFAULT_LOOP_SECONDS);
+        send(new Frame(Type.BOOT, loopSeconds, host.random().next(), Streams.number(tcp.localHost()), bytes(name)));
+        put("/etc/hostname", name + "\n");
+        put("/etc/passwd", "orrery:x:1000:1000::/data:/bin/sh\n");
+        put("/etc/group", "orrery:x:1000:\n");
+        put("/etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files\n");
+        put("/etc/resolv.conf", "");
+        files.load(program.get().initialFiles(host.self()), this::put, () -> {
+            isIdle = true;
+            advance(/* isDue= */ true);
+        });
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private void put(String path, String text) {
+        put(path, 0, bytes(text).length, bytes(text));
+    }
+
+    private void put(String path, long offset, long fileLength, byte[] content) {
+        byte[] name = bytes(path + "\0");
+        byte[] data = ByteBuffer.allocate(name.length + content.length)
+                .put(name)
+                .put(content)
+                .array();
+        send(new Frame(Type.PUT_FILE, 0, offset, fileLength, data));
+    }
+
+    private void send(Frame frame) {
+        if (supervisor != null) {
+            supervisor.send(frame);
+            hasNews = true;
+        }
+    }
+
+    /** Lets the program run until it has handled all news, and its deadline if that is due. */
+    private void advance(boolean isDue) {
+        hasNews |= isDue;
+        if (!isIdle) {
+            return;
+        }
+        isIdle = false;
+        if (knownNodes < nodes.size() || knownNodes == 0) {
+            knownNodes = Math.max(1, nodes.size());
+            put("/etc/hosts", tcp.hosts());
+        }
+        streams.exchange();
+        while (hasNews && supervisor != null) {
+            supervisor.send(
+                    new Frame(Type.GO, 0, monotonic(), wallOrigin + host.clock().wall(), Frame.NOTHING));
+            hasNews = false;
+            Frame last = supervisor.receive();
+            for (; last.type() != Type.IDLE && last.type() != Type.EXITED; last = supervisor.receive()) {
+                handle(last);
+            }
+            callHash = last.second();
+            streams.exchange();
+            if (last.type() == Type.EXITED) {
+                exit(last.id());
+            } else if (last.first() == Long.MAX_VALUE) {
+                deadline.cancel();
+            } else {
+                deadline.set(Math.max(1, last.first() - monotonic()));
+            }
+        }
+        isIdle = supervisor != null;
+    }
+
+    private long monotonic() {
+        return uptime + host.clock().monotonic();
+    }
+
+    private void handle(Frame frame) {
+        switch (frame.type()) {
+            case FAILED -> throw new IllegalStateException(frame.text() + console.lastLines());
+            case OUTPUT -> console.write(frame.data());
+            case REFUSED -> {
+                if (refusals.add(frame.text())) {
+                    console.print("orrery: " + frame.text() + " is not simulated, so the call fails");
+                }
+            }
+            case WRITE, TRUNCATE, RENAME, DELETE, SYNC ->
+                files.handle(frame, error -> {
+                    send(Frame.of(Type.DISK_DONE, frame.id(), error));
+                    advance(/* isDue= */ false);
+                });
+            default -> streams.handle(frame);
+        }
+    }
+
+    private void exit(int status) {
+        console.finish();
+        dispose();
+        streams.close();
+        if (!isStopping) {
+            exited.accept(console.lastLines(), status);
+        }
+        host.exit(RESTART_NANOS, "with status " + status + console.lastLines());
+    }
+
+    /** Returns a hash of all intercepted system calls of this boot, with their times, and of all bytes that the program has sent or stored. */
+    public long callHash() {
+        return callHash;
+    }
+
+    @Override
+    public void receive(NodeId from, Message message) {
+        withTcp(() -> tcp.receive(from, message));
+    }
+
+    @Override
+    public void receive(NodeId from, Message request, Reply reply) {
+        receive(from, request);
+    }
+
+    @Override
+    public void refused(NodeId to, Message message) {
+        withTcp(() -> tcp.refused(to, message));
+    }
+
+    /** Changes the connections, and lets the program react in the same event. */
+    private void withTcp(Runnable action) {
+        boolean wasIdle = isIdle;
+        isIdle = false;
+        action.run();
+        isIdle = wasIdle;
+        advance(/* isDue= */ false);
+    }
+
+    @Override
+    public boolean beginStop() {
+        if (!isIdle) {
+            return false;
+        }
+        isStopping = true;
+        send(Frame.of(Type.SIGNAL, program.get().stopSignal(), 0));
+        change.set(0);
+        host.after("SIGKILL", STOP_NANOS, () -> {
+            closeSockets();
+            host.exit(0);
+        });
+        return true;
+    }
+
+    @Override
+    public void closeSockets() {
+        isIdle = false;
+        streams.close();
+    }
+
+    @Override
+    public boolean remain(Host system) {
+        tcp.remain(system);
+        return true;
+    }
+
+    @Override
+    public void dispose() {
+        isIdle = false;
+        if (supervisor != null) {
+            supervisor.close();
+            supervisor = null;
+        }
+    }
+}

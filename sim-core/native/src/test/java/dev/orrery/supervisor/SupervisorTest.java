@@ -1,0 +1,202 @@
+package dev.orrery.supervisor;
+
+import static dev.orrery.supervisor.Machines.bash;
+import static dev.orrery.supervisor.Machines.output;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.orrery.sim.disk.CrashPolicy;
+import dev.orrery.sim.node.NodeId;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Shell scripts as nodes. All runs have seed 0 unless they name another. */
+final class SupervisorTest {
+    private static void assertContains(String expected, Object actual) {
+        assertTrue(actual.toString().contains(expected), actual::toString);
+    }
+
+    @Test
+    void timeIsVirtual() {
+        assertEquals(
+                List.of("2026-01-01 00:00:00", "2026-01-01 00:50:00"),
+                output(bash("date '+%F %T'; sleep 3000; date '+%F %T'")));
+    }
+
+    @Test
+    void timeoutInterruptsAChild() {
+        assertEquals(List.of("124 after 07"), output(bash("timeout 7 sleep 100; echo $? after $(date +%S)")).stream()
+                .filter(line -> !line.startsWith("orrery:")).toList());
+    }
+
+    @Test
+    void wallClockFollowsAJump() {
+        try (Machines machines = new Machines(0)) {
+            NodeId node = machines.add("n1", bash("sleep 2; date +%T"));
+            machines.run(ofSeconds(1));
+            machines.simulation.jumpClock(node, ofSeconds(3600).toNanos());
+            assertEquals(List.of("01:00:02"), machines.run(ofSeconds(2)));
+        }
+    }
+
+    @Test
+    void machineHasAFixedIdentity() {
+        assertEquals(
+                List.of("Linux n1 6.12.0", "orrery 2 /data", "group hostname hosts nsswitch.conf passwd resolv.conf", "1 1735689600"),
+                output(bash("""
+                        uname -snr
+                        echo $(id -un) $$ $PWD
+                        echo $(ls -I alternatives /etc)
+                        stat -c '%d %Y' /usr/bin
+                        """)));
+    }
+
+    private static List<String> fingerprint(long seed) {
+        try (Machines machines = new Machines(seed)) {
+            NodeId node = machines.add("n1", bash("""
+                    for name in a b c d e f; do (echo $name $RANDOM | cat; touch $name) & done; wait
+                    head -c 8 /dev/urandom | od -An -tx8; mktemp; ls -Ui; date +%N
+                    """));
+            List<String> lines = new ArrayList<>(machines.run(ofSeconds(1)));
+            lines.add(machines.callHash(node) + " " + machines.simulation.digest().value());
+            return lines;
+        }
+    }
+
+    @Test
+    void seedDeterminesOutputCallsAndDigest() {
+        assertEquals(fingerprint(1), fingerprint(1));
+        assertNotEquals(fingerprint(1), fingerprint(2));
+    }
+
+    @Test
+    void programReadsAndWritesNoRealFile(@TempDir Path directory) throws IOException {
+        Path canary = Files.writeString(directory.resolve("canary"), "intact");
+        Path inSystem = Path.of("/usr/orrery-canary");
+
+        List<String> lines = output(bash("cat " + canary + "; echo changed > " + canary + "; touch " + inSystem));
+
+        assertContains("canary: No such file", lines.get(0));
+        assertContains("Read-only file system", lines.get(2));
+        assertEquals("intact", Files.readString(canary));
+        assertFalse(Files.exists(inSystem));
+    }
+
+    @Test
+    void programReachesNoRealSocket() throws IOException {
+        try (ServerSocketChannel real = ServerSocketChannel.open()) {
+            real.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)).configureBlocking(false);
+
+            assertContains("Connection refused", output(bash("echo > /dev/tcp/127.0.0.1/" + real.socket().getLocalPort())));
+            assertNull(real.accept());
+        }
+    }
+
+    @Test
+    void unknownCallIsRejectedByName() {
+        assertContains("orrery: the system call mknodat is not simulated", output(bash("mkfifo pipe")));
+    }
+
+    @Test
+    void infiniteLoopIsReported() {
+        NativeProgram loop = bash("while ((1)); do ((1)); done");
+        System.setProperty("orrery.loopSeconds", "1");
+        try {
+            assertContains("infinite loop", assertThrows(RuntimeException.class, () -> output(loop)).getCause());
+        } finally {
+            System.clearProperty("orrery.loopSeconds");
+        }
+    }
+
+    @Test
+    void killedChildAndLockedFileDoNotBlock() {
+        assertEquals(List.of("137", "locked after 05"), output(bash("""
+                exec 2> /dev/null
+                sleep 100 & kill -9 $!; wait $!; echo $?
+                flock lock sleep 5 & sleep 1; flock lock echo -n; echo locked after $(date +%S)
+                """)));
+    }
+
+    /** Returns the files that a script has left after a crash, with their content. */
+    private static List<String> filesAfter(CrashPolicy policy, String script) {
+        try (Machines machines = new Machines(0)) {
+            NodeId node = machines.add("n1", bash("if [ -e booted ]; then grep -rI . | sort; else touch booted; sync booted; " + script + "; fi"));
+            machines.run(ofMillis(500));
+            machines.simulation.kill(node, policy);
+            machines.simulation.restart(node);
+            return machines.run(ofSeconds(1));
+        }
+    }
+
+    @Test
+    void killKeepsAllChanges() {
+        assertEquals(
+                List.of("b:new", "e/f/c:12", "t:ab"),
+                filesAfter(CrashPolicy.KEEP, """
+                        echo old > b; echo new > a; mv a b; mkdir -p d/f; echo -n 1 > d/f/c; mv d e; echo 2 >> e/f/c
+                        echo gone > g; rm g; echo abcd > t; truncate -s 2 t"""));
+    }
+
+    @Test
+    void powerCutKeepsOnlySyncedData() {
+        assertEquals(
+                List.of("dsync:3", "renamed:4", "synced:1"),
+                filesAfter(CrashPolicy.LOSE_UNSYNCED, """
+                        echo 1 > synced; sync synced; echo 3 | dd of=dsync oflag=dsync status=none
+                        echo 4 > new; sync new; mv new renamed; sync .; echo 2 > unsynced"""));
+    }
+
+    @Test
+    void preparedFilesAreThereAtTheFirstBoot() {
+        NativeProgram program = bash("cat made name")
+                .file("input", "one")
+                .preparedBy("/bin/sh", "-c", "tr a-z A-Z < input > made; echo >> made")
+                .file("name", "{self} {address}\n");
+
+        assertEquals(List.of("ONE", "n1 198.18.0.1"), output(program));
+    }
+
+    @Test
+    void failedPreparationShowsItsOutput() {
+        NativeProgram program = bash("");
+
+        assertContains(
+                "exited with status 3; its last lines: \"no schema\"",
+                assertThrows(IllegalArgumentException.class, () -> program.preparedBy("/bin/sh", "-c", "echo no schema; exit 3")));
+    }
+
+    @Test
+    void stopSendsASignal() {
+        try (Machines machines = new Machines(0)) {
+            NodeId node = machines.add("n1", bash("trap 'echo stopping; exit' TERM; sleep 100 & wait"));
+            machines.run(ofSeconds(1));
+            machines.simulation.stop(node);
+
+            assertEquals(List.of("stopping"), machines.run(ofSeconds(1)));
+            assertNull(machines.simulation.process(node));
+        }
+    }
+
+    @Test
+    void missingServerHasAFix() {
+        bash("");
+
+        assertContains(
+                "orrery-missing is not on the PATH: install it, or set the system property orrery.path",
+                assertThrows(IllegalArgumentException.class, () -> NativeProgram.command("orrery-missing")));
+    }
+}
