@@ -21,9 +21,10 @@
   <!--
     Each module depends only on modules above it:
       maelstrom, native, algorithms, runs -> sim-core
+      real -> algorithms, native
       reports -> runs
       bench, studies, junit -> algorithms, runs (junit also on reports, and studies on bench)
-      programs -> junit
+      programs -> junit, native
       scenarios, the command line -> all but junit and programs
       acceptance, the tests of the whole product -> all
   -->
@@ -32,6 +33,7 @@
     <module>sim-core/maelstrom</module>
     <module>sim-core/native</module>
     <module>algorithms</module>
+    <module>algorithms/real</module>
     <module>scenarios/runs</module>
     <module>reports</module>
     <module>scenarios/bench</module>
@@ -157,6 +159,11 @@
       <dependency>
         <groupId>dev.orrery</groupId>
         <artifactId>native</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.orrery</groupId>
+        <artifactId>real</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -54,6 +54,11 @@
       </dependency>
       <dependency>
         <groupId>dev.orrery</groupId>
+        <artifactId>real</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.orrery</groupId>
         <artifactId>reports</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -53,6 +53,11 @@
       <artifactId>json-schema-validator</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.orrery</groupId>
+      <artifactId>real</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -184,7 +184,7 @@ static Outcome dispatch(Thread *t) {
 
     // Libraries try these calls, and use older ones if the kernel lacks them.
     case SYS_rseq: case SYS_clone3: case SYS_statx: case SYS_membarrier: case SYS_pidfd_open: case SYS_io_uring_setup:
-    case SYS_copy_file_range: case SYS_splice: return respond(t, -ENOSYS);
+    case SYS_mincore: case SYS_copy_file_range: case SYS_splice: return respond(t, -ENOSYS);
 
     default: return refuse_by_name(t);
     }

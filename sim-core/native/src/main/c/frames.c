@@ -6,11 +6,10 @@
 static char pending[1 << 16];
 static size_t pending_length;
 
-// If the simulator is gone, the supervisor exits. It is process 1 of the node, so the kernel then kills all others.
 static void write_fully(const char *bytes, size_t length) {
     while (length) {
         ssize_t written = write(STDOUT_FILENO, bytes, length);
-        if (written < 0 && errno != EINTR) _exit(0);
+        if (written < 0 && errno != EINTR) leave();
         if (written > 0) {
             bytes += written;
             length -= written;
@@ -21,7 +20,7 @@ static void write_fully(const char *bytes, size_t length) {
 static void read_fully(void *to, size_t length) {
     for (char *next = to; length;) {
         size_t count = fread(next, 1, length, stdin);
-        if (count < length && (feof(stdin) || errno != EINTR)) _exit(0);
+        if (count < length && (feof(stdin) || errno != EINTR)) leave();
         clearerr(stdin);
         next += count;
         length -= count;
@@ -69,7 +68,7 @@ void fail(const char *format, ...) {
     va_end(values);
     send_frame((Frame){.type = FAILED, .length = strlen(message)}, message);
     flush_frames();
-    _exit(1);
+    leave();
 }
 
 long require(long result, const char *call) {

@@ -104,6 +104,8 @@ extern Thread *threads;
 Thread *find_thread(pid_t id);
 void adopt_program(pid_t id);
 void signal_program(int signal);
+// Ends the program and the supervisor.
+_Noreturn void leave(void);
 bool run_ready_thread(void);
 int64_t wake_due_threads(void);
 void watch(Thread *t, int file, short events);

@@ -88,6 +88,13 @@ static _Noreturn void finish(int status) {
     int code = WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
     send_frame((Frame){.type = EXITED, .id = code, .second = call_hash}, NULL);
     flush_frames();
+    leave();
+}
+
+// The kernel would kill the program too, but would not count its CPU time as the supervisor's.
+void leave(void) {
+    for (Thread *t = threads; t; t = t->next) kill(t->process, SIGKILL);
+    while (threads && (waitpid(-1, NULL, __WALL) > 0 || errno == EINTR)) {}
     _exit(0);
 }
 

@@ -164,7 +164,7 @@ static void tick(int signal) {
     struct pollfd channel = {.fd = STDIN_FILENO};
     int error = errno;
     // The simulator is gone.
-    if (poll(&channel, 1, 0) > 0) _exit(0);
+    if (poll(&channel, 1, 0) > 0) leave();
     errno = error;
 }
 

@@ -33,6 +33,7 @@ final class OriginSection {
         entry(page, "trace", String.valueOf(result.versions().trace()));
         entry(page, "java", result.versions().java());
         entry(page, "os", result.versions().os());
+        result.versions().binaries().forEach(binary -> entry(page, binary.path(), binary.describe()));
         page.close();
         Section.note(
                 page, "The same scenario, seed and version give the same run, event by event, and the same digest.");

@@ -22,6 +22,8 @@ import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.time.Durations;
 import java.util.Arrays;
+import dev.orrery.sim.system.Binary;
+import dev.orrery.sim.system.SetupException;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -102,6 +104,9 @@ public final class ScriptedTrial {
             }
             return;
         }
+        if (thrown instanceof SetupException setup) {
+            throw forTest(setup);
+        }
         if (thrown instanceof RuntimeException invalid && (!hasNodes || thrown instanceof TestAbortedException)) {
             throw invalid;
         }
@@ -110,6 +115,11 @@ public final class ScriptedTrial {
         AssertionError error = new AssertionError(when + stage().failureText(), isPlain ? thrown.getCause() : thrown);
         error.setStackTrace(userFrames(thrown));
         throw error;
+    }
+
+    /** Returns an exception that skips the test if this machine cannot run native programs, and fails it otherwise. */
+    static RuntimeException forTest(SetupException setup) {
+        return setup.isUnsupported() ? new TestAbortedException(setup.getMessage()) : setup;
     }
 
     /** Returns the lines of the test and of its programs that led to a failure. */
@@ -172,6 +182,11 @@ public final class ScriptedTrial {
         @Override
         public Client client(Host host) {
             throw new IllegalStateException("a script has no clients");
+        }
+
+        @Override
+        public List<Binary> binaries() {
+            return List.copyOf(stage().binaries());
         }
 
         @Override

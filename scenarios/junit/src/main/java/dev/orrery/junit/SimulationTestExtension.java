@@ -7,6 +7,7 @@ import dev.orrery.sim.random.Seed;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
+import dev.orrery.sim.system.SetupException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -100,6 +101,9 @@ final class SimulationTestExtension extends TrialResolver implements InvocationI
 
     private static Throwable failed(Failure failure, TestMethod method) throws InterruptedException {
         Throwable thrown = failure.thrown();
+        if (thrown instanceof SetupException setup) {
+            return ScriptedTrial.forTest(setup);
+        }
         if (thrown instanceof BrokenRuleError
                 || thrown instanceof TestAbortedException
                 || !(thrown instanceof Exception || thrown instanceof AssertionError)) {

@@ -172,6 +172,7 @@ public final class Sim {
 
     private Node addNative(Node node, Supplier<NativeProgram> program) {
         node.isNative = true;
+        stage.binaries().addAll(program.get().binaries());
         return add(
                 node,
                 host -> new NativeProcess(program, host, hosts, (lastLines, status) -> {

@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.NativeSystem;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import java.util.ArrayList;
@@ -47,15 +48,22 @@ public record SystemSpec(SystemProvider provider, List<Node> nodes, Options opti
      * @param zone the zone of the server; null if it has none
      * @param weight the amount of data that the server gets, relative to a server with weight 1
      * @param cores the number of cores; 0 to use the scenario's {@code cpu} setting
+     * @param command the shell command that it runs in a {@link NativeSystem}; null for the system's own server
+     * @param files its initial files in a {@link NativeSystem}
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
-    public record Node(String name, @Nullable String zone, int weight, int cores) {
+    public record Node(String name, @Nullable String zone, int weight, int cores, @Nullable String command, Map<String, String> files) {
         /** The maximum weight. */
         public static final int MAX_WEIGHT = 100;
 
         /** Creates a server with weight 1 and the default number of cores. */
         public Node(String name, @Nullable String zone) {
-            this(name, zone, 1, 0);
+            this(name, zone, 1, 0, null, Map.of());
+        }
+
+        /** Returns a copy with another number of cores. */
+        public Node withCores(int other) {
+            return new Node(name, zone, weight, other, command, files);
         }
     }
 
@@ -68,10 +76,17 @@ public record SystemSpec(SystemProvider provider, List<Node> nodes, Options opti
                 .map(option -> String.valueOf(options.get(option)));
     }
 
+    /** Returns the provider that validates options and creates clusters. For a {@link NativeSystem}, it depends on the nodes. */
+    public SystemProvider providerForNodes() {
+        return provider instanceof NativeSystem system
+                ? system.on(nodes.stream().map(node -> new NativeSystem.Node(node.name, node.command, node.files)).toList())
+                : provider;
+    }
+
     /** Creates the cluster for a run. */
     public Cluster cluster() {
         if (!provider.supportsWeights()) {
-            return provider.cluster(servers(), options);
+            return providerForNodes().cluster(servers(), options);
         }
         Map<NodeId, Integer> weights = new LinkedHashMap<>();
         servers()
@@ -87,7 +102,7 @@ public record SystemSpec(SystemProvider provider, List<Node> nodes, Options opti
     /** Returns this system without servers that have another number of cores than the others. */
     SystemSpec withoutCores() {
         return withNodes(nodes.stream()
-                .map(node -> new Node(node.name(), node.zone(), node.weight(), 0))
+                .map(node -> node.withCores(0))
                 .toList());
     }
 

@@ -3,6 +3,7 @@ package dev.orrery.scenarios.cli;
 import dev.orrery.scenarios.cli.options.UnreadableFileException;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.sim.system.SetupException;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -42,7 +43,7 @@ final class ExecutionErrorHandler implements IExecutionExceptionHandler {
         if (error instanceof UnreadableFileException) {
             return error.getMessage();
         }
-        String message = error instanceof FolderException ? error.getMessage() : OptionalLibraries.explain(error);
+        String message = error instanceof FolderException || error instanceof SetupException ? error.getMessage() : OptionalLibraries.explain(error);
         if (message == null) {
             message = ProviderErrorMessages.explain(error, Orrery.class.getClassLoader());
         }

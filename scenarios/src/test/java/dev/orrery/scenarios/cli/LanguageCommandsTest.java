@@ -115,7 +115,7 @@ final class LanguageCommandsTest {
 
     @Test
     void allKindsAreListedAsTextAndJson() {
-        assertEquals(Library.names().size(), json("scenarios").size());
+        assertEquals(Library.namesWithReal().size(), json("scenarios").size());
         assertEquals(Catalog.onClassPath().systems().size(), json("systems").size());
         assertEquals(Catalog.onClassPath().workloads().size(), json("workloads").size());
         assertEquals(

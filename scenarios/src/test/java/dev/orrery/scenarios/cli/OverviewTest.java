@@ -67,7 +67,7 @@ final class OverviewTest {
                 .toList();
         assertFalse(names.isEmpty());
         names.forEach(name ->
-                assertTrue(Library.names().contains(name) || Library.studies().contains(name), name));
+                assertTrue(Library.namesWithReal().contains(name) || Library.studies().contains(name), name));
     }
 
     @Test
@@ -82,7 +82,7 @@ final class OverviewTest {
         assertTrue(orrery("list", "campaign", "maekawa").out().contains("\ncampaign/lock-maekawa "));
 
         String campaign = orrery("list", "campaign").out();
-        Library.names().stream()
+        Library.namesWithReal().stream()
                 .filter(name -> name.startsWith("campaign/"))
                 .forEach(name -> assertTrue(campaign.contains("\n" + name + " "), name));
     }
@@ -97,7 +97,7 @@ final class OverviewTest {
     @Test
     void jsonIncludesTheCampaign() {
         String all = orrery("list", "--json").out();
-        assertEquals(Library.names().size(), JsonMapper.shared().readTree(all).size());
+        assertEquals(Library.namesWithReal().size(), JsonMapper.shared().readTree(all).size());
         assertEquals(all, orrery("list", "scenarios", "--json").out());
         assertTrue(orrery("list", "maekawa", "--json").out().contains("campaign/lock-maekawa"));
     }

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** A program's standard output and standard error. Each line becomes an event of its node. */
 final class Console {
@@ -17,6 +18,8 @@ final class Console {
     private final Map<String, String> roles;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private final Deque<String> last = new ArrayDeque<>();
+
+    Consumer<String> listener = text -> {};
 
     /** Creates a console that also reports a role, if a line contains its key. */
     Console(Host host, Map<String, String> roles) {
@@ -46,6 +49,7 @@ final class Console {
 
     void print(String text) {
         host.print(text);
+        listener.accept(text);
         roles.forEach((part, role) -> {
             if (text.contains(part)) {
                 host.role(role);

@@ -6,6 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import dev.orrery.sim.system.Binary;
+import dev.orrery.sim.system.SetupException;
+import java.io.OutputStream;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -17,22 +27,27 @@ final class Executables {
 
     private static final List<String> SYSTEM = List.of("/usr", "/bin", "/sbin", "/lib", "/lib64", "/etc/alternatives");
 
+    private static final Map<Path, Binary> IDENTITIES = new ConcurrentHashMap<>();
+
     private Executables() {}
 
     /**
      * Returns the absolute path of a program.
      *
-     * @throws IllegalArgumentException if it is not installed
+     * @throws SetupException if it is not installed
      */
     static Path find(String name) {
+        return lookUp(name).orElseThrow(() -> new SetupException(missing(name), /* isUnsupported= */ false));
+    }
+
+    static Optional<Path> lookUp(String name) {
         Stream<Path> candidates =
                 name.contains("/") ? Stream.of(Path.of(name)) : directories().map(directory -> directory.resolve(name));
-        Path found = candidates
+        return candidates
                 .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(missing(name)));
-        // The file itself may be a link whose name matters, as for redis-server.
-        return real(directory(found.toAbsolutePath())).resolve(found.getFileName());
+                // The file itself may be a link whose name matters, as for redis-server.
+                .map(found -> real(directory(found.toAbsolutePath())).resolve(found.getFileName()));
     }
 
     private static String missing(String name) {
@@ -41,12 +56,12 @@ final class Executables {
         }
         String install = switch (name) {
             case "redis-server" -> " with 'apt install redis-server' or 'dnf install redis'";
+            case "redis-cli" -> " with 'apt install redis-tools' or 'dnf install redis'";
             case "postgres" -> " with 'apt install postgresql' or 'dnf install postgresql-server'";
             case "etcd" -> " with 'apt install etcd-server' or 'dnf install etcd'";
             default -> "";
         };
-        return name + " is not on the PATH: install it" + install + ", or set the system property " + PATH
-                + " to its directory";
+        return name + " is not on the PATH: install it" + install + ", or add its directory to the PATH";
     }
 
     private static Stream<Path> directories() {
@@ -83,6 +98,19 @@ final class Executables {
             }
         }
         return paths.stream().distinct().toList();
+    }
+
+    /** Returns the version and the hash of an executable. */
+    static Binary identify(Path executable) {
+        return IDENTITIES.computeIfAbsent(executable, file -> {
+            try (DigestInputStream in = new DigestInputStream(Files.newInputStream(file), MessageDigest.getInstance("SHA-256"))) {
+                in.transferTo(OutputStream.nullOutputStream());
+                String version = Preparation.firstLine(NativeProgram.command(file.toString(), "--version"));
+                return new Binary(file.toString(), version, HexFormat.of().formatHex(in.getMessageDigest().digest()));
+            } catch (IOException | NoSuchAlgorithmException unreadable) {
+                throw new SetupException("cannot read " + file + ": " + unreadable.getMessage(), /* isUnsupported= */ false);
+            }
+        });
     }
 
     static Path directory(Path file) {

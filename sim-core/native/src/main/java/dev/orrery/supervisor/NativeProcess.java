@@ -10,6 +10,7 @@ import dev.orrery.supervisor.Frame.Type;
 import dev.orrery.tcp.Tcp;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,6 +24,7 @@ public final class NativeProcess implements Server {
     static final long START_NANOS = 1_767_225_600L * 1_000_000_000;
 
     private static final long RESTART_NANOS = 1_000_000_000;
+    private static final long NEVER_NANOS = Duration.ofDays(10_000).toNanos();
     private static final long STOP_NANOS = 30_000_000_000L;
     private static final long MAX_CLOCK_OFFSET_NANOS = 1_000_000;
 
@@ -43,7 +45,7 @@ public final class NativeProcess implements Server {
     private final Tcp tcp;
     private final Streams streams;
     private final StoredFiles files;
-    private final Console console;
+    final Console console;
     private final Timer deadline;
     private final Timer change;
     private final Set<String> refusals = new TreeSet<>();
@@ -57,7 +59,6 @@ public final class NativeProcess implements Server {
     private boolean hasNews;
     private boolean isStopping;
     private int knownNodes;
-    private long callHash;
 
     /**
      * Creates the process of a node.
@@ -168,7 +169,9 @@ public final class NativeProcess implements Server {
             for (; last.type() != Type.IDLE && last.type() != Type.EXITED; last = supervisor.receive()) {
                 handle(last);
             }
-            callHash = last.second();
+            if (program.get().isHashingCalls()) {
+                host.note("system-calls", "hash", last.second());
+            }
             streams.exchange();
             if (last.type() == Type.EXITED) {
                 exit(last.id());
@@ -210,12 +213,7 @@ public final class NativeProcess implements Server {
         if (!isStopping) {
             exited.accept(console.lastLines(), status);
         }
-        host.exit(RESTART_NANOS, "with status " + status + console.lastLines());
-    }
-
-    /** Returns a hash of all intercepted system calls of this boot, with their times, and of all bytes that the program has sent or stored. */
-    public long callHash() {
-        return callHash;
+        host.exit(status == 0 ? NEVER_NANOS : RESTART_NANOS, "with status " + status + console.lastLines());
     }
 
     @Override

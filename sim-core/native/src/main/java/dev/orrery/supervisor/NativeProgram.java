@@ -11,6 +11,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import dev.orrery.sim.system.Binary;
+import dev.orrery.sim.system.SetupException;
+import java.nio.file.Files;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -27,16 +37,22 @@ import org.apiguardian.api.API;
  * }</pre>
  *
  * <p>Its working directory is {@code /data}, which is on the node's disk. In its arguments, variables and files, {@code {self}} stands for the
- * node's host name and {@code {address}} for its IP address. If the program exits, it restarts after one second. Instances are immutable.
+ * node's host name and {@code {address}} for its IP address. If the program exits with an error, it restarts after one second. Instances are immutable.
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public final class NativeProgram implements ServerSupplier {
     private static final int SIGTERM = 15;
+    private static final List<String> SYSTEM_PATH = List.of("/usr/local/bin", "/usr/bin", "/bin");
 
     /** Makes OpenSSL ignore the processor's random instructions, which cannot be intercepted. */
     private static final String WITHOUT_RDRAND = "~0x4000000000000000:~0x40000";
 
-    private final List<String> shared = new ArrayList<>();
+    private static final Pattern SIMPLE_COMMAND = Pattern.compile("[\\w./+-]+( [ \\w./+=:,@%{}-]*)?");
+    private static final Pattern WORD = Pattern.compile("(?<![\\w./+=$-])[\\w/][\\w./+-]{0,250}");
+    private static final Set<String> BUILT_IN = Set.of("exec", "exit", "cd", "set", "export", "eval", "wait");
+
+    private final Set<Path> executables = new LinkedHashSet<>();
+    private final Set<String> shared = new LinkedHashSet<>();
     private final Map<String, String> environment = new TreeMap<>();
     private final Map<String, String> files = new TreeMap<>();
     private final Map<String, String> roles = new TreeMap<>();
@@ -46,6 +62,7 @@ public final class NativeProgram implements ServerSupplier {
     private List<?> preparation = List.of();
 
     private int stopSignal = SIGTERM;
+    private boolean isHashingCalls;
 
     private NativeProgram() {}
 
@@ -53,19 +70,45 @@ public final class NativeProgram implements ServerSupplier {
      * Returns a program with its arguments. A name without a slash is looked up in the directories of the system property {@code orrery.path},
      * then on the {@code PATH}, and then where PostgreSQL's packages install.
      *
-     * @throws SupervisorUnavailableException if this machine cannot run native programs
-     * @throws IllegalArgumentException if the program is not installed
+     * @throws SetupException if the program is not installed, or this machine cannot run native programs
      */
     public static NativeProgram command(String program, String... arguments) {
         Supervisor.requireAvailable();
-        NativeProgram first = new NativeProgram().running(program, arguments);
-        Path directory = Executables.directory(Path.of(first.words.get(0)));
-        return first.environment("PATH", directory + ":/usr/local/bin:/usr/bin:/bin")
+        return new NativeProgram().running(program, arguments)
                 .environment("HOME", "/data")
                 .environment("HOSTNAME", "{self}")
                 .environment("LANG", "C.UTF-8")
                 .environment("TZ", "UTC")
                 .environment("OPENSSL_ia32cap", WITHOUT_RDRAND);
+    }
+
+    /**
+     * Returns a program that {@code /bin/sh} runs. The programs that the script mentions are looked up as for {@link #command}. A script that is a
+     * single command with plain arguments is executed directly, so that it receives signals itself.
+     */
+    public static NativeProgram shell(String script) {
+        if (SIMPLE_COMMAND.matcher(script.strip()).matches()) {
+            String[] words = script.strip().split(" +", -1);
+            if (!BUILT_IN.contains(words[0])) {
+                return command(words[0], Arrays.copyOfRange(words, 1, words.length));
+            }
+        }
+        return command("/bin/sh", "-c", script).usingProgramsIn(script);
+    }
+
+    private NativeProgram usingProgramsIn(String script) {
+        return with(copy -> WORD.matcher(script)
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .filter(word -> word.startsWith("/") || !word.contains("/"))
+                .flatMap(word -> Executables.lookUp(word).stream())
+                .forEach(copy::use));
+    }
+
+    private void use(Path executable) {
+        executables.add(executable);
+        shared.addAll(Executables.sharedWith(executable));
     }
 
     private NativeProgram running(String program, String... arguments) {
@@ -74,12 +117,14 @@ public final class NativeProgram implements ServerSupplier {
         all.addAll(List.of(arguments));
         return with(copy -> {
             copy.words = all;
-            copy.shared.addAll(Executables.sharedWith(executable));
+            copy.use(executable);
         });
     }
 
     private NativeProgram with(Consumer<NativeProgram> change) {
         NativeProgram copy = new NativeProgram();
+        copy.executables.addAll(executables);
+        copy.isHashingCalls = isHashingCalls;
         copy.shared.addAll(shared);
         copy.environment.putAll(environment);
         copy.files.putAll(files);
@@ -151,6 +196,34 @@ public final class NativeProgram implements ServerSupplier {
         return with(copy -> copy.stopSignal = signal);
     }
 
+    /**
+     * Returns a copy that can also read a real file or directory, at its absolute path. By default, a program sees only {@code /usr} and its own
+     * installation.
+     */
+    public NativeProgram readOnly(Path path) {
+        if (!Files.exists(path)) {
+            throw new IllegalArgumentException(path.toAbsolutePath() + " does not exist");
+        }
+        return with(copy -> copy.shared.add(path.toAbsolutePath().normalize().toString()));
+    }
+
+    /**
+     * Returns a copy that reports a hash of its intercepted system calls each time it waits. The digest then covers the calls, so a replay finds
+     * the first moment at which two runs differ.
+     */
+    public NativeProgram hashingCalls() {
+        return with(copy -> copy.isHashingCalls = true);
+    }
+
+    boolean isHashingCalls() {
+        return isHashingCalls;
+    }
+
+    /** Returns the version and the hash of each executable that the command mentions. */
+    public List<Binary> binaries() {
+        return executables.stream().map(Executables::identify).toList();
+    }
+
     int stopSignal() {
         return stopSignal;
     }
@@ -161,7 +234,7 @@ public final class NativeProgram implements ServerSupplier {
         return new NativeProcess(() -> this, host, servers, (lastLines, status) -> {});
     }
 
-    List<String> sharedPaths() {
+    Set<String> sharedPaths() {
         return shared;
     }
 
@@ -174,7 +247,13 @@ public final class NativeProgram implements ServerSupplier {
     }
 
     List<String> variables(NodeId node) {
-        return environment.entrySet().stream()
+        Map<String, String> all = new TreeMap<>(environment);
+        Stream<String> own = executables.stream().map(file -> Executables.directory(file).toString());
+        // The system's directories come last, so that each name means the program that was looked up.
+        all.putIfAbsent("PATH", Stream.concat(own.filter(each -> !SYSTEM_PATH.contains(each)), SYSTEM_PATH.stream())
+                .distinct()
+                .collect(Collectors.joining(":")));
+        return all.entrySet().stream()
                 .map(each -> each.getKey() + "=" + expand(each.getValue(), node))
                 .toList();
     }

@@ -10,6 +10,8 @@ import dev.orrery.sim.node.Server;
 import dev.orrery.sim.random.Seed;
 import java.time.Duration;
 import java.util.Collections;
+import dev.orrery.sim.SimulationException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -23,6 +25,7 @@ final class Preparation {
     private static final int MAX_SECONDS = 600;
 
     private final SortedMap<String, byte[]> files = new TreeMap<>();
+    private final List<String> lines = new ArrayList<>();
     private @Nullable String failure;
     private boolean hasExited;
     private boolean isDone;
@@ -36,30 +39,52 @@ final class Preparation {
      * @throws IllegalArgumentException if the command fails
      */
     static SortedMap<String, byte[]> filesAfter(NativeProgram command, List<?> key) {
-        return RESULTS.computeIfAbsent(key, first -> new Preparation().run(command));
+        return RESULTS.computeIfAbsent(key, first -> {
+            Preparation preparation = new Preparation();
+            if (!preparation.run(command, MAX_SECONDS)) {
+                throw new IllegalArgumentException("the command that prepares the node's files " + preparation.failure);
+            }
+            return Collections.unmodifiableSortedMap(preparation.files);
+        });
     }
 
-    private SortedMap<String, byte[]> run(NativeProgram command) {
+    /** Returns the first line that a command prints; empty if it fails or does not exit immediately. */
+    static String firstLine(NativeProgram command) {
+        Preparation preparation = new Preparation();
+        try {
+            return preparation.run(command, 2) && !preparation.lines.isEmpty() ? preparation.lines.get(0) : "";
+        } catch (SimulationException failed) {
+            return "";
+        }
+    }
+
+    /** Returns whether the command has succeeded. */
+    private boolean run(NativeProgram command, int maxSeconds) {
         // Before the runs that use the files, so that no timestamp in them is in the future.
         long start = NativeProcess.START_NANOS - Duration.ofDays(1).toNanos();
         Simulation simulation = new Simulation(new Seed(0), SimulationConfig.DEFAULT);
         try {
-            simulation.add(
-                    "preparation",
-                    host -> hasExited
-                            ? reader(host)
-                            : new NativeProcess(() -> command, host, List.of(), start, this::exited));
-            for (int seconds = 1; seconds <= MAX_SECONDS && !isDone && failure == null; seconds++) {
+            NodeId node = simulation.add("preparation", host -> {
+                if (hasExited) {
+                    return reader(host);
+                }
+                NativeProcess process = new NativeProcess(() -> command, host, List.of(), start, this::exited);
+                process.console.listener = lines::add;
+                return process;
+            });
+            for (int seconds = 1; seconds <= maxSeconds && !isDone && failure == null; seconds++) {
+                if (hasExited && simulation.process(node) == null) {
+                    simulation.restart(node);
+                }
                 simulation.runUntil(Duration.ofSeconds(seconds));
             }
         } finally {
             simulation.end();
         }
-        if (!isDone || failure != null) {
-            throw new IllegalArgumentException("the command that prepares the node's files "
-                    + (failure == null ? "did not exit within " + MAX_SECONDS + " virtual seconds" : failure));
+        if (!isDone && failure == null) {
+            failure = "did not exit within " + maxSeconds + " virtual seconds";
         }
-        return Collections.unmodifiableSortedMap(files);
+        return failure == null;
     }
 
     private void exited(String lastLines, int status) {

@@ -38,7 +38,12 @@ public final class RealServers {
      * @param configuration lines of {@code redis.conf}, such as {@code appendonly yes} or {@code replicaof r1 6379}
      */
     public static NativeProgram redis(String... configuration) {
-        return configured(NativeProgram.command("redis-server", "/data/redis.conf"), configuration);
+        return redisAs("redis-server", configuration);
+    }
+
+    /** Returns another executable that is compatible with Redis, such as {@code valkey-server}, as {@link #redis} does. */
+    public static NativeProgram redisAs(String executable, String... configuration) {
+        return configured(NativeProgram.command(executable, "/data/redis.conf"), configuration);
     }
 
     /**
@@ -47,10 +52,15 @@ public final class RealServers {
      * @param configuration lines of its configuration, such as {@code sentinel monitor main r1 6379 2}
      */
     public static NativeProgram sentinel(String... configuration) {
+        return sentinelAs("redis-server", configuration);
+    }
+
+    /** Returns another executable in Sentinel mode, as {@link #sentinel} does. */
+    public static NativeProgram sentinelAs(String executable, String... configuration) {
         List<String> lines = new ArrayList<>(List.of("sentinel resolve-hostnames yes"));
         lines.addAll(List.of(configuration));
         return configured(
-                NativeProgram.command("redis-server", "/data/redis.conf", "--sentinel"), lines.toArray(String[]::new));
+                NativeProgram.command(executable, "/data/redis.conf", "--sentinel"), lines.toArray(String[]::new));
     }
 
     private static NativeProgram configured(NativeProgram redis, String... lines) {

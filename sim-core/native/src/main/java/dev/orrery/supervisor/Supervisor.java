@@ -4,6 +4,7 @@ import dev.orrery.sim.runtime.OutsideTheClockwork;
 import dev.orrery.supervisor.Frame.Type;
 import java.io.BufferedOutputStream;
 import java.io.EOFException;
+import dev.orrery.sim.system.SetupException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A supervisor process, and the channel to it. It ends, with all processes of its program, when the channel closes. */
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class Supervisor implements AutoCloseable {
     private static final int HEADER_BYTES = 32;
     private static final int BUFFER_BYTES = 1 << 16;
+    private static final int MAX_EXIT_SECONDS = 5;
     private static final Type[] TYPES = Type.values();
 
     private static @Nullable Path executable;
@@ -48,13 +51,13 @@ final class Supervisor implements AutoCloseable {
         }
     }
 
-    /** Throws a {@link SupervisorUnavailableException} unless the supervisor works on this machine. */
+    /** Throws a {@link SetupException} unless the supervisor works on this machine. */
     static synchronized void requireAvailable() {
         if (obstacle == null) {
             obstacle = findObstacle();
         }
         if (!obstacle.isEmpty()) {
-            throw new SupervisorUnavailableException(obstacle);
+            throw new SetupException("this machine cannot run native programs: " + obstacle, /* isUnsupported= */ true);
         }
     }
 
@@ -138,9 +141,21 @@ final class Supervisor implements AutoCloseable {
         return bytes;
     }
 
-    /** Kills the supervisor and its program, and closes the channel. */
+    /** Closes the channel, and waits until the supervisor and its program have ended. */
     @Override
     public void close() {
-        process.destroyForcibly();
+        try {
+            process.getInputStream().close();
+            process.getOutputStream().close();
+        } catch (IOException ended) {
+            // Only frames that are no longer needed were lost.
+        }
+        try {
+            if (!process.waitFor(MAX_EXIT_SECONDS, TimeUnit.SECONDS)) {
+                process.destroyForcibly();
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

@@ -7,10 +7,11 @@ import dev.orrery.sim.Simulation;
 import dev.orrery.sim.SimulationConfig;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.system.SetupException;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /** A simulation of nodes that run Bash scripts, and the lines that they print. */
 final class Machines implements AutoCloseable {
@@ -38,7 +39,8 @@ final class Machines implements AutoCloseable {
     static NativeProgram command(String program, String... arguments) {
         try {
             return NativeProgram.command(program, arguments);
-        } catch (SupervisorUnavailableException unavailable) {
+        } catch (SetupException unavailable) {
+            assertTrue(unavailable.isUnsupported(), unavailable::getMessage);
             return abort(unavailable.getMessage());
         }
     }
@@ -61,10 +63,6 @@ final class Machines implements AutoCloseable {
         lines.clear();
         simulation.runUntil(simulation.now() + duration.toNanos());
         return List.copyOf(lines);
-    }
-
-    long callHash(NodeId node) {
-        return ((NativeProcess) Objects.requireNonNull(simulation.process(node))).callHash();
     }
 
     @Override

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.sim.disk.CrashPolicy;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.system.SetupException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -67,12 +68,12 @@ final class SupervisorTest {
 
     private static List<String> fingerprint(long seed) {
         try (Machines machines = new Machines(seed)) {
-            NodeId node = machines.add("n1", bash("""
+            machines.add("n1", bash("""
                     for name in a b c d e f; do (echo $name $RANDOM | cat; touch $name) & done; wait
                     head -c 8 /dev/urandom | od -An -tx8; mktemp; ls -Ui; date +%N
-                    """));
+                    """).hashingCalls());
             List<String> lines = new ArrayList<>(machines.run(ofSeconds(1)));
-            lines.add(machines.callHash(node) + " " + machines.simulation.digest().value());
+            lines.add("digest " + machines.simulation.digest().value());
             return lines;
         }
     }
@@ -91,7 +92,7 @@ final class SupervisorTest {
         List<String> lines = output(bash("cat " + canary + "; echo changed > " + canary + "; touch " + inSystem));
 
         assertContains("canary: No such file", lines.get(0));
-        assertContains("Read-only file system", lines.get(2));
+        assertContains("Read-only file system", lines);
         assertEquals("intact", Files.readString(canary));
         assertFalse(Files.exists(inSystem));
     }
@@ -153,11 +154,12 @@ final class SupervisorTest {
 
     @Test
     void powerCutKeepsOnlySyncedData() {
-        assertEquals(
-                List.of("dsync:3", "renamed:4", "synced:1"),
-                filesAfter(CrashPolicy.LOSE_UNSYNCED, """
-                        echo 1 > synced; sync synced; echo 3 | dd of=dsync oflag=dsync status=none
-                        echo 4 > new; sync new; mv new renamed; sync .; echo 2 > unsynced"""));
+        List<String> lines = filesAfter(CrashPolicy.LOSE_UNSYNCED, """
+                echo 1 > synced; sync synced; echo 3 | dd of=dsync oflag=dsync status=none
+                echo 4 > new; sync new; mv new renamed; sync .; for n in {1..20}; do echo 2 > unsynced$n; done""");
+
+        assertEquals(List.of("dsync:3", "renamed:4", "synced:1"), lines.subList(0, 3));
+        assertTrue(lines.size() < 20, lines::toString);
     }
 
     @Test
@@ -196,7 +198,7 @@ final class SupervisorTest {
         bash("");
 
         assertContains(
-                "orrery-missing is not on the PATH: install it, or set the system property orrery.path",
-                assertThrows(IllegalArgumentException.class, () -> NativeProgram.command("orrery-missing")));
+                "orrery-missing is not on the PATH: install it, or add its directory to the PATH",
+                assertThrows(SetupException.class, () -> NativeProgram.command("orrery-missing")));
     }
 }

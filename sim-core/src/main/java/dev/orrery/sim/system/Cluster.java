@@ -98,6 +98,11 @@ public interface Cluster {
         return List.of();
     }
 
+    /** Returns the installed programs that the nodes execute. By default there are none. */
+    default List<Binary> binaries() {
+        return List.of();
+    }
+
     /** Returns additional data for reports, after the run. By default there is none. */
     default List<Exhibit> exhibits() {
         return List.of();

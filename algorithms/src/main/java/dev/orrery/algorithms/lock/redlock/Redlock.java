@@ -9,6 +9,7 @@ import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
+import dev.orrery.sim.node.Response;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.time.DurationRange;
@@ -141,7 +142,18 @@ public final class Redlock extends LockProvider {
 
             @Override
             public DistributedLock lock(Host host, Driver driver) {
-                return new RedlockClient(host, stores, config, rules);
+                Stores models = new Stores() {
+                    @Override
+                    public int size() {
+                        return stores.size();
+                    }
+
+                    @Override
+                    public void request(int store, StoreMessage request, long timeoutNanos, Response response) {
+                        host.request(stores.get(store), request, timeoutNanos, response);
+                    }
+                };
+                return new RedlockClient(host, models, config, rules);
             }
         };
     }

@@ -16,7 +16,6 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Response;
 import dev.orrery.sim.node.Timer;
 import dev.orrery.sim.time.DurationRange;
-import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * with a short timeout; (3) the lock is acquired if a quorum was set in less time than the ttl; (4) it is then valid for the ttl minus
  * that time and the drift; (5) otherwise unlock all stores, and retry after a random delay.
  */
-final class RedlockClient extends LockClient {
+public final class RedlockClient extends LockClient {
     private final Host host;
-    private final List<NodeId> stores;
+    private final Stores stores;
     private final RedlockConfig config;
     private final LockRules rules;
     private final Timer retry;
@@ -39,7 +38,7 @@ final class RedlockClient extends LockClient {
     private Runnable nextTry = () -> {};
     private @Nullable Round round;
 
-    RedlockClient(Host host, List<NodeId> stores, RedlockConfig config, LockRules rules) {
+    public RedlockClient(Host host, Stores stores, RedlockConfig config, LockRules rules) {
         this.host = host;
         this.stores = stores;
         this.config = config;
@@ -145,7 +144,7 @@ final class RedlockClient extends LockClient {
     }
 
     /** Starts a round with a new request to all stores; answers to earlier ones are ignored. */
-    private void send(Message request, Consumer<Round> decided) {
+    private void send(StoreMessage request, Consumer<Round> decided) {
         round = new Round(host, stores, config, request, ended -> {
             if (ended == round) {
                 round = null;
@@ -170,7 +169,9 @@ final class RedlockClient extends LockClient {
     }
 
     @Override
-    public void receive(NodeId from, Message message) {}
+    public void receive(NodeId from, Message message) {
+stores.receive(from, message);
+}
 
     /**
      * The common configuration of all clients. Times are nanoseconds.
@@ -182,7 +183,7 @@ final class RedlockClient extends LockClient {
      * @param prolongs whether a holder extends the lock after half of its time
      * @param renewalInterval the fixed interval at which a holder extends the lock instead; 0 for none
      */
-    record RedlockConfig(
+    public record RedlockConfig(
             long ttl, int quorum, long storeTimeout, DurationRange retryDelay, boolean prolongs, long renewalInterval) {
         private static final long DRIFT_PART = 100;
         private static final long DRIFT_ROUNDING = 2_000_000;
@@ -210,12 +211,14 @@ final class RedlockClient extends LockClient {
          *
          * @param decided called once, later
          */
-        Round(Host host, List<NodeId> stores, RedlockConfig config, Message request, Consumer<Round> decided) {
+        Round(Host host, Stores stores, RedlockConfig config, StoreMessage request, Consumer<Round> decided) {
             quorum = config.quorum();
             sentAt = host.clock().monotonic();
             this.decided = decided;
             open = stores.size();
-            stores.forEach(store -> host.request(store, request, config.storeTimeout(), this));
+            for (int store = 0; store < stores.size(); store++) {
+stores.request(store, request, config.storeTimeout(), this);
+}
         }
 
         /** The time of the request, in nanoseconds by the client's own clock. */

@@ -3,7 +3,7 @@ package dev.orrery.algorithms.lock.redlock;
 import dev.orrery.sim.node.Message;
 
 /** The commands of a {@link Store} and its answer. */
-sealed interface StoreMessage extends Message {
+public sealed interface StoreMessage extends Message {
     /**
      * {@code SET lock value NX PX ttl}.
      *

@@ -6,6 +6,8 @@ import dev.orrery.algorithms.lock.DistributedLock;
 import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.Process;
+import dev.orrery.sim.system.Binary;
+import java.util.List;
 import org.apiguardian.api.API;
 
 /** A factory for the servers and the client handles of one lock in one run. */
@@ -21,4 +23,9 @@ public interface LockAlgorithm {
      * @param driver the client's driver, for locks that have a choice of servers
      */
     DistributedLock lock(Host host, Driver driver);
+
+    /** Returns the installed programs that the servers execute. */
+    default List<Binary> binaries() {
+        return List.of();
+    }
 }

@@ -10,6 +10,7 @@ import dev.orrery.sim.exhibit.LockTerm;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
+import dev.orrery.sim.system.Binary;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
 import java.util.List;
@@ -68,6 +69,11 @@ final class LockCluster implements Cluster {
     @Override
     public Observer observer() {
         return Observer.all(terms, stallReason);
+    }
+
+    @Override
+    public List<Binary> binaries() {
+        return algorithm.binaries();
     }
 
     @Override

@@ -106,7 +106,7 @@ final class PathResult {
                 CapacityFigures.NONE,
                 List.of(),
                 null,
-                Versions.current(version),
+                Versions.current(version, List.of()),
                 List.of(
                         "an exhaustive search found this path: each step takes one millisecond, and nothing is random"));
     }

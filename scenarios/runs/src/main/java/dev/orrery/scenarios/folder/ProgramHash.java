@@ -8,6 +8,11 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import dev.orrery.sim.system.Binary;
+import dev.orrery.sim.system.NativeSystem;
+import dev.orrery.reports.run.RunFolderException;
+import java.util.List;
+import java.util.stream.Collectors;
 import java.util.Optional;
 
 /** The hash of the program that a scenario names. The scenario has only its path, and another program gives another run. */
@@ -25,6 +30,13 @@ public final class ProgramHash {
 
     /** Returns a note for the user if the program is no longer that of the run in a folder. */
     public static Optional<String> change(Path folder, Scenario scenario) throws IOException {
+        if (scenario.system().provider() instanceof NativeSystem) {
+            try {
+                return changedBinaries(SavedRun.result(folder).versions().binaries(), scenario.system().cluster().binaries());
+            } catch (RunFolderException onlyATrace) {
+                return Optional.empty();
+            }
+        }
         Path file = folder.resolve(RunFolder.PROGRAM_HASH);
         if (!Files.isRegularFile(file)) {
             return Optional.empty();
@@ -34,6 +46,21 @@ public final class ProgramHash {
                 .program()
                 .filter(program -> of(program).filter(recorded::startsWith).isEmpty())
                 .map(program -> "the program " + program + " was changed after the run: its hash does not match");
+    }
+
+    private static Optional<String> changedBinaries(List<Binary> recorded, List<Binary> current) {
+        String gone = missingFrom(current, recorded);
+        return gone.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the run used " + gone + ", but this machine has " + missingFrom(recorded, current)
+                        + "; a seed reproduces a run only with the same binaries");
+    }
+
+    private static String missingFrom(List<Binary> others, List<Binary> binaries) {
+        return binaries.stream()
+                .filter(binary -> !others.contains(binary))
+                .map(binary -> binary.path() + " (" + binary.describe() + ")")
+                .collect(Collectors.joining(" and "));
     }
 
     private static Optional<String> of(String program) {

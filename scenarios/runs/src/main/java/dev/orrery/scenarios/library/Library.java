@@ -21,6 +21,9 @@ public final class Library {
     /** The folder of the studies, which is not part of their names. */
     private static final String STUDIES = "studies/";
 
+    /** The prefix of the scenarios that run installed servers. */
+    private static final String REAL = "real/";
+
     private Library() {}
 
     /** The names of the index, which is read at their first use. */
@@ -28,12 +31,17 @@ public final class Library {
         static final List<String> ALL =
                 topics().stream().flatMap(topic -> topic.names().stream()).toList();
         static final List<String> NAMES =
-                ALL.stream().filter(name -> !name.startsWith(STUDIES)).toList();
+                ALL.stream().filter(name -> !name.startsWith(STUDIES) && !name.startsWith(REAL)).toList();
     }
 
-    /** Returns the names of all scenarios, in a good order for reading them. */
+    /** Returns the names of the scenarios that need only Orrery, in a good order for reading them. */
     public static List<String> names() {
         return Index.NAMES;
+    }
+
+    /** Returns the names of all scenarios, including those that run installed servers. */
+    public static List<String> namesWithReal() {
+        return Index.ALL.stream().filter(name -> !name.startsWith(STUDIES)).toList();
     }
 
     /** Returns the names of all studies, in a good order for reading them. */
@@ -88,7 +96,7 @@ public final class Library {
 
     /** Returns whether a bundled scenario or study has this name. */
     public static boolean has(String name) {
-        return names().contains(name) || isStudy(name);
+        return namesWithReal().contains(name) || isStudy(name);
     }
 
     private static boolean isStudy(String name) {

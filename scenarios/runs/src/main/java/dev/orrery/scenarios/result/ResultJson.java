@@ -37,7 +37,9 @@ import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.schedule.Schedule.Pct;
 import java.util.ArrayList;
+import dev.orrery.sim.system.Binary;
 import java.util.List;
+import java.util.Objects;
 
 /** The document {@code result.json}. Its keys are those of the records in this package, in their order. */
 public final class ResultJson {
@@ -376,6 +378,16 @@ public final class ResultJson {
                 keys.key("result", Versions::result, INDEX),
                 keys.key("trace", Versions::trace, INDEX),
                 keys.key("java", Versions::java, TEXT),
-                keys.key("os", Versions::os, TEXT));
+                keys.key("os", Versions::os, TEXT),
+                Objects.requireNonNullElse(
+                        keys.optional("binaries", all -> all.binaries().isEmpty() ? null : all.binaries(), list(object(ResultJson::binary))),
+                        List.of()));
+    }
+
+    private static Binary binary(Keys<Binary> keys) {
+        return new Binary(
+                keys.key("path", Binary::path, TEXT),
+                keys.key("version", Binary::version, TEXT),
+                keys.key("sha256", Binary::sha256, TEXT));
     }
 }

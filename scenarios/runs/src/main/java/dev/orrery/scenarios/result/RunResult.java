@@ -11,6 +11,7 @@ import dev.orrery.sim.exhibit.Ring;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.schedule.Schedule;
 import java.util.LinkedHashMap;
+import dev.orrery.sim.system.Binary;
 import java.util.List;
 import java.util.Map;
 import org.apiguardian.api.API;
@@ -260,17 +261,17 @@ public record RunResult(
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public record MessageCounts(String type, long sent, long delivered, long lost, long duplicated) {}
 
-    /** The versions of Orrery, the result format, the trace format and Java, and the name of the operating system. */
+    /** The versions of Orrery, the result format, the trace format and Java, the name of the operating system, and the native programs. */
     @API(status = EXPERIMENTAL, since = "0.3.0")
-    public record Versions(String orrery, int result, int trace, String java, String os) {
+    public record Versions(String orrery, int result, int trace, String java, String os, List<Binary> binaries) {
         /** Returns the versions in use. */
-        public static Versions current(String orrery) {
+        public static Versions current(String orrery, List<Binary> binaries) {
             return new Versions(
                     orrery,
                     ResultJson.VERSION,
                     1,
                     System.getProperty("java.version", ""),
-                    System.getProperty("os.name", ""));
+                    System.getProperty("os.name", ""), binaries);
         }
     }
 

@@ -247,7 +247,7 @@ public final class Runs {
                 figures.capacity(),
                 figures.exhibits(),
                 figures.ring(),
-                Versions.current(VERSION),
+                Versions.current(VERSION, stage.cluster().binaries()),
                 notices,
                 balance,
                 figures.breakdown(),

@@ -15,6 +15,9 @@ import dev.orrery.sim.fault.FaultInjector;
 import dev.orrery.sim.network.LinkSet;
 import dev.orrery.sim.node.NodeId;
 import java.util.ArrayList;
+import dev.orrery.sim.system.Binary;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -52,6 +55,7 @@ public final class Stage {
     private final Progress progress;
     private final List<Line> log = new ArrayList<>();
     private final List<String> optional = new ArrayList<>();
+    private final Set<Binary> binaries = new LinkedHashSet<>();
     private final List<Runnable> finalChecks = new ArrayList<>();
     private Predicate<String> isWanted = id -> true;
     private @Nullable RunEnd end;
@@ -159,6 +163,11 @@ public final class Stage {
     /** Adds a check that runs after the script has returned, and fails the run by throwing. */
     public void atEnd(Runnable check) {
         finalChecks.add(check);
+    }
+
+    /** Returns the native programs that the script has started. The script adds to this set, and the result lists it. */
+    public Set<Binary> binaries() {
+        return binaries;
     }
 
     /** Adds a node and boots it. */

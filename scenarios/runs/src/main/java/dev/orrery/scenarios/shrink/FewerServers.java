@@ -3,6 +3,7 @@ package dev.orrery.scenarios.shrink;
 import dev.orrery.scenarios.NodeRemoval;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.SystemSpec.Node;
+import dev.orrery.sim.system.NativeSystem;
 import java.util.List;
 
 /**
@@ -17,6 +18,10 @@ final class FewerServers implements Reduction {
 
     @Override
     public Scenario reduce(Scenario scenario, Oracle oracle) {
+        if (scenario.system().provider() instanceof NativeSystem) {
+            // Commands and options refer to servers by name and position, so the result would be a misconfigured cluster.
+            return scenario;
+        }
         List<Node> least = DeltaDebugging.least(
                 scenario.system().nodes(),
                 nodes -> !nodes.isEmpty() && oracle.fails(NodeRemoval.withServers(scenario, nodes)));

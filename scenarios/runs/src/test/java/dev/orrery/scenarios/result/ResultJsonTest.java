@@ -89,7 +89,7 @@ final class ResultJsonTest {
                     List.of(new Ring.Version(
                             1, List.of(new Ring.Part(3, List.of("n1", "n2")), new Ring.Part(4, List.of("n2", "n1"))))),
                     new TreeMap<>(Map.of("x", 2L))),
-            new Versions("0.1.0+g1a2b3c4", 1, 1, "17.0.1", "Linux"),
+            new Versions("0.1.0+g1a2b3c4", 1, 1, "17.0.1", "Linux", List.of()),
             List.of("a notice"));
 
     @Test

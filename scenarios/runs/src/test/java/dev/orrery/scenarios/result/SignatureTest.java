@@ -167,7 +167,7 @@ final class SignatureTest {
                 CapacityFigures.NONE,
                 List.of(),
                 null,
-                Versions.current("0.1.0"),
+                Versions.current("0.1.0", List.of()),
                 List.of());
     }
 }

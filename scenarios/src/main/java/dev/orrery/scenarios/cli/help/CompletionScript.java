@@ -33,7 +33,7 @@ public final class CompletionScript {
     }
 
     private static void offerScenarios(CommandLine program) {
-        List<String> names = new ArrayList<>(Library.names());
+        List<String> names = new ArrayList<>(Library.namesWithReal());
         names.addAll(Library.studies());
         for (CommandLine command : program.getSubcommands().values()) {
             CommandSpec spec = command.getCommandSpec();

@@ -38,7 +38,7 @@ public enum Listing {
             List<Map<String, Object>> scenarios = new ArrayList<>();
             for (Library.Topic topic : Library.topics()) {
                 for (String name : topic.names()) {
-                    if (Library.names().contains(name)) {
+                    if (Library.namesWithReal().contains(name)) {
                         scenarios.add(scenario(name, topic.title()));
                     }
                 }

@@ -45,7 +45,7 @@ public final class ScenarioSource {
         if (isFolder(word)) {
             throw new ParameterException(command, "'" + word + "' is a directory, not a scenario");
         }
-        List<String> known = new ArrayList<>(Library.names());
+        List<String> known = new ArrayList<>(Library.namesWithReal());
         known.addAll(Library.studies());
         throw new ParameterException(command, unknown("unknown file or bundled scenario", word, known));
     }

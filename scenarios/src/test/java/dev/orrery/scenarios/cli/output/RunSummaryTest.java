@@ -148,7 +148,7 @@ final class RunSummaryTest {
                 CapacityFigures.NONE,
                 List.of(),
                 null,
-                Versions.current("0.1.0"),
+                Versions.current("0.1.0", List.of()),
                 List.of("something was left out"));
     }
 

@@ -14,6 +14,9 @@ import dev.orrery.scenarios.language.form.Shape;
 import dev.orrery.scenarios.language.form.TextForm;
 import dev.orrery.scenarios.language.form.Values;
 import dev.orrery.sim.cpu.CpuConfig;
+import dev.orrery.scenarios.language.form.Entries;
+import dev.orrery.scenarios.language.form.Vocabulary;
+import dev.orrery.sim.system.NativeSystem;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
@@ -66,23 +69,53 @@ final class SystemKeys {
             .exampleFrame("system: {name: raft-kv, nodes: [{…}]}\ncpu: {service-time: 20ms}\n"
                     + "workload: {name: register, clients: 8, rate: 200/s}");
 
+    private static final String NATIVE_FRAME = "system: {name: real-redis, nodes: [n1, {…}]}\nworkload: {name: register, clients: 2}";
+
+    private static final Key<Node, String> NODE_COMMAND = Key.<Node, String>of(
+                    "command",
+                    new TextForm<>("a shell command", ProblemCode.WRONG_KIND, SystemKeys::command, text -> text, Definitions.object("type", "string")),
+                    Node::command,
+                    "A shell command that this node runs instead of the system's server, for systems such as real-redis."
+                            + " {self} stands for the node's name and {address} for its IP address.")
+            .defaultDescription("the system's server")
+            .examples("'sleep 1; redis-cli -h n1 flushall'", "'redis-server --replicaof n1 6379'")
+            .exampleSiblings("name: n2")
+            .exampleFrame(NATIVE_FRAME);
+
+    private static final Key<Node, Map<String, String>> NODE_FILES = Key.<Node, Map<String, String>>of(
+                    "files",
+                    new Entries<>(
+                            "a mapping from relative paths to strings",
+                            new Vocabulary("file", ProblemCode.NOT_A_NAME, scope -> Optional.empty()),
+                            Scalars.TEXT),
+                    Node::files,
+                    "Files in the node's working directory before its first boot, for systems such as real-redis.")
+            .allowEmpty()
+            .defaultValue("{}")
+            .examples("{job.sh: redis-cli -h n1 flushall}", "{job.sh: redis-cli -h n1 shutdown}")
+            .exampleSiblings("name: n2, command: sh job.sh")
+            .exampleFrame(NATIVE_FRAME);
+
     private static final Shape<Node> NODE = Shape.<Node>of(
                     "node",
-                    "A server with a zone, or with a different capacity from the others.",
+                    "A server with a zone, a command, or a different capacity from the others.",
                     "system: {name: raft-kv, nodes: [{…}, {name: n2, zone: a}, {name: n3, zone: b}]}\n"
                             + "faults: [{partition: {shape: zone, target: {zone: b}}, at: 1s, for: 1s}]")
             .key(NODE_NAME)
             .key(NODE_ZONE)
             .key(NODE_WEIGHT)
             .key(NODE_CORES)
+            .key(NODE_COMMAND)
+            .key(NODE_FILES)
             .rule(SystemKeys::checkWeight)
+            .rule(SystemKeys::checkNative)
             .make(values -> {
                 Integer cores = values.find(NODE_CORES);
                 return new Node(
                         values.get(NODE_NAME),
                         values.find(NODE_ZONE),
                         values.get(NODE_WEIGHT),
-                        cores == null ? 0 : cores);
+                        cores == null ? 0 : cores, values.find(NODE_COMMAND), values.get(NODE_FILES));
             });
 
     private static final Form<Node> NAME_ALONE = new TextForm<>(
@@ -258,6 +291,27 @@ final class SystemKeys {
         });
     }
 
+    private static String command(String text) {
+        if (text.isBlank() || text.indexOf(0) >= 0) {
+            throw new IllegalArgumentException("a command must not be empty or contain a zero byte");
+        }
+        return text;
+    }
+
+    private static void checkNative(Values values, Scope scope) {
+        scope.known(Facts.SYSTEM).filter(system -> !(system instanceof NativeSystem)).ifPresent(system -> {
+            for (Key<Node, ?> key : List.<Key<Node, ?>>of(NODE_COMMAND, NODE_FILES)) {
+                if (values.has(key)) {
+                    scope.problem(
+                            ProblemCode.NEEDS_ANOTHER_KEY,
+                            values.keyAt(key),
+                            system.name() + " runs no native programs, so '" + key.name() + "' has no effect: remove it, or use a"
+                                    + " system such as real-redis");
+                }
+            }
+        });
+    }
+
     private static void checkNames(Values values, Scope scope) {
         List<Node> nodes = values.find(NODES);
         if (nodes == null || !(values.at(NODES) instanceof YamlNode.Sequence places)) {
@@ -289,7 +343,7 @@ final class SystemKeys {
         }
         SystemProvider provider = Catalog.in(scope).system(name);
         Options options = Options.of(provider.options(), chosen);
-        String objection = provider.objection(nodes.size(), options);
+        String objection = new SystemSpec(provider, nodes, options).providerForNodes().objection(nodes.size(), options);
         if (objection != null) {
             scope.problem(ProblemCode.WRONG_OPTION, OptionsForm.place(values.at(OPTIONS), objection), objection);
         }

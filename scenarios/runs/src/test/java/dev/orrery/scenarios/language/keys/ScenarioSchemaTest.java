@@ -96,7 +96,7 @@ final class ScenarioSchemaTest {
 
     @Test
     void schemaAndValidatorAcceptBundledScenarios() throws IOException {
-        for (String name : Library.names()) {
+        for (String name : Library.namesWithReal()) {
             try (InputStream in = Library.open(name)) {
                 agree(new String(in.readAllBytes(), StandardCharsets.UTF_8), true);
             }

@@ -77,7 +77,7 @@ record Resource(String name, String claim, Scenario doubled, int clients) {
         SystemSpec system = scenario.system();
         return scenario.withCpu(Optional.of(cpu.withCores(twice(cpu.cores()))))
                 .withSystem(system.withNodes(system.nodes().stream()
-                        .map(node -> new SystemSpec.Node(node.name(), node.zone(), node.weight(), twice(node.cores())))
+                        .map(node -> node.withCores(twice(node.cores())))
                         .toList()));
     }
 

@@ -1,0 +1,151 @@
+package dev.orrery.real;
+
+import dev.orrery.sim.check.Check;
+import dev.orrery.sim.history.CompareAndSet;
+import dev.orrery.sim.node.Host;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.Process;
+import dev.orrery.sim.system.Binary;
+import dev.orrery.sim.system.Client;
+import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.Completion;
+import dev.orrery.sim.system.Invocation;
+import dev.orrery.sim.system.NativeSystem;
+import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Options;
+import dev.orrery.sim.system.SystemProvider;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** The system {@code real-etcd}. */
+public final class RealEtcd implements NativeSystem {
+    private static final String SERIALIZABLE = "serializable";
+    private static final Option<String> READS = Option.choice(
+            "reads",
+            "linearizable",
+            List.of("linearizable", SERIALIZABLE),
+            "Consistency of reads. A member serves a serializable read from its own data, which may be stale.");
+
+    private final List<NativeSystem.Node> nodes;
+
+    /** Creates the system without commands. */
+    public RealEtcd() {
+        this(List.of());
+    }
+
+    private RealEtcd(List<NativeSystem.Node> nodes) {
+        this.nodes = nodes;
+    }
+
+    @Override
+    public SystemProvider on(List<NativeSystem.Node> specified) {
+        return new RealEtcd(specified);
+    }
+
+    @Override
+    public String name() {
+        return "real-etcd";
+    }
+
+    @Override
+    public String description() {
+        return "The etcd that is installed on this machine, version 3.4 or later. Requires Linux.";
+    }
+
+    @Override
+    public List<Option<?>> options() {
+        return Stream.<Option<?>>concat(Stream.of(READS), EtcdServers.OPTIONS.stream()).toList();
+    }
+
+    @Override
+    public List<String> roles() {
+        return EtcdServers.ROLES;
+    }
+
+    @Override
+    public List<String> operations() {
+        return List.of("read", "write", "cas", "delete");
+    }
+
+    @Override
+    public List<EventType> events() {
+        return List.of();
+    }
+
+    @Override
+    public List<Check> checks() {
+        return List.of();
+    }
+
+    @Override
+    public boolean tolerates(String fault, Options options) {
+        return Deployment.tolerates(fault);
+    }
+
+    @Override
+    public @Nullable String validate(int servers, Options options) {
+        return EtcdServers.problem(Deployment.of(servers, nodes, options));
+    }
+
+    @Override
+    public Cluster cluster(List<NodeId> servers, Options options) {
+        Deployment deployment = new Deployment(servers, nodes, options);
+        Deployment.Programs programs = EtcdServers.programs(deployment);
+        boolean isSerializable = options.get(READS).equals(SERIALIZABLE);
+        return new Cluster() {
+            @Override
+            public Process server(Host host) {
+                return programs.start(host);
+            }
+
+            @Override
+            public Client client(Host host) {
+                EtcdConnection connection = new EtcdConnection(host, deployment);
+                return new SocketClient(connection.sockets) {
+                    @Override
+                    public void invoke(Invocation invocation, long timeoutNanos, Completion completion) {
+                        connection.call(method(invocation), request(invocation, isSerializable), host.clock().monotonic() + timeoutNanos,
+                                result -> result.complete(invocation, completion, response -> meaning(invocation, response)));
+                    }
+                };
+            }
+
+            @Override
+            public List<Binary> binaries() {
+                return programs.binaries();
+            }
+        };
+    }
+
+    private static String method(Invocation invocation) {
+        return switch (invocation.f()) {
+            case "read" -> "kv/range";
+            case "write" -> "kv/put";
+            case "cas" -> "kv/txn";
+            default -> "kv/deleterange";
+        };
+    }
+
+    private static String request(Invocation invocation, boolean isSerializable) {
+        String key = "{\"key\":" + EtcdConnection.bytes(invocation.key());
+        if (invocation.value() instanceof CompareAndSet change) {
+            return "{\"compare\":[" + key + ",\"target\":\"VALUE\",\"value\":" + EtcdConnection.bytes(change.from())
+                    + "}],\"success\":[{\"request_put\":" + key + ",\"value\":" + EtcdConnection.bytes(change.to()) + "}}]}";
+        }
+        return key + switch (invocation.f()) {
+            case "read" -> ",\"serializable\":" + isSerializable + "}";
+            case "write" -> ",\"value\":" + EtcdConnection.bytes(invocation.value()) + "}";
+            default -> "}";
+        };
+    }
+
+    private static @Nullable Object meaning(Invocation invocation, JsonNode response) {
+        return switch (invocation.f()) {
+            case "read" -> response.has("kvs") ? Result.register(EtcdConnection.text(response.at("/kvs/0/value"))) : null;
+            case "cas" -> response.path("succeeded").asBoolean(false);
+            default -> null;
+        };
+    }
+}

@@ -1,0 +1,36 @@
+# yaml-language-server: $schema=../../orrery-scenario.schema.json
+name: cluster-reshard
+description: >
+  A real Redis Cluster gets a fourth primary, and redis-cli moves slots to it. A power cut on the new node interrupts
+  the resharding, and loses writes that its append-only file has not synced. The report shows the load of each
+  primary.
+system:
+  name: real-redis
+  nodes:
+    - r1
+    - r2
+    - r3
+    - {name: new, command: redis-server --protected-mode no --cluster-enabled yes --appendonly yes --appendfsync everysec}
+    - name: operator
+      command: |
+        sleep 3
+        redis-cli --cluster add-node new:6379 r1:6379 > /dev/null
+        sleep 2
+        redis-cli --cluster reshard r1:6379 --cluster-from all --cluster-to $(redis-cli -h new cluster myid) \
+          --cluster-slots 1500 --cluster-yes | tail -n 1
+  options:
+    topology: cluster
+    config: |
+      appendonly yes
+      appendfsync everysec
+seed: 1
+duration: 20s
+network: {latency: 100us..300us}
+workload: {name: register, clients: 4, rate: 200/s, keys: {count: 1000}}
+faults:
+  - pause: {target: {nodes: [r2]}}
+    at: 6s
+    for: 1s
+  - kill: {target: {nodes: [new]}, disk: lose-unsynced, restart-after: 500ms}
+    at: 9s
+expect: linearizable

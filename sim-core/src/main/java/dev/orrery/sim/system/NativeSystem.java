@@ -1,0 +1,24 @@
+package dev.orrery.sim.system;
+
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
+import java.util.List;
+import java.util.Map;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/** A system whose servers are installed programs. A scenario can give each of its nodes another command. */
+@API(status = EXPERIMENTAL, since = "0.3.0")
+public interface NativeSystem extends SystemProvider {
+    /**
+     * What a scenario specifies for a node.
+     *
+     * @param command a shell command; null for the system's own server
+     * @param files the content of initial files, by their paths in the working directory
+     */
+    @API(status = EXPERIMENTAL, since = "0.3.0")
+    record Node(String name, @Nullable String command, Map<String, String> files) {}
+
+    /** Returns this system for the nodes of a scenario, in order. Use the result to validate options and to create clusters. */
+    SystemProvider on(List<Node> nodes);
+}

@@ -1,0 +1,24 @@
+package dev.orrery.sim.system;
+
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
+import org.apiguardian.api.API;
+
+/** The failure to set up a native program on this machine. The message gives the fix. */
+@API(status = EXPERIMENTAL, since = "0.3.0")
+public final class SetupException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private final boolean isUnsupported;
+
+    /** Creates an exception for a program that is not installed, or for a machine that supports no native programs. */
+    public SetupException(String message, boolean isUnsupported) {
+        super(message);
+        this.isUnsupported = isUnsupported;
+    }
+
+    /** Returns whether this machine cannot run any native program. JUnit tests are then skipped. */
+    public boolean isUnsupported() {
+        return isUnsupported;
+    }
+}
