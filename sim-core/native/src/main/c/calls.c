@@ -27,7 +27,7 @@ static const unsigned HARMLESS[] = {
     SYS_brk, SYS_madvise, SYS_mprotect, SYS_mremap, SYS_munmap, SYS_memfd_create, SYS_shmget, SYS_shmat, SYS_shmdt,
     // File descriptors.
     SYS_close, SYS_close_range, SYS_dup, SYS_dup2, SYS_dup3, SYS_pipe, SYS_pipe2, SYS_socketpair, SYS_shutdown, SYS_eventfd, SYS_eventfd2,
-    SYS_epoll_create, SYS_epoll_create1, SYS_epoll_ctl, SYS_signalfd, SYS_signalfd4, SYS_lseek,
+    SYS_epoll_create, SYS_epoll_create1, SYS_epoll_ctl, SYS_lseek,
     // Paths and permissions.
     SYS_access, SYS_faccessat, SYS_faccessat2, SYS_readlink, SYS_readlinkat, SYS_getcwd, SYS_chdir, SYS_fchdir, SYS_umask,
     SYS_chmod, SYS_fchmod, SYS_fchmodat, SYS_chown, SYS_fchown, SYS_lchown, SYS_fchownat,
@@ -54,6 +54,9 @@ void install_filter(void) {
         STOP_IF_BITS(SYS_mmap, 3, MAP_SHARED),
         STOP_IF_BITS(SYS_open, 1, O_CREAT | O_TRUNC),
         STOP_IF_BITS(SYS_openat, 2, O_CREAT | O_TRUNC),
+        // Without a timeout, these calls do not wait.
+        STOP_IF_BITS(SYS_epoll_wait, 3, ~0U),
+        STOP_IF_BITS(SYS_epoll_pwait, 3, ~0U),
         SKIP_UNLESS(BPF_JEQ, SYS_fcntl, 6), LOAD(args[1]),
         SKIP_UNLESS(BPF_JEQ, F_SETLKW, 1), RETURN(SECCOMP_RET_TRACE),
         SKIP_UNLESS(BPF_JEQ, F_OFD_SETLKW, 1), RETURN(SECCOMP_RET_TRACE), RETURN(SECCOMP_RET_ALLOW),
@@ -120,7 +123,7 @@ static Outcome control_file(Thread *t) {
     }
 }
 
-static Outcome dispatch(Thread *t) {
+Outcome dispatch(Thread *t) {
     switch (t->number) {
     case SYS_clock_gettime: case SYS_clock_getres: case SYS_gettimeofday: case SYS_time: case SYS_times: case SYS_getrandom:
     case SYS_getrusage: case SYS_getcpu: case SYS_sched_getaffinity: case SYS_sysinfo: case SYS_uname: return describe_machine(t);
@@ -131,6 +134,9 @@ static Outcome dispatch(Thread *t) {
     case SYS_futex: return futex(t);
     case SYS_poll: case SYS_ppoll: case SYS_select: case SYS_pselect6:
     case SYS_epoll_wait: case SYS_epoll_pwait: case CALL_EPOLL_PWAIT2: return await_files(t);
+    case SYS_signalfd: case SYS_signalfd4:
+        has_signalfd = true;
+        return RUNS;
     case SYS_wait4: case SYS_waitid: return await_child(t);
     case SYS_pause: case SYS_rt_sigsuspend: case SYS_rt_sigtimedwait: return await_signal(t);
     case SYS_flock: case SYS_fcntl: return await_lock(t);
@@ -194,6 +200,7 @@ Outcome handle_call(Thread *t) {
     read_call(t);
     uint64_t call[] = {t->id, t->number, now};
     hash_bytes(call, sizeof call);
+    if (t->number != SYS_nanosleep && t->number != SYS_getcpu) t->short_sleeps = 0;
     if (++calls_this_turn <= CALLS_PER_MILLISECOND || t->is_retry) return dispatch(t);
     t->deadline = now + MILLISECOND;
     park(t);

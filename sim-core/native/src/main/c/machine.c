@@ -2,25 +2,40 @@
 #include "supervisor.h"
 
 #include <sys/resource.h>
+#include <sys/shm.h>
 #include <sys/sysinfo.h>
 #include <sys/time.h>
 #include <sys/times.h>
 #include <sys/utsname.h>
 #include <time.h>
 
-// Reading a clock takes time, so that a loop that waits for the clock ends.
-#define CLOCK_READ_TIME 20
-
 #define TICK (10 * MILLISECOND)
 #define MEMORY_BYTES (4UL << 30)
-#define TWO_PROCESSORS 3
+
+// Only one thread runs at a time. With more processors, runtimes would spend their time passing work between threads.
+#define ONE_PROCESSOR 1
 
 // The kernel's structure, without the padding that the C library adds.
 #define RUSAGE_BYTES 144
 #define SYSINFO_BYTES 112
 
-int64_t now, wall_offset;
+// The build generates this from vdso/vdso.c.
+static const unsigned char VDSO[VDSO_BYTES] = {
+#include "vdso.inc"
+};
+
+Clock *node_clock;
+int clock_segment;
 uint64_t random_state;
+
+void create_clock(void) {
+    clock_segment = MUST(shmget(IPC_PRIVATE, VDSO_BYTES + sizeof *node_clock, 0700));
+    char *memory = shmat(clock_segment, NULL, 0);
+    // The segment now disappears with its last process. Until then, new processes can attach it.
+    MUST(shmctl(clock_segment, IPC_RMID, NULL));
+    memcpy(memory, VDSO, VDSO_BYTES);
+    node_clock = (Clock *)(memory + VDSO_BYTES);
+}
 
 // SplitMix64.
 uint64_t next_random(void) {
@@ -41,8 +56,7 @@ long poke_random(Thread *t, uint64_t address, size_t bytes) {
 }
 
 static int64_t time_of(clockid_t clock) {
-    bool is_wall = clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
-    return read_clock() + (is_wall ? wall_offset : 0);
+    return read_clock() + (is_wall_clock(clock) ? wall_offset : 0);
 }
 
 Outcome describe_machine(Thread *t) {
@@ -69,7 +83,7 @@ Outcome describe_machine(Thread *t) {
         poke_zeros(t, arg[1], sizeof(int));
         break;
     case SYS_sched_getaffinity:
-        poke(t, arg[2], &(long){TWO_PROCESSORS}, sizeof(long));
+        poke(t, arg[2], &(long){ONE_PROCESSOR}, sizeof(long));
         return respond(t, sizeof(long));
     case SYS_sysinfo: {
         struct sysinfo info = {.uptime = now / SECOND, .totalram = MEMORY_BYTES, .freeram = MEMORY_BYTES / 2, .procs = 1, .mem_unit = 1};

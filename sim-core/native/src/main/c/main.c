@@ -35,6 +35,7 @@ static void await_turn(void) {
             random_state = frame.first;
             own_address = frame.second;
             enter_sandbox(data, shared);
+            create_clock();
             start_watchdog(frame.id);
             break;
         case PUT_FILE: put_file(frame, data); break;

@@ -1,6 +1,8 @@
 // The types and functions that the parts of the supervisor share. The README of this module explains the method.
 #pragma once
 #define _GNU_SOURCE
+#include "clock.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -89,6 +91,14 @@ typedef struct Thread {
     // Whether it was parked in this call, and whether it has made the call again since.
     bool was_parked, is_retry;
 
+    // Whether the supervisor can retry the call without the thread, and whether it will do so next.
+    bool is_emulated, retries_here;
+    // The number of very short sleeps since its last other call.
+    int short_sleeps;
+    // The registers with which it continues, if they have changed.
+    struct user_regs_struct changed_registers;
+    bool has_changed_registers;
+
     // What wakes it: a time, a futex, the end of a change on the disk, or copies of its file descriptors.
     int64_t deadline;
     uint64_t futex;
@@ -131,6 +141,7 @@ Outcome respond(Thread *t, long result);
 // Lets the kernel execute a call instead, which must not block. At most once for each call.
 long perform(Thread *t, long number, const uint64_t arg[6]);
 Outcome park(Thread *t);
+void resume(Thread *t);
 void interrupt_parked_call(Thread *t);
 bool emulate_counter(Thread *t);
 void prepare_executable(Thread *t);
@@ -140,7 +151,12 @@ void start_watchdog(int cpu_seconds);
 
 // --- machine.c: time, randomness and the identity of the machine
 
-extern int64_t now, wall_offset;
+extern Clock *node_clock;
+#define now (node_clock->monotonic)
+#define wall_offset (node_clock->offset)
+// The shared memory segment with the vDSO and the clock.
+extern int clock_segment;
+void create_clock(void);
 extern uint64_t random_state;
 uint64_t next_random(void);
 int64_t read_clock(void);
@@ -153,6 +169,8 @@ Outcome set_alarm(Thread *t);
 
 // Sets the deadline, unless the call is a retry, and returns whether it has passed.
 bool has_timed_out(Thread *t, int64_t timeout);
+// Whether a signalfd exists. Only its own process can poll it.
+extern bool has_signalfd;
 Outcome sleep_thread(Thread *t);
 Outcome futex(Thread *t);
 Outcome await_files(Thread *t);
@@ -218,6 +236,7 @@ extern uint64_t call_hash;
 void hash_bytes(const void *bytes, size_t length);
 void install_filter(void);
 Outcome handle_call(Thread *t);
+Outcome dispatch(Thread *t);
 Outcome refuse(Thread *t, const char *what, int error);
 // Tells the limit for calls that virtual time has had a chance to pass.
 void reset_call_budget(void);

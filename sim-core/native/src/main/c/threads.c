@@ -57,6 +57,7 @@ void watch(Thread *t, int file, short events) {
 }
 
 void wake(Thread *t) {
+    t->retries_here = false;
     if (t->state != PARKED) return;
     while (t->watched_count) close(t->watched[--t->watched_count].fd);
     t->state = READY;
@@ -191,11 +192,15 @@ static Outcome handle_stop(Thread *t, int status) {
 
 static void run(Thread *t) {
     pid_t id = t->id, process = t->process;
+    if (t->retries_here) {
+        t->retries_here = false;
+        t->is_retry = true;
+        if (dispatch(t) == YIELDS) return;
+    }
     int status;
     do {
         bool ends_process = t->number == SYS_exit_group;
-        ptrace(PTRACE_CONT, id, 0, t->signal);
-        t->signal = 0;
+        resume(t);
         // If the process ends, its other threads are reported first.
         for (pid_t other; (other = await_thread(-1, t, &status)) != id;) {
             if (!WIFSTOPPED(status)) remove_thread(other, status);
@@ -234,8 +239,12 @@ int64_t wake_due_threads(void) {
         if (t->state != PARKED) continue;
         int ready = 0;
         while (t->watched_count && (ready = poll(t->watched, t->watched_count, 0)) < 0 && errno == EINTR) {}
-        if (t->deadline <= now || ready > 0) wake(t);
-        else if (t->deadline < next) next = t->deadline;
+        if (t->deadline <= now || ready > 0) {
+            wake(t);
+            t->retries_here = t->is_emulated;
+        } else if (t->deadline < next) {
+            next = t->deadline;
+        }
     }
     return next;
 }

@@ -4,11 +4,13 @@
 #include <elf.h>
 #include <stddef.h>
 #include <sys/ptrace.h>
+#include <sys/shm.h>
 #include <sys/time.h>
 #include <sys/uio.h>
 #include <sys/wait.h>
 #include <time.h>
 
+#define SYSCALL_INSTRUCTION 0x050f
 #define SYSCALL_INSTRUCTION_BYTES 2
 
 // The kernel's results for an interrupted call: restart it if the handler has SA_RESTART, or only if there is no handler.
@@ -53,13 +55,36 @@ void poke_time(Thread *t, uint64_t address, int64_t time, int64_t unit) {
 
 int borrow(Thread *t, int file) { return syscall(SYS_pidfd_getfd, find_thread(t->process)->pidfd, file, 0); }
 
-static void set_registers(Thread *t, struct user_regs_struct *registers) { ptrace(PTRACE_SETREGS, t->id, 0, registers); }
+static void set_registers(Thread *t, const struct user_regs_struct *registers) {
+    t->changed_registers = *registers;
+    t->has_changed_registers = true;
+}
+
+static void continue_until(Thread *t, int request, int signal) {
+    if (t->has_changed_registers) ptrace(PTRACE_SETREGS, t->id, 0, &t->changed_registers);
+    t->has_changed_registers = false;
+    ptrace(request, t->id, 0, signal);
+}
+
+void resume(Thread *t) {
+    continue_until(t, PTRACE_CONT, t->signal);
+    t->signal = 0;
+}
+
+// Lets a thread run to the next stage of a system call, and returns its result so far.
+static long step(Thread *t) {
+    continue_until(t, PTRACE_SYSCALL, 0);
+    int status;
+    await_thread(t->id, t, &status);
+    if (!WIFSTOPPED(status)) fail("a process of the node was killed from outside the simulation");
+    return ptrace(PTRACE_PEEKUSER, t->id, offsetof(struct user_regs_struct, rax), 0);
+}
 
 void read_call(Thread *t) {
     struct user_regs_struct r;
     MUST(ptrace(PTRACE_GETREGS, t->id, 0, &r));
     t->is_retry = t->was_parked && r.rip == t->registers.rip && r.rsp == t->registers.rsp && (long)r.orig_rax == t->number;
-    t->was_parked = false;
+    t->was_parked = t->is_emulated = false;
     t->registers = r;
     t->number = r.orig_rax;
     memcpy(t->arg, (uint64_t[]){r.rdi, r.rsi, r.rdx, r.r10, r.r8, r.r9}, sizeof t->arg);
@@ -84,11 +109,7 @@ long perform(Thread *t, long number, const uint64_t arg[6]) {
     r.r8 = arg[4];
     r.r9 = arg[5];
     set_registers(t, &r);
-    ptrace(PTRACE_SYSCALL, t->id, 0, 0);
-    int status;
-    await_thread(t->id, t, &status);
-    if (!WIFSTOPPED(status)) fail("a process of the node was killed from outside the simulation");
-    long result = ptrace(PTRACE_PEEKUSER, t->id, offsetof(struct user_regs_struct, rax), 0);
+    long result = step(t);
     return result <= RESTART_IF_ALLOWED ? -EINTR : result;
 }
 
@@ -142,13 +163,35 @@ bool emulate_counter(Thread *t) {
     return true;
 }
 
-// Changes what the kernel has passed to a new executable. Without the vDSO, clocks are system calls.
+// Makes a new executable attach the vDSO and the clock before its first instruction, and returns whether that has worked.
+static bool attach_clock(Thread *t) {
+    step(t);
+    struct user_regs_struct start, r;
+    MUST(ptrace(PTRACE_GETREGS, t->id, 0, &start));
+    long code = ptrace(PTRACE_PEEKTEXT, t->id, start.rip, 0);
+    if (ptrace(PTRACE_POKETEXT, t->id, start.rip, SYSCALL_INSTRUCTION)) return false;
+    r = start;
+    r.rax = SYS_shmat;
+    r.rdi = clock_segment;
+    r.rsi = VDSO_ADDRESS;
+    r.rdx = SHM_EXEC;
+    set_registers(t, &r);
+    long result;
+    // The stops before the end of the call have a placeholder as their result.
+    while ((result = step(t)) == -ENOSYS || result == SYS_shmat) {}
+    ptrace(PTRACE_POKETEXT, t->id, start.rip, code);
+    set_registers(t, &start);
+    return result == (long)VDSO_ADDRESS;
+}
+
+// Changes what the kernel has passed to a new executable. Without a vDSO, clocks are system calls.
 void prepare_executable(Thread *t) {
+    Elf64_auxv_t vdso = {attach_clock(t) ? AT_SYSINFO_EHDR : AT_IGNORE, {VDSO_ADDRESS}};
     uint64_t at = ptrace(PTRACE_PEEKUSER, t->id, offsetof(struct user_regs_struct, rsp), 0) + sizeof at, word = 1;
     // The arguments and the environment come first.
     for (int lists = 0; lists < 2 && peek(t, at, &word, sizeof word); at += sizeof word) lists += !word;
     for (Elf64_auxv_t entry; peek(t, at, &entry, sizeof entry) && entry.a_type; at += sizeof entry) {
-        if (entry.a_type == AT_SYSINFO_EHDR) poke(t, at, &(uint64_t){AT_IGNORE}, sizeof word);
+        if (entry.a_type == AT_SYSINFO_EHDR) poke(t, at, &vdso, sizeof vdso);
         if (entry.a_type == AT_RANDOM) poke_random(t, entry.a_un.a_val, 16);
     }
     // The dynamic loader finds libraries next to the executable through this link.

@@ -2,6 +2,7 @@
 #include "supervisor.h"
 
 #include <linux/futex.h>
+#include <sys/epoll.h>
 #include <sys/file.h>
 #include <sys/select.h>
 #include <sys/socket.h>
@@ -14,12 +15,20 @@
 // Timeouts end at multiples of this, so that one turn serves several threads.
 #define TIMER_SLACK (100 * MICROSECOND)
 
+// A thread that repeats sleeps below Linux's own timer slack is polling, as Go's runtime does. Its sleeps are stretched.
+#define SHORT_SLEEP (50 * MICROSECOND)
+#define POLLING_SLEEP MILLISECOND
+
+#define MAX_EVENTS 256
+
 #define LOCK_RETRY_TIME MILLISECOND
 
 // Beyond the 128 bytes below the stack pointer that a function may use.
 #define SCRATCH_OFFSET 160
 
 #define RUSAGE_BYTES 144
+
+bool has_signalfd;
 
 bool has_timed_out(Thread *t, int64_t timeout) {
     if (!t->is_retry) {
@@ -51,6 +60,8 @@ Outcome sleep_thread(Thread *t) {
     bool has_clock = t->number == SYS_clock_nanosleep;
     int64_t time = peek_time(t, t->arg[has_clock ? 2 : 0], 1);
     if (has_clock && (t->arg[1] & TIMER_ABSTIME)) time = time_until(time, t->arg[0] == CLOCK_REALTIME);
+    if (!has_clock && !t->is_retry && time < SHORT_SLEEP && t->short_sleeps++) time = POLLING_SLEEP;
+    t->is_emulated = true;
     return has_timed_out(t, time) ? respond(t, 0) : park(t);
 }
 
@@ -76,6 +87,7 @@ Outcome futex(Thread *t) {
         if (command == FUTEX_WAIT_BITSET) time = time_until(time, t->arg[1] & FUTEX_CLOCK_REALTIME);
         if (has_timed_out(t, time)) return respond(t, -ETIMEDOUT);
         t->futex = t->arg[0];
+        t->is_emulated = true;
         return park(t);
     }
     case FUTEX_WAKE: case FUTEX_WAKE_BITSET: return respond(t, wake_futex(t, t->arg[2]));
@@ -109,6 +121,17 @@ static Outcome await_select(Thread *t) {
     return park(t);
 }
 
+// Collects the events of an epoll instance without letting the thread run, which saves a stop.
+static long collect_events(Thread *t) {
+    struct epoll_event events[MAX_EVENTS];
+    int copy = borrow(t, t->arg[0]), most = t->arg[2];
+    int count = epoll_wait(copy, events, most < MAX_EVENTS ? most : MAX_EVENTS, 0), error = errno;
+    close(copy);
+    if (count > 0) poke(t, t->arg[1], events, count * sizeof *events);
+    t->is_emulated = true;
+    return count < 0 ? -error : count;
+}
+
 Outcome await_files(Thread *t) {
     if (t->number == SYS_select || t->number == SYS_pselect6) return await_select(t);
     bool is_poll = t->number == SYS_poll || t->number == SYS_ppoll;
@@ -118,7 +141,9 @@ Outcome await_files(Thread *t) {
     uint64_t arg[6];
     memcpy(arg, t->arg, sizeof arg);
     arg[timeout] = has_timespec ? zero_timeout(t) : 0;
-    long found = perform(t, t->number, arg);
+    bool has_mask = t->number != SYS_epoll_wait && t->arg[4];
+    bool is_collected = t->is_emulated || !(is_poll || has_mask || has_signalfd);
+    long found = is_collected ? collect_events(t) : perform(t, t->number, arg);
     if (found || is_over) return respond(t, found);
     struct pollfd each;
     for (size_t i = 0; is_poll && i < t->arg[1] && peek(t, t->arg[0] + i * sizeof each, &each, sizeof each); i++) watch(t, each.fd, each.events);

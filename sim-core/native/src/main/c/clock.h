@@ -1,0 +1,20 @@
+// The clock of a node. It lives in memory that the supervisor shares with all processes, so that they can read it without a stop.
+#pragma once
+#include <stdbool.h>
+#include <stdint.h>
+
+// The address of the vDSO in each process, below the kernel's usual mappings. The clock follows it.
+#define VDSO_ADDRESS 0x7e0000000000UL
+#define VDSO_BYTES 4096
+
+// Reading a clock takes this many nanoseconds, so that a loop that waits for the clock ends.
+#define CLOCK_READ_TIME 20
+
+typedef struct {
+    // The monotonic clock, and the difference of the wall clock from it, in nanoseconds.
+    int64_t monotonic, offset;
+    uint64_t reads;
+} Clock;
+
+// Returns whether an ID is CLOCK_REALTIME, CLOCK_REALTIME_COARSE or CLOCK_TAI.
+static inline bool is_wall_clock(int id) { return id == 0 || id == 5 || id == 11; }

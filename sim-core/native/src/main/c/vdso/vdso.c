@@ -1,0 +1,42 @@
+// The functions through which C libraries and Go read clocks. This library replaces the kernel's vDSO in each process.
+#include "../clock.h"
+
+#include <asm/unistd.h>
+
+#define SECOND 1000000000
+
+// One read in this many is a system call, so that the supervisor can interrupt a loop that only reads the clock.
+#define READS_PER_CALL 256
+
+static int64_t read_clock(int id) {
+    Clock *clock = (Clock *)(VDSO_ADDRESS + VDSO_BYTES);
+    if (++clock->reads % READS_PER_CALL == 0) {
+        long number = __NR_getcpu;
+        __asm__ volatile("syscall" : "+a"(number) : "D"(0L), "S"(0L) : "rcx", "r11", "memory");
+    }
+    clock->monotonic += CLOCK_READ_TIME;
+    return clock->monotonic + (is_wall_clock(id) ? clock->offset : 0);
+}
+
+int __vdso_clock_gettime(int id, int64_t *result) {
+    int64_t time = read_clock(id);
+    result[0] = time / SECOND;
+    result[1] = time % SECOND;
+    return 0;
+}
+
+int __vdso_gettimeofday(int64_t *result, int64_t *zone) {
+    int64_t time = read_clock(0);
+    if (result) {
+        result[0] = time / SECOND;
+        result[1] = time % SECOND / 1000;
+    }
+    if (zone) *zone = 0;
+    return 0;
+}
+
+int64_t __vdso_time(int64_t *result) {
+    int64_t seconds = read_clock(0) / SECOND;
+    if (result) *result = seconds;
+    return seconds;
+}
