@@ -13,7 +13,7 @@ system:
       command: |
         sleep 3
         redis-cli --cluster add-node new:6379 r1:6379 > /dev/null
-        sleep 2
+        until redis-cli --cluster check r1:6379 > /dev/null; do sleep 0.5; done
         redis-cli --cluster reshard r1:6379 --cluster-from all --cluster-to $(redis-cli -h new cluster myid) \
           --cluster-slots 1500 --cluster-yes | tail -n 1
   options:
@@ -22,6 +22,7 @@ system:
       appendonly yes
       appendfsync always
 seed: 1
+warm-up: 2500ms
 duration: 20s
 network: {latency: 100us..300us}
 workload: {name: register, clients: 4, rate: 200/s, keys: {count: 1000}}

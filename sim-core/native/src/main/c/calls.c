@@ -24,22 +24,27 @@ static const char *const NAMES[] = {
 // The kernel executes these calls without a stop. They never block, and their results depend only on the node's earlier calls.
 static const unsigned HARMLESS[] = {
     // Memory.
-    SYS_brk, SYS_madvise, SYS_mprotect, SYS_mremap, SYS_munmap, SYS_memfd_create, SYS_shmget, SYS_shmat, SYS_shmdt,
+    SYS_brk, SYS_madvise, SYS_mprotect, SYS_mremap, SYS_munmap, SYS_memfd_create, SYS_shmdt,
     // File descriptors.
-    SYS_close, SYS_close_range, SYS_dup, SYS_dup2, SYS_dup3, SYS_pipe, SYS_pipe2, SYS_socketpair, SYS_shutdown, SYS_eventfd, SYS_eventfd2,
-    SYS_epoll_create, SYS_epoll_create1, SYS_epoll_ctl, SYS_lseek,
+    SYS_close, SYS_close_range, SYS_dup, SYS_dup2, SYS_dup3, SYS_pipe, SYS_pipe2, SYS_shutdown, SYS_eventfd, SYS_eventfd2,
+    SYS_epoll_create, SYS_epoll_create1, SYS_epoll_ctl, SYS_lseek, SYS_fchdir, SYS_umask,
+    // Signal handlers and threads.
+    SYS_rt_sigaction, SYS_rt_sigprocmask, SYS_rt_sigpending, SYS_rt_sigreturn, SYS_sigaltstack, SYS_arch_prctl, SYS_set_robust_list,
+};
+
+// These calls are harmless too, but only inside namespaces.
+static const unsigned CONTAINED[] = {
+    SYS_shmget, SYS_shmat, SYS_socketpair,
     // Paths and permissions.
-    SYS_access, SYS_faccessat, SYS_faccessat2, SYS_readlink, SYS_readlinkat, SYS_getcwd, SYS_chdir, SYS_fchdir, SYS_umask,
+    SYS_access, SYS_faccessat, SYS_faccessat2, SYS_readlink, SYS_readlinkat, SYS_getcwd, SYS_chdir,
     SYS_chmod, SYS_fchmod, SYS_fchmodat, SYS_chown, SYS_fchown, SYS_lchown, SYS_fchownat,
-    // Signal handlers.
-    SYS_rt_sigaction, SYS_rt_sigprocmask, SYS_rt_sigpending, SYS_rt_sigreturn, SYS_sigaltstack,
-    // Threads, processes and users.
-    SYS_arch_prctl, SYS_set_tid_address, SYS_set_robust_list, SYS_getpid, SYS_getppid, SYS_gettid,
-    SYS_getpgid, SYS_getpgrp, SYS_setpgid, SYS_getsid, SYS_setsid,
+    // Processes and users.
+    SYS_set_tid_address, SYS_getpid, SYS_getppid, SYS_gettid, SYS_getpgid, SYS_getpgrp, SYS_setpgid, SYS_getsid, SYS_setsid,
     SYS_getuid, SYS_geteuid, SYS_getgid, SYS_getegid, SYS_getresuid, SYS_getresgid,
     SYS_setuid, SYS_setgid, SYS_setreuid, SYS_setregid, SYS_setresuid, SYS_setresgid,
 };
 
+#define COUNT(array) (sizeof(array) / sizeof *(array))
 #define LOAD(member) BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, member))
 #define RETURN(action) BPF_STMT(BPF_RET | BPF_K, action)
 #define SKIP_UNLESS(test, value, instructions) BPF_JUMP(BPF_JMP | (test) | BPF_K, value, 0, instructions)
@@ -48,26 +53,30 @@ static const unsigned HARMLESS[] = {
 #define STOP_IF_BITS(call, argument, bits) \
     SKIP_UNLESS(BPF_JEQ, call, 4), LOAD(args[argument]), SKIP_UNLESS(BPF_JSET, bits, 1), RETURN(SECCOMP_RET_TRACE), RETURN(SECCOMP_RET_ALLOW)
 
+#define STOP_IF_EQUAL(value) SKIP_UNLESS(BPF_JEQ, value, 1), RETURN(SECCOMP_RET_TRACE)
+
 void install_filter(void) {
     static const struct sock_filter start[] = {
         LOAD(arch), BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, AUDIT_ARCH_X86_64, 1, 0), RETURN(SECCOMP_RET_KILL_PROCESS), LOAD(nr),
         STOP_IF_BITS(SYS_mmap, 3, MAP_SHARED),
-        STOP_IF_BITS(SYS_open, 1, O_CREAT | O_TRUNC),
-        STOP_IF_BITS(SYS_openat, 2, O_CREAT | O_TRUNC),
         // Without a timeout, these calls do not wait.
         STOP_IF_BITS(SYS_epoll_wait, 3, ~0U),
         STOP_IF_BITS(SYS_epoll_pwait, 3, ~0U),
-        SKIP_UNLESS(BPF_JEQ, SYS_fcntl, 6), LOAD(args[1]),
-        SKIP_UNLESS(BPF_JEQ, F_SETLKW, 1), RETURN(SECCOMP_RET_TRACE),
-        SKIP_UNLESS(BPF_JEQ, F_OFD_SETLKW, 1), RETURN(SECCOMP_RET_TRACE), RETURN(SECCOMP_RET_ALLOW),
+        SKIP_UNLESS(BPF_JEQ, SYS_fcntl, 10), LOAD(args[1]),
+        STOP_IF_EQUAL(F_SETLKW), STOP_IF_EQUAL(F_OFD_SETLKW), STOP_IF_EQUAL(F_SETOWN), STOP_IF_EQUAL(F_SETOWN_EX), RETURN(SECCOMP_RET_ALLOW),
     };
-    enum { START = sizeof start / sizeof *start, ALLOWED = sizeof HARMLESS / sizeof *HARMLESS };
-    struct sock_filter filter[START + ALLOWED + 2];
+    static const struct sock_filter opening[] = {STOP_IF_BITS(SYS_open, 1, O_CREAT | O_TRUNC), STOP_IF_BITS(SYS_openat, 2, O_CREAT | O_TRUNC)};
+    struct sock_filter filter[COUNT(start) + COUNT(opening) + COUNT(HARMLESS) + COUNT(CONTAINED) + 2];
     memcpy(filter, start, sizeof start);
-    for (int i = 0; i < ALLOWED; i++) filter[START + i] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, HARMLESS[i], ALLOWED - i, 0);
-    filter[START + ALLOWED] = (struct sock_filter)RETURN(SECCOMP_RET_TRACE);
-    filter[START + ALLOWED + 1] = (struct sock_filter)RETURN(SECCOMP_RET_ALLOW);
-    if (prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &(struct sock_fprog){sizeof filter / sizeof *filter, filter})) {
+    memcpy(filter + COUNT(start), opening, sizeof opening);
+    size_t length = COUNT(start) + (has_namespaces ? COUNT(opening) : 0), allowed = COUNT(HARMLESS) + (has_namespaces ? COUNT(CONTAINED) : 0);
+    for (size_t i = 0; i < allowed; i++) {
+        unsigned call = i < COUNT(HARMLESS) ? HARMLESS[i] : CONTAINED[i - COUNT(HARMLESS)];
+        filter[length++] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, call, allowed - i, 0);
+    }
+    filter[length++] = (struct sock_filter)RETURN(SECCOMP_RET_TRACE);
+    filter[length++] = (struct sock_filter)RETURN(SECCOMP_RET_ALLOW);
+    if (prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &(struct sock_fprog){length, filter})) {
         perror("orrery: cannot install the seccomp filter");
         _exit(126);
     }
@@ -183,7 +192,9 @@ Outcome dispatch(Thread *t) {
     // Hints and attributes without an effect in a simulation.
     case SYS_sched_setaffinity: case SYS_setpriority: case SYS_fadvise64: case SYS_readahead: case SYS_sync_file_range: case SYS_msync:
     case SYS_mlock: case SYS_munlock: case SYS_mlockall: case SYS_munlockall: case SYS_getgroups: case SYS_sched_getscheduler:
-    case SYS_utime: case SYS_utimes: case SYS_utimensat: return respond(t, 0);
+        return respond(t, 0);
+    case SYS_utime: case SYS_utimes: return respond(t, perform(t, SYS_access, (uint64_t[6]){t->arg[0], W_OK}));
+    case SYS_utimensat: return respond(t, t->arg[1] ? perform(t, SYS_faccessat, (uint64_t[6]){t->arg[0], t->arg[1], W_OK}) : 0);
     case SYS_getpriority: return respond(t, 20);
     case SYS_getxattr: case SYS_lgetxattr: case SYS_fgetxattr: case SYS_listxattr: case SYS_llistxattr: case SYS_flistxattr:
     case SYS_setxattr: case SYS_lsetxattr: case SYS_fsetxattr: return respond(t, -ENOTSUP);
@@ -198,10 +209,10 @@ Outcome dispatch(Thread *t) {
 
 Outcome handle_call(Thread *t) {
     read_call(t);
-    uint64_t call[] = {t->id, t->number, now};
+    uint64_t call[] = {visible_id(t->id), t->number, now};
     hash_bytes(call, sizeof call);
     if (t->number != SYS_nanosleep && t->number != SYS_getcpu) t->short_sleeps = 0;
-    if (++calls_this_turn <= CALLS_PER_MILLISECOND || t->is_retry) return dispatch(t);
+    if (++calls_this_turn <= CALLS_PER_MILLISECOND || t->is_retry) return has_namespaces ? dispatch(t) : dispatch_without_namespaces(t);
     t->deadline = now + MILLISECOND;
     park(t);
     t->was_parked = false;

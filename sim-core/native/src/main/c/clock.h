@@ -3,7 +3,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-// The address of the vDSO in each process, below the kernel's usual mappings. The clock follows it.
+// The address of the vDSO in each process, below the kernel's usual mappings. The clock follows it, and then some scratch space.
 #define VDSO_ADDRESS 0x7e0000000000UL
 #define VDSO_BYTES 4096
 

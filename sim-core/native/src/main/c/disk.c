@@ -14,30 +14,32 @@ static pid_t changing;
 // Whether the kernel must still execute that thread's call, once the disk has accepted the change.
 static bool must_perform;
 
-bool is_on_disk(const struct stat *status) { return status->st_dev == disk_device && status->st_nlink > 0; }
-
 // Writes part of a file when the node boots. A path that ends with a slash is a directory.
-void put_file(Frame frame, char *data) {
-    for (char *slash = strchr(data + 1, '/'); slash; slash = strchr(slash + 1, '/')) {
+void put_file(Frame frame, const char *data) {
+    char path[PATH_MAX];
+    snprintf(path, sizeof path, "..%s", data);
+    for (char *slash = strchr(path, '/'); slash; slash = strchr(slash + 1, '/')) {
         *slash = 0;
-        mkdir(data, 0700);
+        mkdir(path, 0700);
         *slash = '/';
     }
     size_t header = strlen(data) + 1;
     if (data[header - 2] == '/') return;
     // The disk has no permissions, so any file may be a script.
-    int file = require(open(data, O_WRONLY | O_CREAT, 0700), data);
+    int file = require(open(path, O_WRONLY | O_CREAT, 0700), data);
     MUST(ftruncate(file, frame.second));
     MUST(pwrite(file, data + header, frame.length - header, frame.first));
     close(file);
 }
 
-// Gets the path of one of the supervisor's file descriptors. That of a directory ends with a slash.
-static void path_of(int file, bool is_directory, char path[PATH_MAX]) {
+// Returns whether one of the supervisor's file descriptors is in DATA, and if so gets its path. That of a directory ends with a slash.
+static bool find_on_disk(int file, struct stat *status, char path[PATH_MAX]) {
+    if (fstat(file, status) || status->st_dev != disk_device || !status->st_nlink) return false;
     char link[64];
     snprintf(link, sizeof link, "self/fd/%d", file);
     long length = MUST(readlinkat(real_proc, link, path, PATH_MAX - NAME_MAX - 3));
-    strcpy(path + length, is_directory ? "/" : "");
+    strcpy(path + length, S_ISDIR(status->st_mode) ? "/" : "");
+    return to_visible_path(path) && !strncmp(path, DATA "/", strlen(DATA "/"));
 }
 
 // A path that a thread has passed to a call.
@@ -49,25 +51,21 @@ typedef struct {
 } Name;
 
 static void resolve(Thread *t, int directory, uint64_t address, Name *name) {
-    char given[PATH_MAX], link[64];
+    char given[PATH_MAX];
     name->is_on_disk = false;
     if (!peek_path(t, address, given) || !*given) return;
     for (size_t end = strlen(given) - 1; end && given[end] == '/'; end--) given[end] = 0;
     char *slash = strrchr(given, '/');
     const char *last = slash ? slash + 1 : given;
     if (slash) *slash = 0;
-    snprintf(link, sizeof link, "%d/cwd", find_thread(t->process)->real_id);
-    int base = directory == AT_FDCWD ? openat(real_proc, link, O_PATH) : borrow(t, directory);
-    int parent = openat(base, !slash ? "." : *given ? given : "/", O_PATH | O_DIRECTORY);
-    if (parent >= 0 && !fstat(parent, &name->status) && is_on_disk(&name->status) && strlen(last) <= NAME_MAX) {
+    int parent = locate(t, directory, !slash ? "." : *given ? given : "/");
+    if (find_on_disk(parent, &name->status, name->path) && S_ISDIR(name->status.st_mode) && strlen(last) <= NAME_MAX) {
         name->is_on_disk = true;
         name->exists = !fstatat(parent, last, &name->status, AT_SYMLINK_NOFOLLOW);
-        path_of(parent, true, name->path);
         strcat(name->path, last);
         if (name->exists && S_ISDIR(name->status.st_mode)) strcat(name->path, "/");
     }
     close(parent);
-    close(base);
 }
 
 // Sends a path and further bytes to the disk, and holds the thread until the result arrives.
@@ -149,17 +147,17 @@ static char *gather(Thread *t, size_t *length) {
 
 static bool is_writable(int copy) { return (fcntl(copy, F_GETFL) & O_ACCMODE) != O_RDONLY; }
 
-Outcome write_file(Thread *t, int copy, const struct stat *status) {
+Outcome write_file(Thread *t, int copy, struct stat *status) {
     bool is_positioned = t->number == SYS_pwrite64 || t->number == SYS_pwritev;
     if (!is_writable(copy) || (!is_positioned && t->number != SYS_write && t->number != SYS_writev)) return RUNS;
     inode_of(status)->modified = now + wall_offset;
-    if (!is_on_disk(status)) return RUNS;
+    char path[PATH_MAX];
+    if (!find_on_disk(copy, status, path)) return RUNS;
     if (changing) return await_other_change(t);
     int flags = fcntl(copy, F_GETFL);
     off_t offset = flags & O_APPEND ? status->st_size : is_positioned ? (off_t)t->arg[3] : lseek(copy, 0, SEEK_CUR);
     size_t length;
-    char *bytes = gather(t, &length), path[PATH_MAX];
-    path_of(copy, false, path);
+    char *bytes = gather(t, &length);
     Outcome outcome = !bytes ? respond(t, -EFAULT)
         : offset < 0 || !length ? RUNS
         : change(t, (Frame){.type = WRITE, .first = offset, .second = (flags & O_DSYNC) != 0}, path, bytes, length);
@@ -170,6 +168,7 @@ Outcome write_file(Thread *t, int copy, const struct stat *status) {
 Outcome open_file(Thread *t) {
     bool is_relative = t->number == SYS_openat;
     int flags = t->number == SYS_creat ? O_CREAT | O_TRUNC : t->arg[is_relative + 1];
+    if (!(flags & (O_CREAT | O_TRUNC))) return RUNS;
     Name name;
     resolve(t, is_relative ? (int)t->arg[0] : AT_FDCWD, t->arg[is_relative], &name);
     if (!name.is_on_disk) return RUNS;
@@ -195,8 +194,7 @@ Outcome resize_file(Thread *t) {
         name.is_on_disk = name.is_on_disk && name.exists;
     } else {
         int copy = borrow(t, t->arg[0]);
-        name.is_on_disk = !fstat(copy, &name.status) && is_on_disk(&name.status) && is_writable(copy);
-        if (name.is_on_disk) path_of(copy, false, name.path);
+        name.is_on_disk = find_on_disk(copy, &name.status, name.path) && is_writable(copy);
         close(copy);
     }
     if (!name.is_on_disk || !S_ISREG(name.status.st_mode)) return RUNS;
@@ -221,10 +219,12 @@ Outcome change_name(Thread *t) {
     if (t->number == SYS_renameat2 && (unsigned)t->arg[4] > 1) return refuse(t, "a rename that exchanges files", EINVAL);
     Name from, to = {0};
     resolve(t, is_relative ? (int)t->arg[0] : AT_FDCWD, t->arg[is_relative], &from);
+    if (is_rename) resolve(t, is_relative ? (int)t->arg[2] : AT_FDCWD, t->arg[is_relative ? 3 : 1], &to);
+    if (to.is_on_disk && !from.is_on_disk) return respond(t, -EXDEV);
     // Unix sockets are not stored.
     if (!from.is_on_disk || !from.exists || S_ISSOCK(from.status.st_mode)) return RUNS;
     if (changing) return await_other_change(t);
-    if (is_rename) resolve(t, is_relative ? (int)t->arg[2] : AT_FDCWD, t->arg[is_relative ? 3 : 1], &to);
+    if (is_rename && !to.is_on_disk) return respond(t, -EXDEV);
     long result = perform(t, t->number, t->arg);
     if (result) return respond(t, result);
     if (!is_rename) return change(t, (Frame){.type = DELETE}, from.path, NULL, 0);
@@ -242,8 +242,9 @@ Outcome make_link(Thread *t) {
 Outcome map_shared(Thread *t) {
     if ((t->arg[3] & MAP_ANONYMOUS) || !(t->arg[2] & PROT_WRITE)) return RUNS;
     struct stat status;
+    char path[PATH_MAX];
     int copy = borrow(t, t->arg[4]);
-    bool is_stored = !fstat(copy, &status) && is_on_disk(&status);
+    bool is_stored = find_on_disk(copy, &status, path);
     close(copy);
     return is_stored ? refuse(t, "writing to a file in " DATA " through mmap", ENODEV) : RUNS;
 }
@@ -254,8 +255,7 @@ Outcome sync_file(Thread *t) {
     if (t->number == SYS_fsync || t->number == SYS_fdatasync) {
         struct stat status;
         int copy = borrow(t, t->arg[0]);
-        bool is_stored = !fstat(copy, &status) && is_on_disk(&status);
-        if (is_stored) path_of(copy, S_ISDIR(status.st_mode), path);
+        bool is_stored = find_on_disk(copy, &status, path);
         close(copy);
         if (!is_stored) return RUNS;
     }

@@ -39,7 +39,7 @@ Outcome file_status(Thread *t) {
     struct stat status;
     if (result || !peek(t, address, &status, sizeof status)) return respond(t, result);
     const Inode *inode = inode_of(&status);
-    status.st_dev = status.st_dev == disk_device ? 2 : 1;
+    status.st_dev = 1;
     status.st_ino = inode->number;
     status.st_nlink = status.st_nlink > 0;
     status.st_uid = status.st_gid = USER;

@@ -24,18 +24,20 @@ static const unsigned char VDSO[VDSO_BYTES] = {
 #include "vdso.inc"
 };
 
-Clock *node_clock;
+Scratch *scratch;
 int clock_segment;
 uint64_t random_state;
 
 void create_clock(void) {
-    clock_segment = MUST(shmget(IPC_PRIVATE, VDSO_BYTES + sizeof *node_clock, 0700));
+    clock_segment = MUST(shmget(IPC_PRIVATE, VDSO_BYTES + sizeof *scratch, 0700));
     char *memory = shmat(clock_segment, NULL, 0);
     // The segment now disappears with its last process. Until then, new processes can attach it.
     MUST(shmctl(clock_segment, IPC_RMID, NULL));
     memcpy(memory, VDSO, VDSO_BYTES);
-    node_clock = (Clock *)(memory + VDSO_BYTES);
+    scratch = (Scratch *)(memory + VDSO_BYTES);
 }
+
+uint64_t address_in_program(const void *member) { return VDSO_ADDRESS + VDSO_BYTES + ((const char *)member - (const char *)scratch); }
 
 // SplitMix64.
 uint64_t next_random(void) {
@@ -92,7 +94,7 @@ Outcome describe_machine(Thread *t) {
     }
     case SYS_uname: {
         struct utsname name = {.sysname = "Linux", .release = "6.12.0", .version = "#1 SMP", .machine = "x86_64"};
-        gethostname(name.nodename, sizeof name.nodename);
+        strcpy(name.nodename, host_name);
         poke(t, arg[0], &name, sizeof name);
         break;
     }

@@ -28,13 +28,17 @@ static void await_turn(void) {
         Frame frame;
         char *data = receive_frame(&frame);
         switch (frame.type) {
+        case NO_NAMESPACES: has_namespaces = false; break;
         case SHARE: add(&shared, data); break;
         case ARGUMENT: add(&arguments, data); break;
         case VARIABLE: add(&environment, data); break;
         case BOOT:
             random_state = frame.first;
             own_address = frame.second;
-            enter_sandbox(data, shared);
+            snprintf(host_name, sizeof host_name, "%s", data);
+            static const char *const devices[] = {"/dev/null", "/dev/zero", "/dev/random", "/dev/urandom", NULL};
+            for (const char *const *each = devices; *each; each++) add(&shared, *each);
+            enter_sandbox(shared);
             create_clock();
             start_watchdog(frame.id);
             break;
@@ -54,6 +58,8 @@ static void await_turn(void) {
 
 int main(void) {
     signal(SIGPIPE, SIG_IGN);
+    // Ctrl-C is for the simulator, which then closes the channel. It also keeps the program's signals away from the simulator's process group.
+    setsid();
     await_turn();
     stay_on_this_processor();
     int output[2];

@@ -1,4 +1,4 @@
-// Gives the node its own user, processes, host name and file tree, and no network.
+// Gives the node its own user, processes and file tree, and no network.
 #include "supervisor.h"
 
 #include <sched.h>
@@ -19,6 +19,8 @@
 
 int real_proc;
 dev_t disk_device;
+bool has_namespaces = true;
+char host_name[64];
 
 static void set(const char *path, const char *text) {
     int file = MUST(open(path, O_WRONLY));
@@ -40,7 +42,6 @@ static void enter_namespaces(void) {
         _exit(0);
     }
     MUST(prctl(PR_SET_PDEATHSIG, SIGKILL));
-    // Otherwise a signal to the program's process group would reach Orrery.
     MUST(setsid());
 }
 
@@ -72,29 +73,44 @@ static void share(const char *path) {
     MUST(syscall(CALL_MOUNT_SETATTR, AT_FDCWD, path, RECURSIVE, attributes, sizeof attributes));
 }
 
-void enter_sandbox(const char *host_name, char **shared) {
-    enter_namespaces();
-    umask(022);
-    real_proc = MUST(open("/proc", O_PATH | O_CLOEXEC));
+// Creates the usual directories in the working directory.
+static void make_directories(void) {
+    static const char *const directories[] = {"dev", "dev/shm", "etc", "proc", "proc/self", "run", "tmp", NULL};
+    for (const char *const *each = directories; *each; each++) MUST(mkdir(*each, 0755));
+    MUST(mkdir("." DATA, 0700));
+}
+
+static void mount_tree(char **shared) {
     MUST(mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL));
     // The node's files are in memory, and disappear with it. Any directory can serve as the mount point.
     MUST(mount("none", "/sys", "tmpfs", 0, "size=1g,mode=755"));
     MUST(mkdir("/sys" REAL, 0755));
     MUST(syscall(SYS_pivot_root, "/sys", "/sys" REAL));
     MUST(chdir("/"));
-    static const char *const directories[] = {"/dev", "/dev/shm", "/etc", "/proc", "/proc/self", "/run", "/tmp", DATA, NULL};
-    for (const char *const *each = directories; *each; each++) MUST(mkdir(*each, 0755));
-    static const char *const devices[] = {"/dev/null", "/dev/zero", "/dev/random", "/dev/urandom", NULL};
-    for (const char *const *each = devices; *each; each++) share(*each);
-    for (char **each = shared; each && *each; each++) share(*each);
+    make_directories();
+    for (char **each = shared; *each; each++) share(*each);
     MUST(umount2(REAL, MNT_DETACH));
     MUST(rmdir(REAL));
     MUST(mount("none", DATA, "tmpfs", 0, "size=4g,mode=700"));
-    MUST(chdir(DATA));
+}
+
+void enter_sandbox(char **shared) {
+    if (has_namespaces) enter_namespaces();
+    umask(022);
+    real_proc = MUST(open("/proc", O_PATH | O_CLOEXEC));
+    if (has_namespaces) {
+        mount_tree(shared);
+    } else {
+        MUST(prctl(PR_SET_CHILD_SUBREAPER, 1));
+        create_tree(shared);
+        make_directories();
+        for (char **each = shared; *each; each++) make_parents(*each + 1);
+    }
+    add_process_id(getpid());
+    MUST(chdir("." DATA));
     struct stat status;
-    MUST(stat(DATA, &status));
+    MUST(stat(".", &status));
     disk_device = status.st_dev;
-    MUST(sethostname(host_name, strlen(host_name)));
 }
 
 static void limit(int resource, rlim_t value) { MUST(setrlimit(resource, &(struct rlimit){value, value})); }
@@ -106,6 +122,7 @@ static _Noreturn void execute(char **arguments, char **environment, int output) 
     limit(RLIMIT_CORE, 0);
     MUST(personality(ADDR_NO_RANDOMIZE));
     MUST(prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0));
+    if (!has_namespaces) confine_to_tree();
     MUST(prctl(PR_SET_TSC, PR_TSC_SIGSEGV));
     MUST(ptrace(PTRACE_TRACEME, 0, 0, 0));
     dup2(open("/dev/null", O_RDONLY), STDIN_FILENO);

@@ -20,11 +20,13 @@ typedef struct {
     char zero, mark;
     // The connection, in the name of the supervisor's end.
     int32_t stream;
+    // Without a network namespace, all supervisors share the abstract names.
+    pid_t supervisor;
     struct sockaddr_in address;
 } Name;
 
 static Name name_of(uint32_t address, int port, int stream) {
-    return (Name){AF_UNIX, 0, MARK, stream, {.sin_family = AF_INET, .sin_port = htons(port), .sin_addr = {htonl(address)}}};
+    return (Name){AF_UNIX, 0, MARK, stream, getpid(), {.sin_family = AF_INET, .sin_port = htons(port), .sin_addr = {htonl(address)}}};
 }
 
 static uint32_t address_in(const Name *name) { return ntohl(name->address.sin_addr.s_addr); }
@@ -80,7 +82,7 @@ static bool peek_address(Thread *t, uint32_t *address, int *port) {
 Outcome bind_socket(Thread *t) {
     uint32_t address;
     int port;
-    if (!peek_address(t, &address, &port)) return RUNS;
+    if (!peek_address(t, &address, &port)) return has_namespaces ? RUNS : use_unix_socket(t);
     if (address && address != own_address && !is_loopback(address)) return respond(t, -EADDRNOTAVAIL);
     int copy = borrow(t, t->arg[0]);
     int result = port ? bind_to(copy, name_of(address, port, 0)) : bind_any_port(copy, address);
@@ -140,7 +142,7 @@ static Outcome connect_copy(Thread *t, int copy, uint32_t address, int port) {
 Outcome connect_socket(Thread *t) {
     uint32_t address;
     int port;
-    if (!peek_address(t, &address, &port)) return RUNS;
+    if (!peek_address(t, &address, &port)) return has_namespaces ? RUNS : use_unix_socket(t);
     int copy = borrow(t, t->arg[0]);
     Outcome outcome = copy < 0 ? respond(t, -EBADF) : connect_copy(t, copy, address, port);
     close(copy);

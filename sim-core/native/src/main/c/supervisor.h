@@ -43,7 +43,7 @@
 
 enum FrameType {
     // To the supervisor.
-    SHARE, ARGUMENT, VARIABLE, BOOT, PUT_FILE, GO, SIGNAL, DISK_DONE, ACCEPTED, CONNECTED,
+    NO_NAMESPACES, SHARE, ARGUMENT, VARIABLE, BOOT, PUT_FILE, GO, SIGNAL, DISK_DONE, ACCEPTED, CONNECTED,
     // In both directions.
     BYTES, CREDIT, END, CLOSE,
     // To the simulator.
@@ -76,6 +76,8 @@ typedef enum {
 typedef struct Thread {
     struct Thread *next;
     pid_t id, process, vfork_parent;
+    // Without namespaces: the visible ID of the child that its current call must return.
+    pid_t new_child;
     State state;
     int signal;
 
@@ -142,6 +144,10 @@ Outcome respond(Thread *t, long result);
 long perform(Thread *t, long number, const uint64_t arg[6]);
 Outcome park(Thread *t);
 void resume(Thread *t);
+// Lets the kernel execute the current call with redirected paths, if it has any.
+void redirect_call(Thread *t);
+// Opens a path as the thread would, with O_PATH.
+int locate(Thread *t, int directory, const char *path);
 void interrupt_parked_call(Thread *t);
 bool emulate_counter(Thread *t);
 void prepare_executable(Thread *t);
@@ -151,10 +157,19 @@ void start_watchdog(int cpu_seconds);
 
 // --- machine.c: time, randomness and the identity of the machine
 
-extern Clock *node_clock;
-#define now (node_clock->monotonic)
-#define wall_offset (node_clock->offset)
-// The shared memory segment with the vDSO and the clock.
+#define now (scratch->clock.monotonic)
+#define wall_offset (scratch->clock.offset)
+
+// Arguments that the supervisor passes to the kernel in a thread's name.
+typedef struct {
+    Clock clock;
+    int64_t zero_timeout[2];
+    char paths[2][PATH_MAX];
+} Scratch;
+
+extern Scratch *scratch;
+uint64_t address_in_program(const void *member);
+// The shared memory segment with the vDSO and the scratch space.
 extern int clock_segment;
 void create_clock(void);
 extern uint64_t random_state;
@@ -196,9 +211,8 @@ Outcome list_directory(Thread *t);
 
 // --- disk.c: changes of files
 
-void put_file(Frame frame, char *data);
-bool is_on_disk(const struct stat *status);
-Outcome write_file(Thread *t, int copy, const struct stat *status);
+void put_file(Frame frame, const char *data);
+Outcome write_file(Thread *t, int copy, struct stat *status);
 Outcome open_file(Thread *t);
 Outcome resize_file(Thread *t);
 Outcome make_directory(Thread *t);
@@ -246,5 +260,28 @@ void reset_call_budget(void);
 // The real /proc, which the program does not see.
 extern int real_proc;
 extern dev_t disk_device;
-void enter_sandbox(const char *host_name, char **shared);
+extern bool has_namespaces;
+extern char host_name[64];
+void enter_sandbox(char **shared);
 pid_t launch(char **arguments, char **environment, int output);
+
+// --- tree.c and identities.c: the replacement for namespaces. With namespaces, the conversions change nothing.
+
+void create_tree(char **shared);
+void remove_tree(void);
+void confine_to_tree(void);
+// Returns whether the path has changed.
+bool to_real_path(char path[PATH_MAX]);
+// Returns false for a path outside the tree.
+bool to_visible_path(char path[PATH_MAX]);
+// Replaces the paths among the arguments of a call, and returns whether the call has any.
+bool redirect_paths(Thread *t, long number, uint64_t arg[6]);
+Outcome change_mode(Thread *t);
+Outcome use_unix_socket(Thread *t);
+Outcome working_directory(Thread *t);
+
+void add_process_id(pid_t real);
+pid_t visible_id(pid_t real);
+pid_t actual_id(pid_t visible);
+void remove_segments(void);
+Outcome dispatch_without_namespaces(Thread *t);

@@ -30,6 +30,7 @@ static pid_t real_id(int pidfd) {
 static Thread *add_thread(pid_t id, pid_t process) {
     Thread *t = resize(NULL, sizeof *t), **last = &threads;
     *t = (Thread){.id = id, .process = process, .pidfd = -1, .alarm_at = FOREVER};
+    add_process_id(id);
     if (id == process) {
         t->pidfd = MUST(syscall(SYS_pidfd_open, id, 0));
         t->real_id = real_id(t->pidfd);
@@ -43,7 +44,7 @@ void adopt_program(pid_t id) {
     int status;
     await_thread(id, NULL, &status);
     // The child has reported why it could not start.
-    if (!WIFSTOPPED(status)) _exit(1);
+    if (!WIFSTOPPED(status)) leave();
     MUST(ptrace(PTRACE_SETOPTIONS, id, 0,
                 PTRACE_O_TRACESECCOMP | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK | PTRACE_O_TRACECLONE | PTRACE_O_TRACEEXEC |
                     PTRACE_O_TRACESYSGOOD | PTRACE_O_EXITKILL));
@@ -96,6 +97,8 @@ static _Noreturn void finish(int status) {
 void leave(void) {
     for (Thread *t = threads; t; t = t->next) kill(t->process, SIGKILL);
     while (threads && (waitpid(-1, NULL, __WALL) > 0 || errno == EINTR)) {}
+    remove_segments();
+    remove_tree();
     _exit(0);
 }
 
@@ -152,13 +155,41 @@ static Outcome kill_processes(Thread *t, pid_t target) {
 
 Outcome send_signal(Thread *t) {
     int signal = t->arg[t->number == SYS_tgkill ? 2 : 1];
-    pid_t target = t->arg[0];
-    if (t->number == SYS_tkill && find_thread(target)) target = find_thread(target)->process;
+    pid_t target = actual_id(t->arg[0]);
+    Thread *addressed = t->number == SYS_kill ? NULL : find_thread(actual_id(t->arg[t->number == SYS_tgkill]));
+    if (t->number != SYS_kill && !addressed) return respond(t, -ESRCH);
+    if (addressed) target = addressed->process;
     if (signal == SIGSTOP) return refuse(t, "SIGSTOP", EPERM);
     if (target == getpid()) return respond(t, -EPERM);
     if (signal == SIGKILL) return kill_processes(t, target);
     if (signal) wake_process(target);
-    return RUNS;
+    if (has_namespaces) return RUNS;
+    if (addressed) return respond(t, perform(t, SYS_tgkill, (uint64_t[6]){target, addressed->id, signal}));
+    long result = -ESRCH;
+    for (Thread *each = threads; each; each = each->next) {
+        if (each->id != each->process || !is_target(t, target, each->id)) continue;
+        // A single receiver learns who has sent the signal.
+        result = target > 0 ? perform(t, SYS_kill, (uint64_t[6]){target, signal}) : kill(each->id, signal) ? -errno : 0;
+    }
+    return respond(t, result);
+}
+
+// Replaces the real IDs that the kernel has stored for a new thread.
+static void hide_child_id(Thread *t, Thread *child) {
+    uint64_t flags = t->number == SYS_clone ? t->arg[0] : 0;
+    t->new_child = visible_id(child->id);
+    if (flags & CLONE_PARENT_SETTID) poke(t, t->arg[2], &t->new_child, sizeof t->new_child);
+    if (flags & CLONE_CHILD_SETTID) poke(child, t->arg[3], &t->new_child, sizeof t->new_child);
+}
+
+// Replaces the real IDs and CPU times in the description of a signal.
+static void hide_sender(Thread *t) {
+    siginfo_t info;
+    if (ptrace(PTRACE_GETSIGINFO, t->id, 0, &info) || (info.si_code > 0 && info.si_signo != SIGCHLD)) return;
+    info.si_pid = visible_id(info.si_pid);
+    info.si_uid = USER;
+    if (info.si_signo == SIGCHLD) info.si_utime = info.si_stime = 0;
+    ptrace(PTRACE_SETSIGINFO, t->id, 0, &info);
 }
 
 static Outcome adopt_child(Thread *t, int event) {
@@ -169,6 +200,7 @@ static Outcome adopt_child(Thread *t, int event) {
     for (int status; ptrace(PTRACE_GETREGS, child, 0, &registers);) await_thread(child, NULL, &status);
     bool is_thread = t->number == SYS_clone && (t->arg[0] & CLONE_THREAD);
     Thread *added = add_thread(child, is_thread ? t->process : (pid_t)child);
+    if (!has_namespaces) hide_child_id(t, added);
     if (event != PTRACE_EVENT_VFORK) return RUNS;
     added->vfork_parent = t->id;
     t->state = HELD;
@@ -185,6 +217,7 @@ static Outcome handle_stop(Thread *t, int status) {
         return adopt_child(t, event);
     } else if (WSTOPSIG(status) != SIGSEGV || !emulate_counter(t)) {
         t->signal = WSTOPSIG(status);
+        hide_sender(t);
         interrupt_parked_call(t);
     }
     return RUNS;

@@ -55,6 +55,16 @@ void poke_time(Thread *t, uint64_t address, int64_t time, int64_t unit) {
 
 int borrow(Thread *t, int file) { return syscall(SYS_pidfd_getfd, find_thread(t->process)->pidfd, file, 0); }
 
+int locate(Thread *t, int directory, const char *path) {
+    char link[64], real[PATH_MAX];
+    snprintf(link, sizeof link, "%d/cwd", find_thread(t->process)->real_id);
+    snprintf(real, sizeof real, "%s", path);
+    to_real_path(real);
+    int base = directory == AT_FDCWD ? openat(real_proc, link, O_PATH) : borrow(t, directory), file = openat(base, real, O_PATH);
+    close(base);
+    return file;
+}
+
 static void set_registers(Thread *t, const struct user_regs_struct *registers) {
     t->changed_registers = *registers;
     t->has_changed_registers = true;
@@ -66,11 +76,6 @@ static void continue_until(Thread *t, int request, int signal) {
     ptrace(request, t->id, 0, signal);
 }
 
-void resume(Thread *t) {
-    continue_until(t, PTRACE_CONT, t->signal);
-    t->signal = 0;
-}
-
 // Lets a thread run to the next stage of a system call, and returns its result so far.
 static long step(Thread *t) {
     continue_until(t, PTRACE_SYSCALL, 0);
@@ -78,6 +83,16 @@ static long step(Thread *t) {
     await_thread(t->id, t, &status);
     if (!WIFSTOPPED(status)) fail("a process of the node was killed from outside the simulation");
     return ptrace(PTRACE_PEEKUSER, t->id, offsetof(struct user_regs_struct, rax), 0);
+}
+
+void resume(Thread *t) {
+    if (t->new_child) {
+        step(t);
+        ptrace(PTRACE_POKEUSER, t->id, offsetof(struct user_regs_struct, rax), t->new_child);
+        t->new_child = 0;
+    }
+    continue_until(t, PTRACE_CONT, t->signal);
+    t->signal = 0;
 }
 
 void read_call(Thread *t) {
@@ -99,7 +114,10 @@ Outcome respond(Thread *t, long result) {
     return RUNS;
 }
 
-long perform(Thread *t, long number, const uint64_t arg[6]) {
+static void set_call(Thread *t, long number, const uint64_t given[6]) {
+    uint64_t arg[6];
+    memcpy(arg, given, sizeof arg);
+    redirect_paths(t, number, arg);
     struct user_regs_struct r = t->registers;
     r.orig_rax = number;
     r.rdi = arg[0];
@@ -109,8 +127,17 @@ long perform(Thread *t, long number, const uint64_t arg[6]) {
     r.r8 = arg[4];
     r.r9 = arg[5];
     set_registers(t, &r);
+}
+
+long perform(Thread *t, long number, const uint64_t arg[6]) {
+    set_call(t, number, arg);
     long result = step(t);
     return result <= RESTART_IF_ALLOWED ? -EINTR : result;
+}
+
+void redirect_call(Thread *t) {
+    if (t->number == SYS_execve) set_call(t, t->number, t->arg);
+    else if (redirect_paths(t, t->number, (uint64_t[6]){0})) respond(t, perform(t, t->number, t->arg));
 }
 
 Outcome park(Thread *t) {
@@ -163,13 +190,13 @@ bool emulate_counter(Thread *t) {
     return true;
 }
 
-// Makes a new executable attach the vDSO and the clock before its first instruction, and returns whether that has worked.
-static bool attach_clock(Thread *t) {
+// Makes a new executable attach the vDSO and the scratch space before its first instruction.
+static void attach_clock(Thread *t) {
     step(t);
     struct user_regs_struct start, r;
     MUST(ptrace(PTRACE_GETREGS, t->id, 0, &start));
     long code = ptrace(PTRACE_PEEKTEXT, t->id, start.rip, 0);
-    if (ptrace(PTRACE_POKETEXT, t->id, start.rip, SYSCALL_INSTRUCTION)) return false;
+    MUST(ptrace(PTRACE_POKETEXT, t->id, start.rip, SYSCALL_INSTRUCTION));
     r = start;
     r.rax = SYS_shmat;
     r.rdi = clock_segment;
@@ -181,25 +208,27 @@ static bool attach_clock(Thread *t) {
     while ((result = step(t)) == -ENOSYS || result == SYS_shmat) {}
     ptrace(PTRACE_POKETEXT, t->id, start.rip, code);
     set_registers(t, &start);
-    return result == (long)VDSO_ADDRESS;
+    if (result != (long)VDSO_ADDRESS) fail("shmat: %s", strerror(-result));
 }
 
-// Changes what the kernel has passed to a new executable. Without a vDSO, clocks are system calls.
+// Changes what the kernel has passed to a new executable.
 void prepare_executable(Thread *t) {
-    Elf64_auxv_t vdso = {attach_clock(t) ? AT_SYSINFO_EHDR : AT_IGNORE, {VDSO_ADDRESS}};
+    attach_clock(t);
     uint64_t at = ptrace(PTRACE_PEEKUSER, t->id, offsetof(struct user_regs_struct, rsp), 0) + sizeof at, word = 1;
     // The arguments and the environment come first.
     for (int lists = 0; lists < 2 && peek(t, at, &word, sizeof word); at += sizeof word) lists += !word;
     for (Elf64_auxv_t entry; peek(t, at, &entry, sizeof entry) && entry.a_type; at += sizeof entry) {
-        if (entry.a_type == AT_SYSINFO_EHDR) poke(t, at, &vdso, sizeof vdso);
+        if (entry.a_type == AT_SYSINFO_EHDR) poke(t, at + sizeof word, &(uint64_t){VDSO_ADDRESS}, sizeof word);
+        if (entry.a_type >= AT_UID && entry.a_type <= AT_EGID) poke(t, at + sizeof word, &(uint64_t){USER}, sizeof word);
         if (entry.a_type == AT_RANDOM) poke_random(t, entry.a_un.a_val, 16);
     }
     // The dynamic loader finds libraries next to the executable through this link.
     char link[64], path[PATH_MAX] = "";
     snprintf(link, sizeof link, "%d/exe", find_thread(t->process)->real_id);
     MUST(readlinkat(real_proc, link, path, sizeof path - 1));
-    unlink("/proc/self/exe");
-    symlink(path, "/proc/self/exe");
+    to_visible_path(path);
+    unlink("../proc/self/exe");
+    symlink(path, "../proc/self/exe");
 }
 
 static void tick(int signal) {

@@ -23,9 +23,6 @@
 
 #define LOCK_RETRY_TIME MILLISECOND
 
-// Beyond the 128 bytes below the stack pointer that a function may use.
-#define SCRATCH_OFFSET 160
-
 #define RUSAGE_BYTES 144
 
 bool has_signalfd;
@@ -49,12 +46,7 @@ static int64_t time_until(int64_t time, bool is_wall) {
     return left < 0 ? 0 : left;
 }
 
-// Returns the address of a timeout of zero in the thread's memory.
-static uint64_t zero_timeout(Thread *t) {
-    uint64_t address = t->registers.rsp - SCRATCH_OFFSET;
-    poke_time(t, address, 0, 1);
-    return address;
-}
+static uint64_t zero_timeout(void) { return address_in_program(scratch->zero_timeout); }
 
 Outcome sleep_thread(Thread *t) {
     bool has_clock = t->number == SYS_clock_nanosleep;
@@ -105,7 +97,7 @@ static Outcome await_select(Thread *t) {
     for (int i = 0; i < 3; i++) peek(t, t->arg[1 + i], &sets[i], bytes);
     int64_t unit = t->number == SYS_select ? MICROSECOND : 1;
     bool is_over = has_timed_out(t, peek_time(t, t->arg[4], unit));
-    long found = perform(t, t->number, (uint64_t[]){t->arg[0], t->arg[1], t->arg[2], t->arg[3], zero_timeout(t), t->arg[5]});
+    long found = perform(t, t->number, (uint64_t[]){t->arg[0], t->arg[1], t->arg[2], t->arg[3], zero_timeout(), t->arg[5]});
     if (found || is_over) {
         if (t->deadline != FOREVER) poke_time(t, t->arg[4], time_until(t->deadline, false), unit);
         return respond(t, found);
@@ -140,7 +132,7 @@ Outcome await_files(Thread *t) {
     bool is_over = has_timed_out(t, has_timespec ? peek_time(t, t->arg[timeout], 1) : (int)t->arg[timeout] * MILLISECOND);
     uint64_t arg[6];
     memcpy(arg, t->arg, sizeof arg);
-    arg[timeout] = has_timespec ? zero_timeout(t) : 0;
+    arg[timeout] = has_timespec ? zero_timeout() : 0;
     bool has_mask = t->number != SYS_epoll_wait && t->arg[4];
     bool is_collected = t->is_emulated || !(is_poll || has_mask || has_signalfd);
     long found = is_collected ? collect_events(t) : perform(t, t->number, arg);
@@ -158,29 +150,35 @@ Outcome await_child(Thread *t) {
     uint64_t arg[6];
     memcpy(arg, t->arg, sizeof arg);
     arg[options] |= WNOHANG;
+    arg[has_info] = actual_id(arg[has_info]);
     // The real resource usage is never passed on.
     arg[options + 1] = 0;
     poke_zeros(t, t->arg[options + 1], RUSAGE_BYTES);
     long result = perform(t, t->number, arg);
     siginfo_t info = {0};
-    if (has_info && !result) peek(t, t->arg[2], &info, sizeof info);
-    return result || info.si_pid || (t->arg[options] & WNOHANG) ? respond(t, result) : park_forever(t);
+    if (has_info && !result && peek(t, t->arg[2], &info, sizeof info) && info.si_pid) {
+        info.si_pid = visible_id(info.si_pid);
+        info.si_uid = USER;
+        poke(t, t->arg[2], &info, sizeof info);
+    }
+    return result || info.si_pid || (t->arg[options] & WNOHANG) ? respond(t, visible_id(result)) : park_forever(t);
 }
 
 Outcome await_signal(Thread *t) {
     if (t->number == SYS_pause) return park_forever(t);
     if (t->number == SYS_rt_sigsuspend) {
-        bool has_signal = perform(t, SYS_ppoll, (uint64_t[6]){0, 0, zero_timeout(t), t->arg[0], t->arg[1]});
+        bool has_signal = perform(t, SYS_ppoll, (uint64_t[6]){0, 0, zero_timeout(), t->arg[0], t->arg[1]});
         return has_signal ? respond(t, -EINTR) : park_forever(t);
     }
     bool is_over = has_timed_out(t, peek_time(t, t->arg[2], 1));
-    long result = perform(t, t->number, (uint64_t[6]){t->arg[0], t->arg[1], zero_timeout(t), t->arg[3]});
+    long result = perform(t, t->number, (uint64_t[6]){t->arg[0], t->arg[1], zero_timeout(), t->arg[3]});
     return result != -EAGAIN || is_over ? respond(t, result) : park(t);
 }
 
-// Handles flock, and the commands of fcntl that wait for a lock.
+// Handles flock, and the commands of fcntl that wait for a lock. The commands that ask for SIGIO have no effect.
 Outcome await_lock(Thread *t) {
     bool is_flock = t->number == SYS_flock;
+    if (!is_flock && ((int)t->arg[1] == F_SETOWN || (int)t->arg[1] == F_SETOWN_EX)) return respond(t, 0);
     if (is_flock && (t->arg[1] & LOCK_NB)) return RUNS;
     uint64_t command = is_flock ? t->arg[1] | LOCK_NB : (int)t->arg[1] == F_SETLKW ? F_SETLK : F_OFD_SETLK;
     long result = perform(t, t->number, (uint64_t[6]){t->arg[0], command, t->arg[2]});

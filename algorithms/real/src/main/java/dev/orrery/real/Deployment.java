@@ -26,8 +26,9 @@ final class Deployment {
     static final Option<Boolean> HASH_CALLS = Option.flag(
             "hash-calls", false, "Whether the digest covers all intercepted system calls. Use it to find where two runs of one seed differ.");
 
-    /** The faults that no server can survive, or that need membership commands. */
-    private static final List<String> INTOLERABLE = List.of("add-node", "remove-node", "replace-node", "transfer-leadership", "bit-rot", "corrupt");
+    /** The faults that corrupt a disk, and those that need commands which the servers do not get. */
+    private static final List<String> INTOLERABLE = List.of(
+            "disk-ignored-sync", "disk-bit-rot", "disk-misdirected", "add-node", "remove-node", "replace-node", "transfer-leadership");
 
     final List<NodeId> nodes;
     final List<NodeId> members;

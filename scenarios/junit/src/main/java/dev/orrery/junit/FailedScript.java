@@ -3,7 +3,8 @@ package dev.orrery.junit;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.run.RunOptions;
-import dev.orrery.scenarios.run.Stage.Line;
+import dev.orrery.scenarios.run.NodeLog.Line;
+import dev.orrery.scenarios.run.NodeLog;
 import dev.orrery.scenarios.shrink.DeltaDebugging;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.check.Counted;
@@ -21,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The failed run of a test that drives it step by step: its merged log, and the fewest random faults with which it still fails. */
 final class FailedScript {
-    private static final String LOG = "nodes.log";
     private static final int MAX_CAUSES = 2;
     private static final int MAX_LINES = 16;
     private static final int MAX_EARLIER_FAULTS = 12;
@@ -59,11 +59,8 @@ final class FailedScript {
 
     /** Writes the merged log into a run directory, and returns its file. */
     static Path writeLog(ScriptedTrial trial, Path directory) throws FolderException {
-        Path file = directory.resolve(LOG);
-        List<Line> log = trial.stage().log();
-        int width = width(log);
-        RunFolder.NewFile.write(
-                file, log.stream().map(line -> text(line, width) + "\n").collect(Collectors.joining()));
+        Path file = directory.resolve(RunFolder.LOG);
+        RunFolder.NewFile.write(file, NodeLog.text(trial.stage().log()));
         return file;
     }
 
@@ -74,19 +71,19 @@ final class FailedScript {
         List<Line> faults = log.subList(0, first).stream()
                 .filter(line -> line.source().equals("fault"))
                 .toList();
-        int width = width(log);
+        int width = NodeLog.width(log);
         List<String> lines = new ArrayList<>();
         if (faults.size() > MAX_EARLIER_FAULTS) {
             lines.add("…");
         }
         faults.stream()
                 .skip(Math.max(0, faults.size() - MAX_EARLIER_FAULTS))
-                .forEach(line -> lines.add(text(line, width)));
+                .forEach(line -> lines.add(line.format(width)));
         if (first > faults.size()) {
             lines.add("…");
         }
         for (Line line : log.subList(first, log.size())) {
-            String text = text(line, width);
+            String text = line.format(width);
             lines.add(text.length() > MAX_LINE_LENGTH ? text.substring(0, MAX_LINE_LENGTH) + "…" : text);
         }
         return lines;
@@ -110,19 +107,5 @@ final class FailedScript {
             lines.add(new Line(line.at(), line.source(), times + line.text()));
         }
         return lines;
-    }
-
-    private static int width(List<Line> log) {
-        return log.stream().mapToInt(line -> line.source().length()).max().orElse(1);
-    }
-
-    private static String text(Line line, int width) {
-        return String.format(
-                Locale.ROOT,
-                "%3d.%03ds %-" + width + "s  %s",
-                line.at() / 1_000_000_000,
-                line.at() / 1_000_000 % 1000,
-                line.source(),
-                ControlCharacters.escape(line.text()));
     }
 }

@@ -25,7 +25,7 @@ final class Executables {
     /** The system property with directories to search first, separated by colons. */
     private static final String PATH = "orrery.path";
 
-    private static final List<String> SYSTEM = List.of("/usr", "/bin", "/sbin", "/lib", "/lib64", "/etc/alternatives");
+    static final List<String> SYSTEM = List.of("/usr", "/bin", "/sbin", "/lib", "/lib64", "/etc/alternatives");
 
     private static final Map<Path, Binary> IDENTITIES = new ConcurrentHashMap<>();
 

@@ -12,6 +12,8 @@ record Frame(Type type, int id, long first, long second, byte[] data) {
 
     /** The types, in the order of {@code FrameType} in {@code supervisor.h}. A path in the data ends with a zero byte. */
     enum Type {
+        /** The supervisor must do without namespaces. */
+        NO_NAMESPACES,
         /** A real path that the program may read. */
         SHARE,
         /** A word of the command. */

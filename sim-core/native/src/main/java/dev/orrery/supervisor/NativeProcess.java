@@ -208,6 +208,7 @@ public final class NativeProcess implements Server {
 
     private void exit(int status) {
         console.finish();
+        host.print("orrery: the program has exited with status " + status);
         dispose();
         streams.close();
         if (!isStopping) {

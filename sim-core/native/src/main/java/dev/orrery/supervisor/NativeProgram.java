@@ -73,7 +73,7 @@ public final class NativeProgram implements ServerSupplier {
      * @throws SetupException if the program is not installed, or this machine cannot run native programs
      */
     public static NativeProgram command(String program, String... arguments) {
-        Supervisor.requireAvailable();
+        Supervisor.usesNamespaces();
         return new NativeProgram().running(program, arguments)
                 .environment("HOME", "/data")
                 .environment("HOSTNAME", "{self}")

@@ -13,6 +13,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 @OutsideTheClockwork(
         "The supervisor runs only while the simulation waits for it, and has no other source of time or randomness.")
 final class Supervisor implements AutoCloseable {
+    /** The system property that turns namespaces off, to reproduce a run from a machine without them. */
+    private static final String NAMESPACES = "orrery.namespaces";
+
     private static final int HEADER_BYTES = 32;
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int MAX_EXIT_SECONDS = 5;
@@ -28,61 +34,76 @@ final class Supervisor implements AutoCloseable {
 
     private static @Nullable Path executable;
 
-    /** The reason why the supervisor cannot run; empty if it can, and null before the first check. */
-    private static @Nullable String obstacle;
+    private static final Map<Boolean, String> OBSTACLES = new HashMap<>();
 
     private final Process process;
     private final OutputStream out;
 
-    private Supervisor(Path file) throws IOException {
+    private Supervisor(Path file, boolean withNamespaces) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(file.toString()).redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().clear();
         process = builder.start();
         out = new BufferedOutputStream(process.getOutputStream(), BUFFER_BYTES);
+        if (!withNamespaces) {
+ send(Frame.of(Type.NO_NAMESPACES, ""));
+ }
     }
 
     /** Starts a supervisor, which waits for the frames that describe its program. */
     static Supervisor start() {
-        requireAvailable();
         try {
-            return new Supervisor(executable());
+            return new Supervisor(executable(), usesNamespaces());
         } catch (IOException failed) {
             throw new UncheckedIOException("cannot start the supervisor for native programs", failed);
         }
     }
 
-    /** Throws a {@link SetupException} unless the supervisor works on this machine. */
-    static synchronized void requireAvailable() {
-        if (obstacle == null) {
-            obstacle = findObstacle();
-        }
-        if (!obstacle.isEmpty()) {
-            throw new SetupException("this machine cannot run native programs: " + obstacle, /* isUnsupported= */ true);
-        }
-    }
-
-    private static String findObstacle() {
+    /**
+     * Returns whether the supervisor uses namespaces on this machine.
+     *
+     * @throws SetupException if it works neither with nor without them
+     */
+    static synchronized boolean usesNamespaces() {
         String platform = System.getProperty("os.name") + " on " + System.getProperty("os.arch");
         if (!platform.equals("Linux on amd64")) {
-            return "they need Linux on x86-64, but this is " + platform + ". Use a Linux virtual machine";
+            throw unsupported("they need Linux on x86-64, but this is " + platform + ". Use a Linux virtual machine");
         }
-        try (Supervisor probe = new Supervisor(executable())) {
-            probe.send(Frame.of(Type.ARGUMENT, "/missing"));
-            probe.send(new Frame(Type.BOOT, 1, 0, 0, Frame.NOTHING));
-            probe.send(Frame.of(Type.GO, 0, 0));
-            Frame frame = probe.receive();
-            while (frame.type() == Type.OUTPUT) {
-                frame = probe.receive();
+        if (!"false".equals(System.getProperty(NAMESPACES)) && obstacle(/* withNamespaces= */ true).isEmpty()) {
+            return true;
+        }
+        String obstacle = obstacle(/* withNamespaces= */ false);
+        if (!obstacle.isEmpty()) {
+            throw unsupported(obstacle);
+        }
+        return false;
+    }
+
+    private static SetupException unsupported(String reason) {
+        return new SetupException("this machine cannot run native programs: " + reason, /* isUnsupported= */ true);
+    }
+
+    /** Returns the reason why the supervisor cannot run a program; empty if it can. */
+    private static String obstacle(boolean withNamespaces) {
+        return OBSTACLES.computeIfAbsent(withNamespaces, first -> {
+            try (Supervisor probe = new Supervisor(executable(), withNamespaces)) {
+                Executables.SYSTEM.forEach(path -> probe.send(Frame.of(Type.SHARE, path)));
+                Stream.of("/bin/sh", "-c", "echo").forEach(word -> probe.send(Frame.of(Type.ARGUMENT, word)));
+                probe.send(new Frame(Type.BOOT, 1, 0, 0, Frame.NOTHING));
+                probe.send(Frame.of(Type.GO, 0, 0));
+                String output = "";
+                Frame frame = probe.receive();
+                for (; frame.type() == Type.OUTPUT; frame = probe.receive()) {
+                    output = frame.text();
+                }
+                return frame.type() == Type.EXITED && frame.id() == 0
+                        ? ""
+                        : "they need ptrace, and either user namespaces or Landlock (" + (output + frame.text()).strip()
+                                + "). In Docker, add '--cap-add SYS_PTRACE --security-opt seccomp=unconfined'";
+            } catch (IOException | UncheckedIOException failed) {
+                return "the supervisor does not start (" + failed.getMessage()
+                        + "). Set java.io.tmpdir to a directory that has free space and allows executables";
             }
-            return frame.type() == Type.EXITED
-                    ? ""
-                    : "they need Linux 5.12 or later, user namespaces and ptrace (" + frame.text()
-                            + "). On Ubuntu 24.04, run 'sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0'."
-                            + " For Docker, add '--security-opt seccomp=unconfined --security-opt apparmor=unconfined'";
-        } catch (IOException | UncheckedIOException failed) {
-            return "the supervisor does not start (" + failed.getMessage()
-                    + "). Set java.io.tmpdir to a directory that has free space and allows executables";
-        }
+        });
     }
 
     private static synchronized Path executable() throws IOException {

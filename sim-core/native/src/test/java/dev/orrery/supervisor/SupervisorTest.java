@@ -22,11 +22,31 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Shell scripts as nodes. All runs have seed 0 unless they name another. */
+/** Shell scripts as nodes, with and without namespaces. All runs have seed 0 unless they name another. */
+@ParameterizedClass
+@ValueSource(booleans = {true, false})
 final class SupervisorTest {
+    @Parameter
+    private boolean allowsNamespaces;
+
+    @BeforeEach
+    void chooseConfinement() {
+        System.setProperty("orrery.namespaces", Boolean.toString(allowsNamespaces));
+    }
+
+    @AfterEach
+    void resetConfinement() {
+        System.clearProperty("orrery.namespaces");
+    }
+
     private static void assertContains(String expected, Object actual) {
         assertTrue(actual.toString().contains(expected), actual::toString);
     }
@@ -92,7 +112,7 @@ final class SupervisorTest {
         List<String> lines = output(bash("cat " + canary + "; echo changed > " + canary + "; touch " + inSystem));
 
         assertContains("canary: No such file", lines.get(0));
-        assertContains("Read-only file system", lines);
+        assertContains("cannot touch '/usr/orrery-canary'", lines);
         assertEquals("intact", Files.readString(canary));
         assertFalse(Files.exists(inSystem));
     }
@@ -188,7 +208,7 @@ final class SupervisorTest {
             machines.run(ofSeconds(1));
             machines.simulation.stop(node);
 
-            assertEquals(List.of("stopping"), machines.run(ofSeconds(1)));
+            assertEquals(List.of("stopping", "orrery: the program has exited with status 0"), machines.run(ofSeconds(1)));
             assertNull(machines.simulation.process(node));
         }
     }

@@ -47,6 +47,9 @@ public final class RunFolder implements AutoCloseable {
     /** The history of the clients' operations. */
     public static final String HISTORY = "history.edn";
 
+    /** The output of the programs that the nodes ran. */
+    public static final String LOG = "nodes.log";
+
     /** The text of the scenario. */
     public static final String SCENARIO = "scenario.yaml";
 
@@ -85,7 +88,7 @@ public final class RunFolder implements AutoCloseable {
 
     /** The files of an earlier run that are deleted even if the later run has no file of the same name. */
     static final Set<String> REPLACED =
-            Set.of(RESULT, HISTORY, SCENARIO, PROGRAM_HASH, PLAN, TRACE, REPORT, EXPLANATION, STUDY, CHARTS);
+            Set.of(RESULT, HISTORY, LOG, SCENARIO, PROGRAM_HASH, PLAN, TRACE, REPORT, EXPLANATION, STUDY, CHARTS);
 
     private final Path base;
     private final String scenario;

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import dev.orrery.scenarios.run.NodeLog;
 import java.util.List;
 import org.apiguardian.api.API;
 
@@ -53,6 +54,9 @@ public record SavedRun(
         // A run whose nodes a test has started has no plan that could run without the test.
         if (!subject.scenario().system().nodes().isEmpty()) {
             folder.write(RunFolder.PLAN, out -> out.write(ScenarioWriter.write(run.executedScenario())));
+        }
+        if (!run.log().isEmpty()) {
+            folder.write(RunFolder.LOG, out -> out.write(NodeLog.text(run.log())));
         }
         return save(folder, subject, run.result(), run.history(), reproduce);
     }

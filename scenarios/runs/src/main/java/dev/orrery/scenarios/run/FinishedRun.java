@@ -38,6 +38,7 @@ public final class FinishedRun {
     private final FaultInjector faults;
     private final Cluster cluster;
     private final Scenario scenario;
+    private final List<NodeLog.Line> log;
 
     FinishedRun(
             RunResult result,
@@ -47,7 +48,9 @@ public final class FinishedRun {
             long tracedBeforeReseeding,
             FaultInjector faults,
             Cluster cluster,
-            Scenario scenario) {
+            Scenario scenario,
+ List<NodeLog.Line> log) {
+ this.log = log;
         this.result = result;
         this.simulation = simulation;
         this.header = header;
@@ -56,6 +59,12 @@ public final class FinishedRun {
         this.faults = faults;
         this.cluster = cluster;
         this.scenario = scenario;
+    }
+
+    /** Returns what the programs of a native system have printed. */
+    @API(status = API.Status.INTERNAL)
+    public List<NodeLog.Line> log() {
+        return log;
     }
 
     /** Returns the result. */

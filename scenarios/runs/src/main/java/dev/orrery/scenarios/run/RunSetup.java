@@ -22,6 +22,7 @@ import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.NativeSystem;
 import dev.orrery.sim.trace.Trace;
 import dev.orrery.sim.workload.Clients;
 import dev.orrery.sim.workload.RetryLog;
@@ -46,6 +47,7 @@ final class RunSetup {
     private final ReportKeeper reports = new ReportKeeper();
     private final FaultInjector faults;
     private final @Nullable Stage scripted;
+    final NodeLog log = new NodeLog();
     private List<NodeId> clients = List.of();
     private RetryLog retries = new RetryLog();
     private Witness witness = Witness.NONE;
@@ -162,6 +164,9 @@ final class RunSetup {
         if (options.reports()) {
             observers.add(cluster.recorder());
             observers.add(reports);
+            if (scenario.system().provider() instanceof NativeSystem) {
+                observers.add(log);
+            }
         }
         Observer other = options.observer();
         if (other != null) {

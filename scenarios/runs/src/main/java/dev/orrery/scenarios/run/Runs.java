@@ -102,7 +102,7 @@ public final class Runs {
                 stage.tracedBeforeReseeding(),
                 stage.faults(),
                 stage.cluster(),
-                scenario);
+                scenario, stage.log.lines);
     }
 
     private TraceHeader header() {

@@ -4,7 +4,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.Verdict;
-import dev.orrery.sim.Observer;
+import dev.orrery.scenarios.run.NodeLog.Line;
 import dev.orrery.sim.ProcessFactory;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.Simulation;
@@ -31,16 +31,6 @@ public final class Stage {
     /** The name of the check that fails if the script or a node throws. */
     private static final String CHECK = "test";
 
-    private static final String PRINTS = "prints \"";
-
-    /**
-     * A line of the merged log.
-     *
-     * @param source the node that printed it, or a word such as {@code fault}
-     */
-    @API(status = INTERNAL)
-    public record Line(long at, String source, String text) {}
-
     /** Unwinds a script whose run is over. It is an error, so that the script's handlers for exceptions do not catch it. */
     private static final class Over extends Error {
         private static final long serialVersionUID = 1;
@@ -53,7 +43,7 @@ public final class Stage {
     private final Simulation simulation;
     private final FaultInjector faults;
     private final Progress progress;
-    private final List<Line> log = new ArrayList<>();
+    private final NodeLog log = new NodeLog();
     private final List<String> optional = new ArrayList<>();
     private final Set<Binary> binaries = new LinkedHashSet<>();
     private final List<Runnable> finalChecks = new ArrayList<>();
@@ -66,14 +56,7 @@ public final class Stage {
         this.simulation = simulation;
         this.faults = faults;
         this.progress = progress;
-        simulation.observe(new Observer() {
-            @Override
-            public void note(NodeId node, String event, String field, long value, long at) {
-                if (event.startsWith(PRINTS)) {
-                    log(node.name(), event.substring(PRINTS.length(), event.length() - 1));
-                }
-            }
-        });
+        simulation.observe(log);
     }
 
     /**
@@ -214,12 +197,12 @@ public final class Stage {
 
     /** Adds a line to the merged log. This does not change the run. */
     public void log(String source, String text) {
-        log.add(new Line(simulation.now(), source, text));
+        log.lines.add(new Line(simulation.now(), source, text));
     }
 
     /** Returns the merged log, which grows during the run. */
     public List<Line> log() {
-        return log;
+        return log.lines;
     }
 
     /** Returns whether a random fault is to be injected, which is always so unless the run is being shrunk. */

@@ -58,6 +58,10 @@ public final class RunOutput {
                 output.printField(
                         "report", folder.path().resolve(RunFolder.REPORT).toString());
                 printCharts(folder);
+                Path log = folder.path().resolve(RunFolder.LOG);
+                if (Files.exists(log)) {
+                    output.printField("log", log.toString());
+                }
             }
             folder.notices().forEach(notice -> output.printField("note", notice));
         }
