@@ -15,7 +15,7 @@ system:
       command: |
         sleep 3
         redis-cli --cluster add-node new:6379 r1:6379 > /dev/null
-        until redis-cli --cluster check r1:6379 > /dev/null; do sleep 0.5; done
+        until sleep 1; redis-cli --cluster check r1:6379 > /dev/null; do :; done
         redis-cli --cluster reshard r1:6379 --cluster-from all --cluster-to $(redis-cli -h new cluster myid) \
           --cluster-slots 1500 --cluster-yes | tail -n 1
   options:

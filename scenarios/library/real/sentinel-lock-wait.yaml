@@ -9,7 +9,7 @@ system:
   options:
     topology: sentinel
     sentinel-config: sentinel down-after-milliseconds main 2000
-    ttl: 30s
+    ttl: 5s
     wait: 2
 seed: 1
 duration: 25s

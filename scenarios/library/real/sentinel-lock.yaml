@@ -9,7 +9,7 @@ system:
   options:
     topology: sentinel
     sentinel-config: sentinel down-after-milliseconds main 2000
-    ttl: 30s
+    ttl: 5s
 seed: 1
 duration: 25s
 workload: {name: critical-section, clients: 2, timeout: 15s, think: 100ms, options: {length: 3s}}

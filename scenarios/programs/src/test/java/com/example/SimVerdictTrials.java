@@ -25,6 +25,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -117,6 +118,21 @@ public final class SimVerdictTrials {
     void exceptionInCodeThatNobodyWaitsForFails() {
         assertFails("code that the test started on a threw java.nio.file.NoSuchFileException", sim -> {
             sim.start("a").submit(() -> Files.size(Path.of("missing")));
+            sim.sleep(ofSeconds(1));
+        });
+    }
+
+    @Test
+    void codeThatNeverRanFails() {
+        assertFails("the test ended before its code on a could run", sim -> sim.start("a").spawn(() -> assertEquals(1, 2)));
+    }
+
+    @Test
+    void wrappedAssertionInAFutureFails() {
+        assertFails("expected: <1>", sim -> {
+            sim.start("a", () -> new FutureTask<Void>(() -> {
+                throw new IllegalStateException(assertThrows(AssertionError.class, () -> assertEquals(1, 2)));
+            }).run());
             sim.sleep(ofSeconds(1));
         });
     }

@@ -188,6 +188,7 @@ public sealed class Node permits PostgresNode {
                         sim.stage.atEnd(pending::requireRetrieved);
                     }
                 });
+        sim.stage.atEnd(pending::requireStarted);
         return pending;
     }
 

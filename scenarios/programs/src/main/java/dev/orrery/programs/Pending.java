@@ -29,6 +29,7 @@ public final class Pending<T, E extends Throwable> {
     private final Node node;
     private final ProgramProcess process;
     private final Serializable code;
+    private final long createdAt;
     private @Nullable Thread thread;
     private @Nullable Object result;
     private @Nullable Throwable thrown;
@@ -40,6 +41,7 @@ public final class Pending<T, E extends Throwable> {
         this.node = node;
         this.process = process;
         this.code = code;
+        createdAt = sim.nanos();
     }
 
     /** Runs the code on the current thread of the node, and returns what it threw. */
@@ -108,6 +110,13 @@ public final class Pending<T, E extends Throwable> {
             throw (E) thrown;
         }
         return (T) result;
+    }
+
+    /** Fails the test if it has ended before the code could start. */
+    void requireStarted() {
+        if (thread == null && sim.nanos() == createdAt && !isOver()) {
+            throw new AssertionError("the test ended before its code on " + node + " could run: call get(), or let virtual time pass");
+        }
     }
 
     /** Fails the test if the code threw an exception that the test has not seen. */

@@ -160,6 +160,15 @@ public final class Sim {
     }
 
     /**
+     * Starts a node that runs the installed Redis Sentinel on port 26379.
+     *
+     * @param configuration lines of its configuration, such as {@code sentinel monitor main r1 6379 2}
+     */
+    public Node sentinel(String name, String... configuration) {
+        return start(name, RealServers.sentinel(configuration));
+    }
+
+    /**
      * Starts a node that runs the installed PostgreSQL on port 5432.
      *
      * @param settings such as {@code synchronous_commit=off}

@@ -466,6 +466,8 @@ public final class Hooks {
     public static void taskFailed(@Nullable Throwable thrown) {
         if (thrown instanceof AssertionError failed && isSimulated()) {
             CURRENT.get().assertionFailed(failed);
+        } else if (thrown != null && isSimulated() && thrown.getCause() instanceof AssertionError wrapped) {
+            CURRENT.get().assertionCaught(wrapped);
         }
     }
 

@@ -106,7 +106,11 @@ public final class ProgramLoader extends ClassLoader {
         return Arrays.stream(failed.getStackTrace())
                 .limit(1)
                 .map(StackTraceElement::getClassName)
-                .anyMatch(name -> own.contains(name) || ASSERTING.stream().anyMatch(name::startsWith));
+                .anyMatch(name -> own.contains(name) || isAsserting(name));
+    }
+
+    static boolean isAsserting(String className) {
+        return ASSERTING.stream().anyMatch(className::startsWith);
     }
 
     /** Returns a constant, because the JVM would choose an identity hash code before the seed can, and libraries keep loaders in hash maps. */

@@ -82,7 +82,8 @@ final class ProgramRewriter {
                     ? new MonitorCalls(next, isFine)
                     : new MonitoredMethod(
                             next, owner, access, name, descriptor, code -> new MonitorCalls(code, isFine), null);
-            return new CaughtErrors(monitors, access, name, descriptor);
+            // An assertion library catches errors to examine them, as in assertThatThrownBy.
+            return ProgramLoader.isAsserting(owner.replace('/', '.')) ? monitors : new CaughtErrors(monitors, access, name, descriptor);
         }
 
         @Override
