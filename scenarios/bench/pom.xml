@@ -27,6 +27,10 @@
       <groupId>dev.orrery</groupId>
       <artifactId>algorithms</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.orrery</groupId>
+      <artifactId>native</artifactId>
+    </dependency>
     <!-- Another implementation of Raft, to measure against. -->
     <dependency>
       <groupId>io.microraft</groupId>

@@ -1,31 +1,28 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: cluster-reshard
 description: >
-  A real Redis Cluster gets a fourth primary, and redis-cli moves slots to it. A power cut on the new node interrupts
-  the resharding, and loses writes that its append-only file has not synced. The report shows the load of each
-  primary.
+  A real Redis Cluster gets a fourth primary, and redis-cli moves slots to it while a source pauses. Then the new node
+  loses power. By default, Redis saves a snapshot only every few minutes, so the moved keys are lost. The report shows
+  the load of each primary.
 system:
   name: real-redis
   nodes:
     - r1
     - r2
     - r3
-    - {name: new, command: redis-server --protected-mode no --cluster-enabled yes --appendonly yes --appendfsync everysec}
+    - {name: new, command: redis-server --protected-mode no --cluster-enabled yes}
     - name: operator
       command: |
         sleep 3
         redis-cli --cluster add-node new:6379 r1:6379 > /dev/null
-        until sleep 1; redis-cli --cluster check r1:6379 > /dev/null; do :; done
+        until redis-cli -h new cluster info | grep -q state:ok; do sleep 0.2; done
         redis-cli --cluster reshard r1:6379 --cluster-from all --cluster-to $(redis-cli -h new cluster myid) \
-          --cluster-slots 1500 --cluster-yes | tail -n 1
+          --cluster-slots 600 --cluster-yes | tail -n 1
   options:
     topology: cluster
-    config: |
-      appendonly yes
-      appendfsync everysec
 seed: 1
 warm-up: 2500ms
-duration: 20s
+duration: 14s
 network: {latency: 100us..300us}
 workload: {name: register, clients: 4, rate: 200/s, keys: {count: 1000}}
 faults:
@@ -33,5 +30,5 @@ faults:
     at: 6s
     for: 1s
   - kill: {target: {nodes: [new]}, disk: lose-unsynced, restart-after: 500ms}
-    at: 9s
+    at: 9500ms
 expect: linearizable

@@ -1,3 +1,4 @@
+import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -23,7 +24,7 @@ class RedissonTest {
     void lockSurvivesAFailover(Sim sim) {
         Node r1 = sim.redis("r1"), r2 = sim.redis("r2", "replicaof r1 6379"), r3 = sim.redis("r3", "replicaof r1 6379");
         Node s = sim.sentinel("s", "sentinel monitor main r1 6379 1", "sentinel down-after-milliseconds main 2000");
-        sim.await(() -> s.printed("+slave") && r2.printed("with success") && r3.printed("with success"));
+        sim.sleep(ofSeconds(11));   // Sentinel discovers the replicas
         Node a = sim.start("a"), b = sim.start("b");
         List.of(a, b).forEach(client -> client.run(RedissonTest::connect));
 
@@ -37,7 +38,7 @@ class RedissonTest {
     void lockSurvivesACrashOfThePrimary(Sim sim) {
         Node r1 = sim.redis("r1"), r2 = sim.redis("r2", "replicaof r1 6379");
         Node s = sim.sentinel("s", "sentinel monitor main r1 6379 1", "sentinel down-after-milliseconds main 2000");
-        sim.await(() -> s.printed("+slave") && r2.printed("with success"));
+        sim.sleep(ofSeconds(11));
         Node a = sim.start("a"), b = sim.start("b");
         List.of(a, b).forEach(client -> client.run(RedissonTest::connect));
 

@@ -18,15 +18,14 @@ static bool must_perform;
 void put_file(Frame frame, const char *data) {
     char path[PATH_MAX];
     snprintf(path, sizeof path, "..%s", data);
-    for (char *slash = strchr(path, '/'); slash; slash = strchr(slash + 1, '/')) {
-        *slash = 0;
-        mkdir(path, 0700);
-        *slash = '/';
-    }
-    size_t header = strlen(data) + 1;
-    if (data[header - 2] == '/') return;
     // The disk has no permissions, so any file may be a script.
-    int file = require(open(path, O_WRONLY | O_CREAT, 0700), data);
+    int file = open(path, O_WRONLY | O_CREAT, 0700);
+    size_t header = strlen(data) + 1;
+    if (file < 0) {
+        make_parents(path, 0700);
+        if (data[header - 2] == '/') return;
+        file = require(open(path, O_WRONLY | O_CREAT, 0700), data);
+    }
     MUST(ftruncate(file, frame.second));
     MUST(pwrite(file, data + header, frame.length - header, frame.first));
     close(file);

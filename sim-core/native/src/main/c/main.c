@@ -74,6 +74,6 @@ int main(void) {
         flush_frames();
         reset_call_budget();
         await_turn();
-        pump_streams();
+        deliver_streams();
     }
 }

@@ -45,12 +45,12 @@ static void enter_namespaces(void) {
     MUST(setsid());
 }
 
-static void make_parents(const char *path) {
+void make_parents(const char *path, mode_t mode) {
     char copy[PATH_MAX];
     snprintf(copy, sizeof copy, "%s", path);
     for (char *slash = strchr(copy + 1, '/'); slash; slash = strchr(slash + 1, '/')) {
         *slash = 0;
-        mkdir(copy, 0755);
+        mkdir(copy, mode);
         *slash = '/';
     }
 }
@@ -61,7 +61,7 @@ static void share(const char *path) {
     struct stat status;
     snprintf(real, sizeof real, REAL "%s", path);
     if (lstat(real, &status) || !access(path, F_OK)) return;
-    make_parents(path);
+    make_parents(path, 0755);
     if (S_ISLNK(status.st_mode)) {
         MUST(readlink(real, target, sizeof target - 1));
         MUST(symlink(target, path));
@@ -104,7 +104,7 @@ void enter_sandbox(char **shared) {
         MUST(prctl(PR_SET_CHILD_SUBREAPER, 1));
         create_tree(shared);
         make_directories();
-        for (char **each = shared; *each; each++) make_parents(*each + 1);
+        for (char **each = shared; *each; each++) make_parents(*each + 1, 0755);
     }
     add_process_id(getpid());
     MUST(chdir("." DATA));

@@ -89,6 +89,10 @@ static bool deliver(Stream *stream) {
     return sent > 0 || ends;
 }
 
+void deliver_streams(void) {
+    for (Stream *each = streams; each; each = each->next) deliver(each);
+}
+
 void handle_stream_frame(Frame frame, const char *data) {
     Stream *stream = streams;
     while (stream && stream->id != frame.id) stream = stream->next;
@@ -123,6 +127,8 @@ static bool collect(Stream *stream, bool is_closed) {
         stream->credit -= count;
         stream->has_ended = !count;
         has_moved = true;
+        // The socket is probably empty, and the next poll will show if it is not.
+        if (count < WINDOW_BYTES && !is_closed) break;
     }
     if (is_closed) {
         send_frame((Frame){.type = CLOSE, .id = stream->id}, NULL);
@@ -136,7 +142,8 @@ bool pump_streams(void) {
     static struct pollfd *files;
     size_t count = 0;
     for (const Stream *each = streams; each; each = each->next) count++;
-    files = resize(files, (count + 1) * sizeof *files);
+    static size_t capacity;
+    if (count >= capacity) files = resize(files, (capacity = 2 * count + 1) * sizeof *files);
     struct pollfd *file = files;
     *file++ = (struct pollfd){console, POLLIN, 0};
     for (const Stream *each = streams; each; each = each->next) *file++ = (struct pollfd){each->file, POLLIN, 0};

@@ -241,6 +241,7 @@ void handle_stream_frame(Frame frame, const char *data);
 // Returns and clears the error with which an attempt to connect has failed.
 int take_connect_error(int id);
 void set_console(int file);
+void deliver_streams(void);
 // Moves bytes between the simulator and the program, and returns whether any have moved.
 bool pump_streams(void);
 
@@ -262,6 +263,7 @@ extern int real_proc;
 extern dev_t disk_device;
 extern bool has_namespaces;
 extern char host_name[64];
+void make_parents(const char *path, mode_t mode);
 void enter_sandbox(char **shared);
 pid_t launch(char **arguments, char **environment, int output);
 

@@ -259,6 +259,19 @@ bool run_ready_thread(void) {
     return false;
 }
 
+// Returns the state of the files of all parked threads, in their order.
+static const struct pollfd *poll_watched(void) {
+    static struct pollfd *files;
+    static int capacity;
+    int count = 0;
+    for (const Thread *t = threads; t; t = t->next) {
+        if (count + t->watched_count > capacity) files = resize(files, (capacity = 2 * (count + t->watched_count)) * sizeof *files);
+        for (int i = 0; i < t->watched_count; i++) files[count++] = t->watched[i];
+    }
+    while (count && poll(files, count, 0) < 0 && errno == EINTR) {}
+    return files;
+}
+
 // Wakes the threads whose deadline has passed or whose files are ready, and returns the next deadline.
 int64_t wake_due_threads(void) {
     int64_t next = FOREVER;
@@ -269,10 +282,13 @@ int64_t wake_due_threads(void) {
             wake_process(t->id);
         }
         if (t->alarm_at < next) next = t->alarm_at;
+    }
+    const struct pollfd *file = poll_watched();
+    for (Thread *t = threads; t; t = t->next) {
         if (t->state != PARKED) continue;
-        int ready = 0;
-        while (t->watched_count && (ready = poll(t->watched, t->watched_count, 0)) < 0 && errno == EINTR) {}
-        if (t->deadline <= now || ready > 0) {
+        bool is_ready = false;
+        for (int i = 0; i < t->watched_count; i++) is_ready |= file++->revents != 0;
+        if (is_ready || t->deadline <= now) {
             wake(t);
             t->retries_here = t->is_emulated;
         } else if (t->deadline < next) {

@@ -58,7 +58,7 @@ final class ArchitectureTest {
             .whereLayer("real")
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("native")
-            .mayOnlyBeAccessedByLayers("programs", "real")
+            .mayOnlyBeAccessedByLayers("programs", "real", "bench")
             .whereLayer("studies")
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("scenarios")

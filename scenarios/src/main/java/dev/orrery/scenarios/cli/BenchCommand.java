@@ -8,6 +8,7 @@ import dev.orrery.scenarios.version.Version;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -49,7 +50,7 @@ final class BenchCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "GROUP",
             arity = "0..*",
-            description = "The benchmark groups to run: ${COMPLETION-CANDIDATES}. Default: all.")
+            description = "The benchmark groups to run: ${COMPLETION-CANDIDATES}. Default: all but real.")
     private List<BenchmarkGroup> groups = new ArrayList<>();
 
     @Option(names = "--json", description = "Print one JSON document: [{name, value, unit, baseline, ratio, goal}].")
@@ -70,7 +71,7 @@ final class BenchCommand implements Callable<Integer> {
         } else if (!json) {
             out.printf(Locale.ROOT, ROW, "", "measured", "baseline", "", "ratio", "goal");
         }
-        for (BenchmarkGroup group : groups.isEmpty() ? List.of(BenchmarkGroup.values()) : groups) {
+        for (BenchmarkGroup group : groups.isEmpty() ? EnumSet.complementOf(EnumSet.of(BenchmarkGroup.REAL)) : groups) {
             group.run(
                     measured -> {
                         all.add(measured);

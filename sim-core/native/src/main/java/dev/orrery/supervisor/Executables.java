@@ -45,6 +45,8 @@ final class Executables {
                 name.contains("/") ? Stream.of(Path.of(name)) : directories().map(directory -> directory.resolve(name));
         return candidates
                 .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+                // Debian's wrapper for psql needs /etc, so the program behind it is used.
+                .filter(file -> !real(file).endsWith("pg_wrapper"))
                 .findFirst()
                 // The file itself may be a link whose name matters, as for redis-server.
                 .map(found -> real(directory(found.toAbsolutePath())).resolve(found.getFileName()));

@@ -134,12 +134,9 @@ public final class NativeProcess implements Server {
     }
 
     private void put(String path, long offset, long fileLength, byte[] content) {
-        byte[] name = bytes(path + "\0");
-        byte[] data = ByteBuffer.allocate(name.length + content.length)
-                .put(name)
-                .put(content)
-                .array();
-        send(new Frame(Type.PUT_FILE, 0, offset, fileLength, data));
+        if (supervisor != null) {
+            supervisor.send(new Frame(Type.PUT_FILE, 0, offset, fileLength, bytes(path + "\0")), content);
+        }
     }
 
     private void send(Frame frame) {

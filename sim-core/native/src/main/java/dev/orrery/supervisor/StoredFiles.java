@@ -52,7 +52,7 @@ final class StoredFiles {
             return;
         }
         List<Consumer<Disk.Done>> steps = new ArrayList<>();
-        initial.forEach((path, bytes) -> steps.add(done -> disk.write(path, 0, bytes, done)));
+        initial.forEach((path, bytes) -> steps.add(done -> disk.give(path, 0, bytes, done)));
         initial.keySet().forEach(path -> steps.add(done -> disk.sync(path, done)));
         Runnable retry = () -> host.after("install", RETRY_NANOS, () -> load(initial, parts, then));
         all(steps, error -> {

@@ -122,14 +122,20 @@ final class Supervisor implements AutoCloseable {
     }
 
     /** Queues a frame, which is sent at the latest with the next {@link Type#GO}. */
-    @SuppressWarnings("EnumOrdinal") // The order is the protocol.
     void send(Frame frame) {
+        send(frame, Frame.NOTHING);
+    }
+
+    /** Queues a frame whose data continues in a second array. */
+    @SuppressWarnings("EnumOrdinal") // The order is the protocol.
+    void send(Frame frame, byte[] rest) {
         ByteBuffer header = Frame.buffer(new byte[HEADER_BYTES]);
         header.putInt(frame.type().ordinal()).putInt(frame.id());
-        header.putLong(frame.first()).putLong(frame.second()).putLong(frame.data().length);
+        header.putLong(frame.first()).putLong(frame.second()).putLong((long) frame.data().length + rest.length);
         try {
             out.write(header.array());
             out.write(frame.data());
+            out.write(rest);
             if (frame.type() == Type.GO) {
                 out.flush();
             }

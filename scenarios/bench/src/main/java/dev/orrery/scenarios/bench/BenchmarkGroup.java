@@ -26,7 +26,9 @@ public enum BenchmarkGroup {
     /** Checks of histories. */
     CHECK,
     /** Consistent hashing. */
-    HASHING;
+    HASHING,
+    /** The installed etcd, Redis and PostgreSQL. This group runs only if it is selected. */
+    REAL;
 
     private static final int ROUNDS = 9;
     /** A process takes much longer than a round. */
@@ -44,7 +46,7 @@ public enum BenchmarkGroup {
      */
     public void run(Consumer<Measurement> results, BiConsumer<String, String> errors) {
         BenchmarkRunner runner = new BenchmarkRunner(
-                this == PROCESS || this == REPORT ? ROUNDS_OF_PROCESSES : ROUNDS,
+                this == PROCESS || this == REPORT || this == REAL ? ROUNDS_OF_PROCESSES : ROUNDS,
                 this == APPLICATION ? ROUND_NANOS_OF_APPLICATIONS : ROUND_NANOS);
         for (BenchmarkCase benchmark : benchmarks()) {
             try {
@@ -71,6 +73,7 @@ public enum BenchmarkGroup {
             case REPORT -> ReportBenchmarks.all();
             case EXPLORE -> ExploreBenchmarks.all();
             case CHECK -> CheckBenchmarks.all();
+            case REAL -> RealBenchmarks.all();
             case HASHING -> HashingBenchmarks.all();
         };
     }

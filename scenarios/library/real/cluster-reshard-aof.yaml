@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
-name: cluster-reshard-always
+name: cluster-reshard-aof
 description: >
-  The same resharding and faults, but each server syncs every write, so no write is lost.
+  The same resharding and faults, but each server syncs every write to its append-only file, so no key is lost.
 system:
   name: real-redis
   nodes:
@@ -13,9 +13,9 @@ system:
       command: |
         sleep 3
         redis-cli --cluster add-node new:6379 r1:6379 > /dev/null
-        until sleep 1; redis-cli --cluster check r1:6379 > /dev/null; do :; done
+        until redis-cli -h new cluster info | grep -q state:ok; do sleep 0.2; done
         redis-cli --cluster reshard r1:6379 --cluster-from all --cluster-to $(redis-cli -h new cluster myid) \
-          --cluster-slots 1500 --cluster-yes | tail -n 1
+          --cluster-slots 600 --cluster-yes | tail -n 1
   options:
     topology: cluster
     config: |
@@ -23,7 +23,7 @@ system:
       appendfsync always
 seed: 1
 warm-up: 2500ms
-duration: 20s
+duration: 14s
 network: {latency: 100us..300us}
 workload: {name: register, clients: 4, rate: 200/s, keys: {count: 1000}}
 faults:
@@ -31,4 +31,4 @@ faults:
     at: 6s
     for: 1s
   - kill: {target: {nodes: [new]}, disk: lose-unsynced, restart-after: 500ms}
-    at: 9s
+    at: 9500ms

@@ -1,0 +1,101 @@
+package dev.orrery.scenarios.bench;
+
+import dev.orrery.sim.Simulation;
+import dev.orrery.sim.SimulationConfig;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.random.Seed;
+import dev.orrery.supervisor.NativeProgram;
+import dev.orrery.supervisor.RealServers;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Runs of the installed etcd, Redis and PostgreSQL. The time includes the supervisors and the servers. */
+final class RealBenchmarks {
+    private static final String ETCD = """
+            name: etcd
+            system: {name: real-etcd, nodes: 3}
+            duration: 20s
+            workload: {name: register, clients: 3, rate: 10/s}
+            """;
+
+    private static final String FAILOVER = """
+            name: failover
+            system:
+              name: real-redis-lock
+              nodes: [r1, r2, r3, s1, s2, s3, store]
+              options: {topology: sentinel, ttl: 5s, sentinel-config: sentinel down-after-milliseconds main 2000}
+            duration: 20s
+            workload: {name: critical-section, clients: 2, timeout: 5s, think: 100ms}
+            faults: [{kill: {target: {nodes: [r1]}}, at: 12s, for: 6s}]
+            checks: [mutual-exclusion]
+            """;
+
+    private static final String UPDATES = """
+            sleep 2
+            { echo 'create table t as select 0 n;'; yes 'update t set n = n + 1; select pg_sleep(0.1);' | head -n 200; } | psql -q -h db -U postgres > /dev/null
+            """;
+
+    private static final Goal TWO_SECONDS = new Goal("value", 2000);
+
+    /** The position of cutime after the command's name in /proc/self/stat. It is followed by cstime. */
+    private static final int CHILDREN_FIELD = 13;
+
+    private static final long TICK_NANOS = 10_000_000;
+
+    private RealBenchmarks() {}
+
+    static List<BenchmarkCase> all() {
+        return List.of(
+                row("real: three etcd, 20 s", () -> SweepBenchmarks.runs(ETCD), TWO_SECONDS),
+                row("real: Sentinel failover, 20 s", () -> SweepBenchmarks.runs(FAILOVER), null),
+                row("real: PostgreSQL, 20 s", () -> postgres(Duration.ofSeconds(22)), TWO_SECONDS),
+                row("real: boot of a fresh PostgreSQL", () -> postgres(Duration.ofMillis(1500)), new Goal("value", 200)));
+    }
+
+    private static BenchmarkCase row(String name, Supplier<Work> work, @Nullable Goal goal) {
+        return new BenchmarkCase(
+                name, FigureUnit.MILLISECONDS, () -> withChildren(work.get()), () -> SweepBenchmarks.runs(ETCD.replace("real-etcd", "raft-kv")), goal);
+    }
+
+    private static Work postgres(Duration duration) {
+        NativeProgram server = RealServers.postgres();
+        NativeProgram client = NativeProgram.shell(UPDATES);
+        List<NodeId> nodes = List.of(new NodeId(0, "db"), new NodeId(1, "client"));
+        return runs -> {
+            for (long seed = 0; seed < runs; seed++) {
+                Simulation simulation = new Simulation(new Seed(seed), SimulationConfig.DEFAULT);
+                simulation.add("db", host -> server.create(host, nodes));
+                simulation.add("client", host -> client.create(host, nodes));
+                simulation.runUntil(duration);
+                simulation.end();
+            }
+            return runs;
+        };
+    }
+
+    private static Work withChildren(Work work) {
+        return new Work() {
+            @Override
+            public long run(long events) {
+                return work.run(events);
+            }
+
+            @Override
+            public long cpuNanos() {
+                try {
+                    String status = Files.readString(Path.of("/proc/self/stat"));
+                    String[] fields = status.substring(status.lastIndexOf(')') + 2).split(" ", -1);
+                    return work.cpuNanos() + TICK_NANOS * (Long.parseLong(fields[CHILDREN_FIELD]) + Long.parseLong(fields[CHILDREN_FIELD + 1]));
+                } catch (IOException unreadable) {
+                    throw new UncheckedIOException(unreadable);
+                }
+            }
+        };
+    }
+}
