@@ -15,7 +15,7 @@ system:
         redis-cli --cluster add-node new:6379 r1:6379 > /dev/null
         until redis-cli -h new cluster info | grep -q state:ok; do sleep 0.2; done
         redis-cli --cluster reshard r1:6379 --cluster-from all --cluster-to $(redis-cli -h new cluster myid) \
-          --cluster-slots 600 --cluster-yes | tail -n 1
+          --cluster-slots 500 --cluster-yes | tail -n 1
   options:
     topology: cluster
     config: |
@@ -23,12 +23,12 @@ system:
       appendfsync always
 seed: 1
 warm-up: 2500ms
-duration: 14s
+duration: 18s
 network: {latency: 100us..300us}
-workload: {name: register, clients: 4, rate: 200/s, keys: {count: 1000}}
+workload: {name: register, clients: 4, rate: 100/s, keys: {count: 400}}
 faults:
   - pause: {target: {nodes: [r2]}}
     at: 6s
     for: 1s
-  - kill: {target: {nodes: [new]}, disk: lose-unsynced, restart-after: 500ms}
-    at: 9500ms
+  - kill: {target: {nodes: [new]}, disk: keep, restart-after: 500ms}
+    at: 12s

@@ -124,15 +124,21 @@ public final class SimVerdictTrials {
 
     @Test
     void codeThatNeverRanFails() {
-        assertFails("the test ended before its code on a could run", sim -> sim.start("a").spawn(() -> assertEquals(1, 2)));
+        assertFails(
+                "the test ended before its code on a could run",
+                sim -> sim.start("a").spawn(() -> assertEquals(1, 2)));
     }
 
     @Test
     void wrappedAssertionInAFutureFails() {
         assertFails("expected: <1>", sim -> {
-            sim.start("a", () -> new FutureTask<Void>(() -> {
-                throw new IllegalStateException(assertThrows(AssertionError.class, () -> assertEquals(1, 2)));
-            }).run());
+            sim.start(
+                    "a",
+                    () -> new FutureTask<Void>(() -> {
+                                throw new IllegalStateException(
+                                        assertThrows(AssertionError.class, () -> assertEquals(1, 2)));
+                            })
+                            .run());
             sim.sleep(ofSeconds(1));
         });
     }

@@ -20,15 +20,26 @@ import org.jspecify.annotations.Nullable;
 /** The nodes of a scenario, and the programs that they run. A node without a command is a member, and runs the system's own server. */
 final class Deployment {
     static final Option<List<String>> ENDPOINTS = Option.several(
-            Option.text("endpoints", "", "Nodes to which clients connect. By default, these are the nodes without a command, or all nodes if each has a command."),
+            Option.text(
+                    "endpoints",
+                    "",
+                    "Nodes to which clients connect. By default, these are the nodes without a command, or all nodes if each has a command."),
             "");
 
     static final Option<Boolean> HASH_CALLS = Option.flag(
-            "hash-calls", false, "Whether the digest covers all intercepted system calls. Use it to find where two runs of one seed differ.");
+            "hash-calls",
+            false,
+            "Whether the digest covers all intercepted system calls. Use it to find where two runs of one seed differ.");
 
     /** The faults that corrupt a disk, and those that need commands which the servers do not get. */
     private static final List<String> INTOLERABLE = List.of(
-            "disk-ignored-sync", "disk-bit-rot", "disk-misdirected", "add-node", "remove-node", "replace-node", "transfer-leadership");
+            "disk-ignored-sync",
+            "disk-bit-rot",
+            "disk-misdirected",
+            "add-node",
+            "remove-node",
+            "replace-node",
+            "transfer-leadership");
 
     final List<NodeId> nodes;
     final List<NodeId> members;
@@ -40,15 +51,23 @@ final class Deployment {
         this.nodes = nodes;
         this.options = options;
         this.specified = nodes.stream()
-                .map(node -> specified.isEmpty() ? new NativeSystem.Node(node.name(), null, Collections.emptyMap()) : specified.get(node.index()))
+                .map(node -> specified.isEmpty()
+                        ? new NativeSystem.Node(node.name(), null, Collections.emptyMap())
+                        : specified.get(node.index()))
                 .toList();
-        members = nodes.stream().filter(node -> this.specified.get(node.index()).command() == null).toList();
+        members = nodes.stream()
+                .filter(node -> this.specified.get(node.index()).command() == null)
+                .toList();
     }
 
     /** Creates a deployment for validation, when only the number of nodes may be known. */
     static Deployment of(int count, List<NativeSystem.Node> specified, Options options) {
         List<NodeId> nodes = IntStream.range(0, count)
-                .mapToObj(index -> new NodeId(index, specified.isEmpty() ? "n" + (index + 1) : specified.get(index).name()))
+                .mapToObj(index -> new NodeId(
+                        index,
+                        specified.isEmpty()
+                                ? "n" + (index + 1)
+                                : specified.get(index).name()))
                 .toList();
         return new Deployment(nodes, specified, options);
     }
@@ -83,8 +102,10 @@ final class Deployment {
                 .map(name -> "endpoints has the unknown node '" + name + "': choose from " + nodes);
         Stream<String> files = specified.stream()
                 .flatMap(node -> node.files().keySet().stream())
-                .filter(path -> !path.matches("[^/\\x00]{1,255}(/[^/\\x00]{1,255}){0,20}") || ("/" + path + "/").matches(".*/\\.\\.?/.*"))
-                .map(path -> "the file '" + path + "' must be inside the working directory: use a path such as app.conf");
+                .filter(path -> !path.matches("[^/\\x00]{1,255}(/[^/\\x00]{1,255}){0,20}")
+                        || ("/" + path + "/").matches(".*/\\.\\.?/.*"))
+                .map(path ->
+                        "the file '" + path + "' must be inside the working directory: use a path such as app.conf");
         return Stream.concat(endpoints, files).findFirst().orElse(null);
     }
 
@@ -99,7 +120,8 @@ final class Deployment {
         List<NativeProgram> programs = new ArrayList<>();
         for (NodeId node : nodes) {
             NativeSystem.Node own = specified.get(node.index());
-            NativeProgram program = roles.apply(own.command() == null ? server.apply(node) : NativeProgram.shell(own.command()));
+            NativeProgram program =
+                    roles.apply(own.command() == null ? server.apply(node) : NativeProgram.shell(own.command()));
             for (Map.Entry<String, String> file : own.files().entrySet()) {
                 program = program.file(file.getKey(), file.getValue());
             }
@@ -115,7 +137,10 @@ final class Deployment {
         }
 
         List<Binary> binaries() {
-            return programs.stream().flatMap(program -> program.binaries().stream()).distinct().toList();
+            return programs.stream()
+                    .flatMap(program -> program.binaries().stream())
+                    .distinct()
+                    .toList();
         }
     }
 }

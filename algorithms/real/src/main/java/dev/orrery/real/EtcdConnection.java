@@ -45,7 +45,8 @@ final class EtcdConnection {
      */
     void call(String method, String json, long deadline, Consumer<Result<JsonNode>> done) {
         int used = current;
-        String request = "POST /v3/" + method + " HTTP/1.1\r\nHost: " + members.get(used) + "\r\nContent-Length: " + json.length() + "\r\n\r\n" + json;
+        String request = "POST /v3/" + method + " HTTP/1.1\r\nHost: " + members.get(used) + "\r\nContent-Length: "
+                + json.length() + "\r\n\r\n" + json;
         sockets.request(Sockets.Endpoint.of(members.get(used), PORT), request, 1, deadline, result -> {
             Result<JsonNode> meant = result.then(bodies -> meaning(bodies.get(0)));
             if (meant.value() == null) {
@@ -60,7 +61,9 @@ final class EtcdConnection {
             JsonNode response = JsonMapper.shared().readTree(body);
             // A streaming method wraps each of its responses.
             JsonNode result = response.has("result") ? response.path("result") : response;
-            return result.has("header") ? Result.of(result) : Result.unknown(response.findPath("message").asString(body.strip()));
+            return result.has("header")
+                    ? Result.of(result)
+                    : Result.unknown(response.findPath("message").asString(body.strip()));
         } catch (JacksonException notJson) {
             return Result.unknown(body.strip());
         }
@@ -85,7 +88,7 @@ final class EtcdConnection {
 
     private static Map<String, String> headers(Input input) throws Input.IncompleteException {
         Map<String, String> headers = new TreeMap<>();
-        for (String line; !(line = input.line()).isEmpty(); ) {
+        for (String line = input.line(); !line.isEmpty(); line = input.line()) {
             String[] parts = line.split(":", 2);
             headers.put(parts[0].toLowerCase(Locale.ROOT), parts[parts.length - 1].strip());
         }

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class EtcdServers {
     static final List<String> ROLES = List.of("leader", "follower", "candidate");
 
-    private static final Option<String> SERVER = Option.text("server", "etcd", "Name or path of the server's executable.");
+    private static final Option<String> SERVER =
+            Option.text("server", "etcd", "Name or path of the server's executable.");
     private static final Option<String> FLAGS = Option.text(
             "flags", "", "Further arguments for each server, separated by spaces, such as --election-timeout=500.");
 
@@ -23,7 +24,9 @@ final class EtcdServers {
 
     /** Returns what is wrong with the options, or null. */
     static @Nullable String problem(Deployment deployment) {
-        return deployment.members.isEmpty() && !(deployment.get(FLAGS).isEmpty() && deployment.get(SERVER).equals(SERVER.initial()))
+        return deployment.members.isEmpty()
+                        && !(deployment.get(FLAGS).isEmpty()
+                                && deployment.get(SERVER).equals(SERVER.initial()))
                 ? "server and flags have no effect, because each node has a command"
                 : deployment.problem();
     }
@@ -37,9 +40,12 @@ final class EtcdServers {
                 "--listen-peer-urls=http://0.0.0.0:2380",
                 "--initial-advertise-peer-urls=http://{address}:2380",
                 deployment.members.stream()
-                        .map(member -> member + "=http://" + Tcp.addressOf(member).getHostAddress() + ":2380")
+                        .map(member ->
+                                member + "=http://" + Tcp.addressOf(member).getHostAddress() + ":2380")
                         .collect(Collectors.joining(",", "--initial-cluster=", ""))));
-        Stream.of(deployment.get(FLAGS).split(",?\\s+", -1)).filter(word -> !word.isEmpty()).forEach(arguments::add);
+        Stream.of(deployment.get(FLAGS).split(",?\\s+", -1))
+                .filter(word -> !word.isEmpty())
+                .forEach(arguments::add);
         return deployment.programs(
                 member -> NativeProgram.command(deployment.get(SERVER), arguments.toArray(String[]::new)),
                 program -> program.role("leader", "became leader at term")

@@ -56,7 +56,8 @@ public final class RealEtcd implements NativeSystem {
 
     @Override
     public List<Option<?>> options() {
-        return Stream.<Option<?>>concat(Stream.of(READS), EtcdServers.OPTIONS.stream()).toList();
+        return Stream.<Option<?>>concat(Stream.of(READS), EtcdServers.OPTIONS.stream())
+                .toList();
     }
 
     @Override
@@ -106,8 +107,12 @@ public final class RealEtcd implements NativeSystem {
                 return new SocketClient(connection.sockets) {
                     @Override
                     public void invoke(Invocation invocation, long timeoutNanos, Completion completion) {
-                        connection.call(method(invocation), request(invocation, isSerializable), host.clock().monotonic() + timeoutNanos,
-                                result -> result.complete(invocation, completion, response -> meaning(invocation, response)));
+                        connection.call(
+                                method(invocation),
+                                request(invocation, isSerializable),
+                                host.clock().monotonic() + timeoutNanos,
+                                result -> result.complete(
+                                        invocation, completion, response -> meaning(invocation, response)));
                     }
                 };
             }
@@ -132,18 +137,21 @@ public final class RealEtcd implements NativeSystem {
         String key = "{\"key\":" + EtcdConnection.bytes(invocation.key());
         if (invocation.value() instanceof CompareAndSet change) {
             return "{\"compare\":[" + key + ",\"target\":\"VALUE\",\"value\":" + EtcdConnection.bytes(change.from())
-                    + "}],\"success\":[{\"request_put\":" + key + ",\"value\":" + EtcdConnection.bytes(change.to()) + "}}]}";
+                    + "}],\"success\":[{\"request_put\":" + key + ",\"value\":" + EtcdConnection.bytes(change.to())
+                    + "}}]}";
         }
-        return key + switch (invocation.f()) {
-            case "read" -> ",\"serializable\":" + isSerializable + "}";
-            case "write" -> ",\"value\":" + EtcdConnection.bytes(invocation.value()) + "}";
-            default -> "}";
-        };
+        return key
+                + switch (invocation.f()) {
+                    case "read" -> ",\"serializable\":" + isSerializable + "}";
+                    case "write" -> ",\"value\":" + EtcdConnection.bytes(invocation.value()) + "}";
+                    default -> "}";
+                };
     }
 
     private static @Nullable Object meaning(Invocation invocation, JsonNode response) {
         return switch (invocation.f()) {
-            case "read" -> response.has("kvs") ? Result.register(EtcdConnection.text(response.at("/kvs/0/value"))) : null;
+            case "read" ->
+                response.has("kvs") ? Result.register(EtcdConnection.text(response.at("/kvs/0/value"))) : null;
             case "cas" -> response.path("succeeded").asBoolean(false);
             default -> null;
         };

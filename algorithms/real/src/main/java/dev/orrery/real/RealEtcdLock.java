@@ -74,7 +74,11 @@ public final class RealEtcdLock extends RealLock {
 
             @Override
             public void request(int store, StoreMessage request, long timeoutNanos, Response response) {
-                execute(connection, request, host.clock().monotonic() + timeoutNanos, result -> respond(response, result));
+                execute(
+                        connection,
+                        request,
+                        host.clock().monotonic() + timeoutNanos,
+                        result -> respond(response, result));
             }
 
             @Override
@@ -84,24 +88,42 @@ public final class RealEtcdLock extends RealLock {
         };
     }
 
-    private static void execute(EtcdConnection etcd, StoreMessage request, long deadline, Consumer<Result<Boolean>> done) {
+    private static void execute(
+            EtcdConnection etcd, StoreMessage request, long deadline, Consumer<Result<Boolean>> done) {
         if (request instanceof StoreMessage.SetIfAbsent set) {
             String key = "{\"key\":" + EtcdConnection.bytes(KEY);
-            String create = "{\"compare\":[" + key + ",\"target\":\"CREATE\",\"create_revision\":0}],\"success\":[{\"request_put\":" + key
+            String create = "{\"compare\":[" + key
+                    + ",\"target\":\"CREATE\",\"create_revision\":0}],\"success\":[{\"request_put\":" + key
                     + ",\"value\":" + EtcdConnection.bytes(set.value()) + ",\"lease\":" + lease(set.value()) + "}}]}";
-            etcd.call("lease/grant", "{\"ID\":" + lease(set.value()) + ",\"TTL\":" + (set.ttl() + SECOND - 1) / SECOND + "}", deadline, grant -> {
-                if (grant.value() == null) {
-                    done.accept(Result.failed(grant.error()));
-                } else {
-                    etcd.call("kv/txn", create, deadline, result -> done.accept(result.then(txn -> Result.of(txn.path("succeeded").asBoolean(false)))));
-                }
-            });
+            etcd.call(
+                    "lease/grant",
+                    "{\"ID\":" + lease(set.value()) + ",\"TTL\":" + (set.ttl() + SECOND - 1) / SECOND + "}",
+                    deadline,
+                    grant -> {
+                        if (grant.value() == null) {
+                            done.accept(Result.failed(grant.error()));
+                        } else {
+                            etcd.call(
+                                    "kv/txn",
+                                    create,
+                                    deadline,
+                                    result -> done.accept(result.then(txn ->
+                                            Result.of(txn.path("succeeded").asBoolean(false)))));
+                        }
+                    });
         } else if (request instanceof StoreMessage.Prolong prolong) {
             // The response for an expired lease has no TTL.
-            etcd.call("lease/keepalive", "{\"ID\":" + lease(prolong.value()) + "}", deadline,
-                    result -> done.accept(result.then(lease -> Result.of(lease.path("TTL").asLong(0) > 0))));
+            etcd.call(
+                    "lease/keepalive",
+                    "{\"ID\":" + lease(prolong.value()) + "}",
+                    deadline,
+                    result -> done.accept(
+                            result.then(lease -> Result.of(lease.path("TTL").asLong(0) > 0))));
         } else {
-            etcd.call("lease/revoke", "{\"ID\":" + lease(((StoreMessage.CompareAndDelete) request).value()) + "}", deadline,
+            etcd.call(
+                    "lease/revoke",
+                    "{\"ID\":" + lease(((StoreMessage.CompareAndDelete) request).value()) + "}",
+                    deadline,
                     result -> done.accept(result.then(revoked -> Result.of(true))));
         }
     }

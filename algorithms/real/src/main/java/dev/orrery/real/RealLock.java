@@ -24,13 +24,17 @@ import org.jspecify.annotations.Nullable;
 
 /** A lock on real servers. Its clients use the algorithm of Redlock, which with a single store is the usual lock with an expiry. */
 abstract class RealLock extends LockProvider implements NativeSystem {
-    private static final Option<Long> TTL = Option.duration("ttl", "10s", "Time after which the lock expires on a server.");
+    private static final Option<Long> TTL =
+            Option.duration("ttl", "10s", "Time after which the lock expires on a server.");
     private static final Option<Long> STORE_TIMEOUT = Option.duration(
             "store-timeout", "500ms", "Time that a client waits for a server. Should be small compared with the ttl.");
     private static final Option<DurationRange> RETRY_DELAY = Option.range(
             "retry-delay", "50ms..200ms", "Delay before a client's next attempt, chosen at random each time.");
     private static final Option<Long> RENEWAL_INTERVAL = Option.parsed(
-            "renewal-interval", "0s", "Interval at which a holder extends the lock, like Redisson's watchdog. 0s means never.", Durations::parse);
+            "renewal-interval",
+            "0s",
+            "Interval at which a holder extends the lock, like Redisson's watchdog. 0s means never.",
+            Durations::parse);
 
     static final String KEY = "lock";
 
@@ -60,7 +64,9 @@ abstract class RealLock extends LockProvider implements NativeSystem {
 
     @Override
     protected final List<Option<?>> ownOptions() {
-        return Stream.<Option<?>>concat(serverOptions().stream(), Stream.of(TTL, STORE_TIMEOUT, RETRY_DELAY, RENEWAL_INTERVAL)).toList();
+        return Stream.<Option<?>>concat(
+                        serverOptions().stream(), Stream.of(TTL, STORE_TIMEOUT, RETRY_DELAY, RENEWAL_INTERVAL))
+                .toList();
     }
 
     @Override
@@ -75,7 +81,9 @@ abstract class RealLock extends LockProvider implements NativeSystem {
 
     @Override
     protected final @Nullable String ownObjection(int locking, Options options) {
-        if (!nodes.isEmpty() && (nodes.get(locking).command() != null || !nodes.get(locking).files().isEmpty())) {
+        if (!nodes.isEmpty()
+                && (nodes.get(locking).command() != null
+                        || !nodes.get(locking).files().isEmpty())) {
             return "the last node is the protected resource, so it cannot have a command or files: add a node after it";
         }
         return problem(Deployment.of(locking, nodes, options));
@@ -95,7 +103,12 @@ abstract class RealLock extends LockProvider implements NativeSystem {
             public DistributedLock lock(Host host, Driver driver) {
                 Stores stores = stores(host, deployment);
                 RedlockClient.RedlockConfig config = new RedlockClient.RedlockConfig(
-                        options.get(TTL), stores.size() / 2 + 1, options.get(STORE_TIMEOUT), options.get(RETRY_DELAY), false, options.get(RENEWAL_INTERVAL));
+                        options.get(TTL),
+                        stores.size() / 2 + 1,
+                        options.get(STORE_TIMEOUT),
+                        options.get(RETRY_DELAY),
+                        false,
+                        options.get(RENEWAL_INTERVAL));
                 return new RedlockClient(host, stores, config, rules);
             }
 

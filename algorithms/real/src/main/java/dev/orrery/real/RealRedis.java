@@ -61,7 +61,9 @@ public final class RealRedis implements NativeSystem {
 
     @Override
     public List<Option<?>> options() {
-        return Stream.<Option<?>>concat(Stream.of(TOPOLOGY, RedisServers.CLUSTER_REPLICAS), RedisServers.OPTIONS.stream()).toList();
+        return Stream.<Option<?>>concat(
+                        Stream.of(TOPOLOGY, RedisServers.CLUSTER_REPLICAS), RedisServers.OPTIONS.stream())
+                .toList();
     }
 
     @Override
@@ -91,7 +93,8 @@ public final class RealRedis implements NativeSystem {
 
     @Override
     public @Nullable String validate(int servers, Options options) {
-        if (options.get(RedisServers.CLUSTER_REPLICAS) > 0 && !options.get(TOPOLOGY).equals(RedisServers.CLUSTER)) {
+        if (options.get(RedisServers.CLUSTER_REPLICAS) > 0
+                && !options.get(TOPOLOGY).equals(RedisServers.CLUSTER)) {
             return "cluster-replicas needs 'topology: cluster'";
         }
         return new RedisServers(Deployment.of(servers, nodes, options), options.get(TOPOLOGY)).problem();
@@ -126,7 +129,9 @@ public final class RealRedis implements NativeSystem {
 
             @Override
             public Map<String, ProcessFactory> services() {
-                return monitor == null ? Collections.emptyMap() : Collections.singletonMap("slot-monitor", monitor::process);
+                return monitor == null
+                        ? Collections.emptyMap()
+                        : Collections.singletonMap("slot-monitor", monitor::process);
             }
 
             @Override
@@ -141,18 +146,25 @@ public final class RealRedis implements NativeSystem {
         };
     }
 
-    private static void execute(RedisConnection connection, Invocation invocation, long timeoutNanos, Completion completion) {
+    private static void execute(
+            RedisConnection connection, Invocation invocation, long timeoutNanos, Completion completion) {
         String key = String.valueOf(invocation.key());
         String f = invocation.f();
         String command = invocation.value() instanceof CompareAndSet change
-                ? Resp.command("EVAL", COMPARE_AND_SET, 1, key, String.valueOf(change.from()), String.valueOf(change.to()))
+                ? Resp.command(
+                        "EVAL", COMPARE_AND_SET, 1, key, String.valueOf(change.from()), String.valueOf(change.to()))
                 : f.equals("write")
                         ? Resp.command("SET", key, String.valueOf(invocation.value()))
                         : Resp.command(f.equals("read") ? "GET" : "DEL", key);
-        connection.call(key, command, !f.equals("read"), timeoutNanos, result -> result.complete(invocation, completion, response -> switch (f) {
-            case "read" -> response.text() == null ? null : Result.register(response.string());
-            case "cas" -> response.number() == 1;
-            default -> null;
-        }));
+        connection.call(
+                key,
+                command,
+                !f.equals("read"),
+                timeoutNanos,
+                result -> result.complete(invocation, completion, response -> switch (f) {
+                    case "read" -> response.text() == null ? null : Result.register(response.string());
+                    case "cas" -> response.number() == 1;
+                    default -> null;
+                }));
     }
 }

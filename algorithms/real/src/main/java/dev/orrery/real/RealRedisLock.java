@@ -51,7 +51,8 @@ public final class RealRedisLock extends RealLock {
 
     @Override
     List<Option<?>> serverOptions() {
-        return Stream.<Option<?>>concat(Stream.of(TOPOLOGY), RedisServers.OPTIONS.stream()).toList();
+        return Stream.<Option<?>>concat(Stream.of(TOPOLOGY), RedisServers.OPTIONS.stream())
+                .toList();
     }
 
     @Override
@@ -92,9 +93,18 @@ public final class RealRedisLock extends RealLock {
 
             @Override
             public void request(int store, StoreMessage request, long timeoutNanos, Response response) {
-                connections.get(store).call(KEY, command(request), /* isWrite= */ true, timeoutNanos, result ->
-                        respond(response, result.then(done -> Result.of(
-                                request instanceof StoreMessage.CompareAndDelete || done.number() == 1 || done.string().equals("OK")))));
+                connections
+                        .get(store)
+                        .call(
+                                KEY,
+                                command(request),
+                                /* isWrite= */ true,
+                                timeoutNanos,
+                                result -> respond(
+                                        response,
+                                        result.then(done -> Result.of(request instanceof StoreMessage.CompareAndDelete
+                                                || done.number() == 1
+                                                || done.string().equals("OK")))));
             }
 
             @Override
@@ -109,8 +119,15 @@ public final class RealRedisLock extends RealLock {
             return Resp.command("SET", KEY, set.value(), "NX", "PX", Math.max(1, set.ttl() / MILLISECOND));
         }
         if (request instanceof StoreMessage.Prolong prolong) {
-            return Resp.command("EVAL", IF_OWN + "('pexpire', KEYS[1], ARGV[2])", 1, KEY, prolong.value(), Math.max(1, prolong.ttl() / MILLISECOND));
+            return Resp.command(
+                    "EVAL",
+                    IF_OWN + "('pexpire', KEYS[1], ARGV[2])",
+                    1,
+                    KEY,
+                    prolong.value(),
+                    Math.max(1, prolong.ttl() / MILLISECOND));
         }
-        return Resp.command("EVAL", IF_OWN + "('del', KEYS[1])", 1, KEY, ((StoreMessage.CompareAndDelete) request).value());
+        return Resp.command(
+                "EVAL", IF_OWN + "('del', KEYS[1])", 1, KEY, ((StoreMessage.CompareAndDelete) request).value());
     }
 }

@@ -21,7 +21,19 @@ final class RedisConnection {
 
     /** The errors with which Redis rejects a command before it executes it. */
     private static final List<String> REJECTIONS = List.of(
-            "READONLY", "LOADING", "CLUSTERDOWN", "TRYAGAIN", "NOREPLICAS", "MISCONF", "MASTERDOWN", "OOM", "BUSY", "NOAUTH", "DENIED", "MOVED", "ASK");
+            "READONLY",
+            "LOADING",
+            "CLUSTERDOWN",
+            "TRYAGAIN",
+            "NOREPLICAS",
+            "MISCONF",
+            "MASTERDOWN",
+            "OOM",
+            "BUSY",
+            "NOAUTH",
+            "DENIED",
+            "MOVED",
+            "ASK");
 
     /** The way in which clients find a primary. */
     enum Discovery {
@@ -65,7 +77,8 @@ final class RedisConnection {
         int open = key.indexOf('{');
         int close = key.indexOf('}', open + 1);
         int crc = 0;
-        for (byte each : (open >= 0 && close > open + 1 ? key.substring(open + 1, close) : key).getBytes(StandardCharsets.UTF_8)) {
+        for (byte each : (open >= 0 && close > open + 1 ? key.substring(open + 1, close) : key)
+                .getBytes(StandardCharsets.UTF_8)) {
             crc ^= (each & 0xFF) << Byte.SIZE;
             for (int bit = 0; bit < Byte.SIZE; bit++) {
                 crc = (crc << 1 ^ ((crc & 0x8000) == 0 ? 0 : 0x1021)) & 0xFFFF;
@@ -85,8 +98,13 @@ final class RedisConnection {
         for (Resp range : ranges.items()) {
             List<Resp> primary = range.items().get(2).items();
             // A node that has not met another yet does not know its own address.
-            String address = primary.get(0).string().isEmpty() ? asked.address() : primary.get(0).string();
-            Arrays.fill(primaries, (int) range.items().get(0).number(), (int) range.items().get(1).number() + 1,
+            String address = primary.get(0).string().isEmpty()
+                    ? asked.address()
+                    : primary.get(0).string();
+            Arrays.fill(
+                    primaries,
+                    (int) range.items().get(0).number(),
+                    (int) range.items().get(1).number() + 1,
                     new Sockets.Endpoint(address, (int) primary.get(1).number()));
         }
     }
@@ -120,14 +138,19 @@ final class RedisConnection {
         /** Asks the next endpoint for the primary. */
         void discover() {
             boolean isCluster = discovery == Discovery.CLUSTER;
-            Sockets.Endpoint asked = Sockets.Endpoint.of(endpoints.get(next++ % endpoints.size()), isCluster ? PORT : SENTINEL_PORT);
-            String question = isCluster ? Resp.command("CLUSTER", "SLOTS") : Resp.command("SENTINEL", "get-master-addr-by-name", GROUP);
+            Sockets.Endpoint asked =
+                    Sockets.Endpoint.of(endpoints.get(next++ % endpoints.size()), isCluster ? PORT : SENTINEL_PORT);
+            String question = isCluster
+                    ? Resp.command("CLUSTER", "SLOTS")
+                    : Resp.command("SENTINEL", "get-master-addr-by-name", GROUP);
             sockets.request(asked, question, 1, deadline, result -> {
                 Resp response = result.value() == null ? null : result.value().get(0);
                 if (response != null && isCluster) {
                     learnSlots(response, asked);
                 } else if (response != null && response.items().size() == 2) {
-                    primaries[0] = new Sockets.Endpoint(response.items().get(0).string(), Integer.parseInt(response.items().get(1).string()));
+                    primaries[0] = new Sockets.Endpoint(
+                            response.items().get(0).string(),
+                            Integer.parseInt(response.items().get(1).string()));
                 }
                 Sockets.Endpoint primary = primaries[slot];
                 if (primary == null) {
@@ -141,7 +164,9 @@ final class RedisConnection {
 
         void send(Sockets.Endpoint server, boolean isAsking) {
             long waitMillis = Math.max(1, (deadline - host.clock().monotonic()) / 2_000_000);
-            String request = (isAsking ? Resp.command("ASKING") : "") + command + (waits ? Resp.command("WAIT", replicas, waitMillis) : "");
+            String request = (isAsking ? Resp.command("ASKING") : "")
+                    + command
+                    + (waits ? Resp.command("WAIT", replicas, waitMillis) : "");
             int first = isAsking ? 1 : 0;
             sockets.request(server, request, first + (waits ? 2 : 1), deadline, result -> {
                 if (result.value() != null && redirects(result.value().get(first))) {
@@ -162,7 +187,10 @@ final class RedisConnection {
         boolean redirects(Resp response) {
             String[] words = response.string().split("[ :]", -1);
             boolean isAsk = words[0].equals("ASK");
-            if (!response.isError() || words.length != 4 || !(isAsk || words[0].equals("MOVED")) || ++redirections > MAX_REDIRECTIONS) {
+            if (!response.isError()
+                    || words.length != 4
+                    || !(isAsk || words[0].equals("MOVED"))
+                    || ++redirections > MAX_REDIRECTIONS) {
                 return false;
             }
             Sockets.Endpoint target = new Sockets.Endpoint(words[2], Integer.parseInt(words[3]));

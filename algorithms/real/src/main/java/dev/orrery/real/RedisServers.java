@@ -20,21 +20,36 @@ final class RedisServers {
 
     static final List<String> ROLES = List.of("primary", "replica", "sentinel", "store");
 
-    private static final Option<String> SERVER = Option.text(
-            "server", "redis-server", "Name or path of the server's executable, such as valkey-server.");
-    private static final Option<String> CONFIG = Option.text(
-            "config", "", "Lines that are added to redis.conf, such as appendonly yes.");
+    private static final Option<String> SERVER =
+            Option.text("server", "redis-server", "Name or path of the server's executable, such as valkey-server.");
+    private static final Option<String> CONFIG =
+            Option.text("config", "", "Lines that are added to redis.conf, such as appendonly yes.");
     private static final Option<Long> SENTINELS = Option.count(
-            "sentinels", 3, 1, 99, "Number of Sentinels in the sentinel topology. They run on the last nodes, and a majority is their quorum.");
+            "sentinels",
+            3,
+            1,
+            99,
+            "Number of Sentinels in the sentinel topology. They run on the last nodes, and a majority is their quorum.");
     private static final Option<String> SENTINEL_CONFIG = Option.text(
-            "sentinel-config", "", "Lines that are added to the Sentinels' configuration, such as sentinel down-after-milliseconds main 2000.");
+            "sentinel-config",
+            "",
+            "Lines that are added to the Sentinels' configuration, such as sentinel down-after-milliseconds main 2000.");
     private static final Option<Long> WAIT = Option.count(
-            "wait", 0, 0, 99, "Number of replicas that must acknowledge a write with WAIT. With fewer, its result is unknown.");
+            "wait",
+            0,
+            0,
+            99,
+            "Number of replicas that must acknowledge a write with WAIT. With fewer, its result is unknown.");
 
     static final Option<Long> CLUSTER_REPLICAS = Option.count(
-            "cluster-replicas", 0, 0, 9, "Number of replicas per primary in the cluster topology. The first nodes are the primaries.");
+            "cluster-replicas",
+            0,
+            0,
+            9,
+            "Number of replicas per primary in the cluster topology. The first nodes are the primaries.");
 
-    static final List<Option<?>> OPTIONS = List.of(SERVER, CONFIG, SENTINELS, SENTINEL_CONFIG, WAIT, Deployment.ENDPOINTS, Deployment.HASH_CALLS);
+    static final List<Option<?>> OPTIONS =
+            List.of(SERVER, CONFIG, SENTINELS, SENTINEL_CONFIG, WAIT, Deployment.ENDPOINTS, Deployment.HASH_CALLS);
 
     private final Deployment deployment;
     private final String topology;
@@ -45,7 +60,10 @@ final class RedisServers {
         this.deployment = deployment;
         this.topology = topology;
         List<NodeId> members = deployment.members;
-        int split = Math.max(0, members.size() - (topology.equals(SENTINEL) ? deployment.get(SENTINELS).intValue() : 0));
+        int split = Math.max(
+                0,
+                members.size()
+                        - (topology.equals(SENTINEL) ? deployment.get(SENTINELS).intValue() : 0));
         data = members.subList(0, split);
         sentinels = members.subList(split, members.size());
     }
@@ -53,20 +71,25 @@ final class RedisServers {
     /** Returns what is wrong with the options, or null. */
     @Nullable
     String problem() {
-        boolean hasSentinelOptions = !deployment.get(SENTINEL_CONFIG).isEmpty() || !deployment.get(SENTINELS).equals(SENTINELS.initialValue());
+        boolean hasSentinelOptions = !deployment.get(SENTINEL_CONFIG).isEmpty()
+                || !deployment.get(SENTINELS).equals(SENTINELS.initialValue());
         if (hasSentinelOptions && !topology.equals(SENTINEL)) {
             return "sentinels and sentinel-config need 'topology: sentinel'";
         }
         if (deployment.members.isEmpty()) {
-            return deployment.get(CONFIG).isEmpty() && deployment.get(SENTINEL_CONFIG).isEmpty() && deployment.get(SERVER).equals(SERVER.initial())
+            return deployment.get(CONFIG).isEmpty()
+                            && deployment.get(SENTINEL_CONFIG).isEmpty()
+                            && deployment.get(SERVER).equals(SERVER.initial())
                     ? deployment.problem()
                     : "server, config and sentinel-config have no effect, because each node has a command";
         }
         if (data.isEmpty()) {
-            return "with " + deployment.get(SENTINELS) + " sentinels, no node is left for Redis: add nodes, or use fewer sentinels";
+            return "with " + deployment.get(SENTINELS)
+                    + " sentinels, no node is left for Redis: add nodes, or use fewer sentinels";
         }
         if (topology.equals(CLUSTER) && data.size() % (1 + deployment.get(CLUSTER_REPLICAS)) != 0) {
-            return "with this value of cluster-replicas, the number of servers must be a multiple of " + (1 + deployment.get(CLUSTER_REPLICAS));
+            return "with this value of cluster-replicas, the number of servers must be a multiple of "
+                    + (1 + deployment.get(CLUSTER_REPLICAS));
         }
         return deployment.problem();
     }
@@ -74,22 +97,29 @@ final class RedisServers {
     Deployment.Programs programs() {
         String primary = topology.equals(CLUSTER) || topology.equals(REDLOCK) ? "store" : "primary";
         // Each line of the log starts with the process ID and a letter for the role.
-        return deployment.programs(this::server, program -> program.role(primary, ":M ").role("replica", ":S ").role("sentinel", ":X "));
+        return deployment.programs(
+                this::server,
+                program -> program.role(primary, ":M ").role("replica", ":S ").role("sentinel", ":X "));
     }
 
     private NativeProgram server(NodeId node) {
         String executable = deployment.get(SERVER);
         if (sentinels.contains(node)) {
-            String monitor = "sentinel monitor " + RedisConnection.GROUP + " " + address(data.get(0)) + " " + RedisConnection.PORT + " " + (sentinels.size() / 2 + 1);
+            String monitor = "sentinel monitor " + RedisConnection.GROUP + " " + address(data.get(0)) + " "
+                    + RedisConnection.PORT + " " + (sentinels.size() / 2 + 1);
             return RealServers.sentinelAs(executable, monitor, deployment.get(SENTINEL_CONFIG));
         }
         if (topology.equals(CLUSTER)) {
-            return RealServers.redisAs(executable, "cluster-enabled yes", deployment.get(CONFIG)).file("nodes.conf", clusterConfiguration(node));
+            return RealServers.redisAs(executable, "cluster-enabled yes", deployment.get(CONFIG))
+                    .file("nodes.conf", clusterConfiguration(node));
         }
         boolean isReplica = !topology.equals(REDLOCK) && !node.equals(data.get(0));
         // By default, a primary waits five seconds for further replicas before it sends its data.
-        return RealServers.redisAs(executable, "repl-diskless-sync-delay 0",
-                isReplica ? "replicaof " + address(data.get(0)) + " " + RedisConnection.PORT : "", deployment.get(CONFIG));
+        return RealServers.redisAs(
+                executable,
+                "repl-diskless-sync-delay 0",
+                isReplica ? "replicaof " + address(data.get(0)) + " " + RedisConnection.PORT : "",
+                deployment.get(CONFIG));
     }
 
     private static String address(NodeId node) {
@@ -103,13 +133,18 @@ final class RedisServers {
         for (int i = 0; i < data.size(); i++) {
             int shard = i % primaries;
             boolean isPrimary = i < primaries;
-            lines.append(String.format(Locale.ROOT, "%040d %s:6379@16379 %s%s 0 0 %d connected%s\n",
+            lines.append(String.format(
+                    Locale.ROOT,
+                    "%040d %s:6379@16379 %s%s 0 0 %d connected%s\n",
                     i + 1,
                     address(data.get(i)),
                     data.get(i).equals(self) ? "myself," : "",
                     isPrimary ? "master -" : String.format(Locale.ROOT, "slave %040d", shard + 1),
                     shard + 1,
-                    isPrimary ? " " + shard * RedisConnection.SLOTS / primaries + "-" + ((shard + 1) * RedisConnection.SLOTS / primaries - 1) : ""));
+                    isPrimary
+                            ? " " + shard * RedisConnection.SLOTS / primaries + "-"
+                                    + ((shard + 1) * RedisConnection.SLOTS / primaries - 1)
+                            : ""));
         }
         return lines + "vars currentEpoch " + primaries + " lastVoteEpoch 0\n";
     }
@@ -122,7 +157,9 @@ final class RedisServers {
             case CLUSTER -> RedisConnection.Discovery.CLUSTER;
             default -> RedisConnection.Discovery.FIXED;
         };
-        Stream<List<NodeId>> groups = topology.equals(REDLOCK) ? endpoints.stream().map(List::of) : Stream.of(endpoints);
-        return groups.map(group -> new RedisConnection(host, sockets, discovery, group, deployment.get(WAIT))).toList();
+        Stream<List<NodeId>> groups =
+                topology.equals(REDLOCK) ? endpoints.stream().map(List::of) : Stream.of(endpoints);
+        return groups.map(group -> new RedisConnection(host, sockets, discovery, group, deployment.get(WAIT)))
+                .toList();
     }
 }

@@ -25,6 +25,7 @@ final class SlotMonitor {
         long requests;
         /** In millionths of a request. */
         long fairRequests;
+
         long epoch;
         final BitSet claimed = new BitSet();
     }
@@ -56,11 +57,20 @@ final class SlotMonitor {
                 host.after("poll", INTERVAL_NANOS, () -> {
                     long deadline = host.clock().monotonic() + INTERVAL_NANOS / 2;
                     for (NodeId node : nodes) {
-                        sockets.request(Sockets.Endpoint.of(node, RedisConnection.PORT), Resp.command("CLUSTER", "NODES") + Resp.command("DBSIZE"), 2, deadline, result -> {
-                            if (result.value() != null && result.value().stream().noneMatch(Resp::isError)) {
-                                update(loads.get(node.index()), result.value().get(0).string(), result.value().get(1).number());
-                            }
-                        });
+                        sockets.request(
+                                Sockets.Endpoint.of(node, RedisConnection.PORT),
+                                Resp.command("CLUSTER", "NODES") + Resp.command("DBSIZE"),
+                                2,
+                                deadline,
+                                result -> {
+                                    if (result.value() != null
+                                            && result.value().stream().noneMatch(Resp::isError)) {
+                                        update(
+                                                loads.get(node.index()),
+                                                result.value().get(0).string(),
+                                                result.value().get(1).number());
+                                    }
+                                });
                     }
                     start();
                 });
@@ -79,16 +89,19 @@ final class SlotMonitor {
             load.epoch = Long.parseLong(words[FIRST_RANGE - 2]);
             load.claimed.clear();
             // Slots that are being migrated are listed once more, in brackets.
-            Stream.of(words).skip(FIRST_RANGE).filter(word -> word.matches("\\d+(-\\d+)?")).forEach(range -> {
-                String[] ends = range.split("-", -1);
-                load.claimed.set(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1]) + 1);
-            });
+            Stream.of(words)
+                    .skip(FIRST_RANGE)
+                    .filter(word -> word.matches("\\d+(-\\d+)?"))
+                    .forEach(range -> {
+                        String[] ends = range.split("-", -1);
+                        load.claimed.set(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1]) + 1);
+                    });
         });
         load.keys = keys;
         // An unreachable primary keeps its old claim, so the higher epoch decides, as in Redis.
         BitSet taken = new BitSet();
         loads.stream().sorted(Comparator.comparingLong(each -> -each.epoch)).forEach(each -> {
-            int before = taken.cardinality();
+            long before = taken.cardinality();
             taken.or(each.claimed);
             each.slots = taken.cardinality() - before;
         });
@@ -101,8 +114,14 @@ final class SlotMonitor {
         for (NodeId node : nodes) {
             Load load = loads.get(node.index());
             if (load.slots > 0 || load.requests > 0) {
-                servers.add(new LoadBalance.Server(node.name(), 1, load.slots > 0, load.slots * LoadBalance.WHOLE_RING / RedisConnection.SLOTS,
-                        load.slots > 0 ? load.keys : 0, load.requests, load.fairRequests / MILLION));
+                servers.add(new LoadBalance.Server(
+                        node.name(),
+                        1,
+                        load.slots > 0,
+                        load.slots * LoadBalance.WHOLE_RING / RedisConnection.SLOTS,
+                        load.slots > 0 ? load.keys : 0,
+                        load.requests,
+                        load.fairRequests / MILLION));
             }
         }
         return servers.isEmpty() ? null : new LoadBalance("keys", servers, List.of());

@@ -44,7 +44,12 @@ final class Sockets<T> {
         this.nodes = nodes;
         this.parser = parser;
         change = host.timer("sockets", this::exchange);
-        tcp = new Tcp(host, () -> host.clock().monotonic(), host.random(), nodes, host.self().name()) {
+        tcp = new Tcp(
+                host,
+                () -> host.clock().monotonic(),
+                host.random(),
+                nodes,
+                host.self().name()) {
             @Override
             public void changed() {
                 if (!isReceiving) {
@@ -58,7 +63,8 @@ final class Sockets<T> {
     @Nullable
     NodeId node(String nameOrAddress) {
         return nodes.stream()
-                .filter(node -> node.name().equals(nameOrAddress) || Tcp.addressOf(node).getHostAddress().equals(nameOrAddress))
+                .filter(node -> node.name().equals(nameOrAddress)
+                        || Tcp.addressOf(node).getHostAddress().equals(nameOrAddress))
                 .findFirst()
                 .orElse(null);
     }
@@ -73,13 +79,17 @@ final class Sockets<T> {
         long timeout = deadline - host.clock().monotonic();
         NodeId node = node(to.address());
         if (timeout <= 0 || node == null) {
-            host.after("give-up", 0, () -> done.accept(Result.failed(node == null ? "unknown host " + to.address() : "timeout")));
+            host.after(
+                    "give-up",
+                    0,
+                    () -> done.accept(Result.failed(node == null ? "unknown host " + to.address() : "timeout")));
             return;
         }
         Link link = links.computeIfAbsent(to, first -> new Link(to, node));
         Timer timer = host.timer("timeout", () -> link.close("timeout"));
         timer.set(timeout);
-        link.pending.add(new Request(ByteBuffer.wrap(request.getBytes(StandardCharsets.UTF_8)), responses, timer, done));
+        link.pending.add(
+                new Request(ByteBuffer.wrap(request.getBytes(StandardCharsets.UTF_8)), responses, timer, done));
         link.send();
     }
 

@@ -195,7 +195,8 @@ public sealed class Node permits PostgresNode {
     /** Waits until a process that is still booting has started its main method. */
     private ProgramProcess startedProcess() {
         if (isNative) {
-            throw new IllegalStateException(this + " runs a native program, so Java code cannot run in it: use sim.call or a Java node");
+            throw new IllegalStateException(
+                    this + " runs a native program, so Java code cannot run in it: use sim.call or a Java node");
         }
         ProgramProcess process = process();
         sim.runFor(Pending.TIMEOUT, () -> process == null || process.hasStarted() || process() != process);

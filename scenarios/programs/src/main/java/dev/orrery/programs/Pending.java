@@ -115,7 +115,8 @@ public final class Pending<T, E extends Throwable> {
     /** Fails the test if it has ended before the code could start. */
     void requireStarted() {
         if (thread == null && sim.nanos() == createdAt && !isOver()) {
-            throw new AssertionError("the test ended before its code on " + node + " could run: call get(), or let virtual time pass");
+            throw new AssertionError(
+                    "the test ended before its code on " + node + " could run: call get(), or let virtual time pass");
         }
     }
 

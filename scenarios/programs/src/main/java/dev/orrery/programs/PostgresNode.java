@@ -41,7 +41,8 @@ public final class PostgresNode extends Node {
     }
 
     private static String read(String script) {
-        try (InputStream resource = Thread.currentThread().getContextClassLoader().getResourceAsStream(script)) {
+        try (InputStream resource =
+                Thread.currentThread().getContextClassLoader().getResourceAsStream(script)) {
             if (resource == null && !Files.isRegularFile(Path.of(script))) {
                 throw new IllegalArgumentException("the script '" + script
                         + "' is neither on the class path nor a file: put it in src/test/resources");

@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import com.example.ProgramTrials;
+import com.example.RealServerTrials;
 import com.example.SimTrials;
 import com.example.SimVerdictTrials;
 import com.example.VerdictTrials;
+import dev.orrery.sim.system.SetupException;
+import dev.orrery.supervisor.NativeProgram;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +20,9 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.platform.engine.TestExecutionResult;
@@ -80,6 +85,17 @@ final class ProgramsTest {
         return run(SimVerdictTrials.class, /* minutes= */ 5);
     }
 
+    @TestFactory
+    @Tag("long")
+    List<DynamicTest> realServersOnALaterJdk() throws Exception {
+        try {
+            NativeProgram.command("true");
+        } catch (SetupException unsupported) {
+            Assumptions.abort(unsupported.getMessage());
+        }
+        return run(RealServerTrials.class, /* minutes= */ 10);
+    }
+
     static List<DynamicTest> run(Class<?> trials, int minutes) throws Exception {
         String printed = LaterJdk.find().simulate(ProgramsTest.class, "", minutes, trials.getName());
         List<DynamicTest> tests = new ArrayList<>();
@@ -101,6 +117,19 @@ final class ProgramsTest {
                 Path.of("src/test/java/com/example/SimTrials.java"),
                 Path.of("src/test/java/com/example/ProgramTrials.java"),
                 Path.of("src/test/java/com/example/KvClient.java"));
+    }
+
+    @Test
+    void theCodeForRealServersIsCompiled() throws IOException {
+        Path example = Path.of("../../examples/real-servers/src/test/java");
+        for (String page : List.of("../../README.md", "../../docs/real-servers.md")) {
+            requireCode(
+                    Path.of(page),
+                    Path.of("../../examples/shedlock/src/test/java/ShedLockTest.java"),
+                    example.resolve("RedissonTest.java"),
+                    example.resolve("CacheTest.java"),
+                    example.resolve("shop/ShopTest.java"));
+        }
     }
 
     /** Checks that the code on a page is from these sources. */

@@ -52,7 +52,13 @@ public record SystemSpec(SystemProvider provider, List<Node> nodes, Options opti
      * @param files its initial files in a {@link NativeSystem}
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
-    public record Node(String name, @Nullable String zone, int weight, int cores, @Nullable String command, Map<String, String> files) {
+    public record Node(
+            String name,
+            @Nullable String zone,
+            int weight,
+            int cores,
+            @Nullable String command,
+            Map<String, String> files) {
         /** The maximum weight. */
         public static final int MAX_WEIGHT = 100;
 
@@ -79,7 +85,9 @@ public record SystemSpec(SystemProvider provider, List<Node> nodes, Options opti
     /** Returns the provider that validates options and creates clusters. For a {@link NativeSystem}, it depends on the nodes. */
     public SystemProvider providerForNodes() {
         return provider instanceof NativeSystem system
-                ? system.on(nodes.stream().map(node -> new NativeSystem.Node(node.name, node.command, node.files)).toList())
+                ? system.on(nodes.stream()
+                        .map(node -> new NativeSystem.Node(node.name, node.command, node.files))
+                        .toList())
                 : provider;
     }
 
@@ -101,9 +109,7 @@ public record SystemSpec(SystemProvider provider, List<Node> nodes, Options opti
 
     /** Returns this system without servers that have another number of cores than the others. */
     SystemSpec withoutCores() {
-        return withNodes(nodes.stream()
-                .map(node -> node.withCores(0))
-                .toList());
+        return withNodes(nodes.stream().map(node -> node.withCores(0)).toList());
     }
 
     /** Returns this system with other options. */

@@ -43,7 +43,9 @@ final class ExecutionErrorHandler implements IExecutionExceptionHandler {
         if (error instanceof UnreadableFileException) {
             return error.getMessage();
         }
-        String message = error instanceof FolderException || error instanceof SetupException ? error.getMessage() : OptionalLibraries.explain(error);
+        String message = error instanceof FolderException || error instanceof SetupException
+                ? error.getMessage()
+                : OptionalLibraries.explain(error);
         if (message == null) {
             message = ProviderErrorMessages.explain(error, Orrery.class.getClassLoader());
         }

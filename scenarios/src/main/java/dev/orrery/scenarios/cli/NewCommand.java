@@ -122,7 +122,8 @@ final class NewCommand implements Runnable {
         String copied = template == null ? USUAL : template;
         if (!Library.has(copied)) {
             throw new ParameterException(
-                    spec.commandLine(), Suggestions.message("unknown bundled scenario", copied, Library.namesWithReal()));
+                    spec.commandLine(),
+                    Suggestions.message("unknown bundled scenario", copied, Library.namesWithReal()));
         }
         String body = body(copied).replaceFirst("^# yaml-language-server: .*\\R", "");
         String named = NAME_LINE.matcher(body).replaceFirst(Matcher.quoteReplacement("name: " + name));

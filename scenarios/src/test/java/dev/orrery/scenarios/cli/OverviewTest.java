@@ -66,8 +66,8 @@ final class OverviewTest {
                 .map(line -> line.strip().split(" ", -1)[0])
                 .toList();
         assertFalse(names.isEmpty());
-        names.forEach(name ->
-                assertTrue(Library.namesWithReal().contains(name) || Library.studies().contains(name), name));
+        names.forEach(name -> assertTrue(
+                Library.namesWithReal().contains(name) || Library.studies().contains(name), name));
     }
 
     @Test
@@ -97,7 +97,9 @@ final class OverviewTest {
     @Test
     void jsonIncludesTheCampaign() {
         String all = orrery("list", "--json").out();
-        assertEquals(Library.namesWithReal().size(), JsonMapper.shared().readTree(all).size());
+        assertEquals(
+                Library.namesWithReal().size(),
+                JsonMapper.shared().readTree(all).size());
         assertEquals(all, orrery("list", "scenarios", "--json").out());
         assertTrue(orrery("list", "maekawa", "--json").out().contains("campaign/lock-maekawa"));
     }

@@ -47,6 +47,7 @@ public final class ReadmeIT {
             "docs/placement.md",
             "docs/load-balance.md",
             "docs/latency.md",
+            "docs/real-servers.md",
             "docs/maelstrom.md",
             "docs/challenges.md");
 

@@ -1,23 +1,23 @@
 package dev.orrery.supervisor;
 
+import dev.orrery.sim.system.Binary;
+import dev.orrery.sim.system.SetupException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
-import dev.orrery.sim.system.Binary;
-import dev.orrery.sim.system.SetupException;
-import java.io.OutputStream;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The programs that are installed on this machine. */
@@ -105,12 +105,17 @@ final class Executables {
     /** Returns the version and the hash of an executable. */
     static Binary identify(Path executable) {
         return IDENTITIES.computeIfAbsent(executable, file -> {
-            try (DigestInputStream in = new DigestInputStream(Files.newInputStream(file), MessageDigest.getInstance("SHA-256"))) {
+            try (DigestInputStream in =
+                    new DigestInputStream(Files.newInputStream(file), MessageDigest.getInstance("SHA-256"))) {
                 in.transferTo(OutputStream.nullOutputStream());
                 String version = Preparation.firstLine(NativeProgram.command(file.toString(), "--version"));
-                return new Binary(file.toString(), version, HexFormat.of().formatHex(in.getMessageDigest().digest()));
+                return new Binary(
+                        file.toString(),
+                        version,
+                        HexFormat.of().formatHex(in.getMessageDigest().digest()));
             } catch (IOException | NoSuchAlgorithmException unreadable) {
-                throw new SetupException("cannot read " + file + ": " + unreadable.getMessage(), /* isUnsupported= */ false);
+                throw new SetupException(
+                        "cannot read " + file + ": " + unreadable.getMessage(), /* isUnsupported= */ false);
             }
         });
     }

@@ -7,11 +7,11 @@ import java.nio.charset.StandardCharsets;
 /** A message between the simulator and the supervisor. The meaning of its numbers and its data depends on its type. */
 // Frames are never compared.
 @SuppressWarnings("ArrayRecordComponent")
-record Frame(Type type, int id, long first, long second, byte[] data) {
+record Frame(Kind type, int id, long first, long second, byte[] data) {
     static final byte[] NOTHING = {};
 
     /** The types, in the order of {@code FrameType} in {@code supervisor.h}. A path in the data ends with a zero byte. */
-    enum Type {
+    enum Kind {
         /** The supervisor must do without namespaces. */
         NO_NAMESPACES,
         /** A real path that the program may read. */
@@ -72,11 +72,11 @@ record Frame(Type type, int id, long first, long second, byte[] data) {
         SYNC
     }
 
-    static Frame of(Type type, int id, long first) {
+    static Frame of(Kind type, int id, long first) {
         return new Frame(type, id, first, 0, NOTHING);
     }
 
-    static Frame of(Type type, String text) {
+    static Frame of(Kind type, String text) {
         return new Frame(type, 0, 0, 0, text.getBytes(StandardCharsets.UTF_8));
     }
 

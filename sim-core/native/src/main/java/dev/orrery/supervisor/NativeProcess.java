@@ -6,9 +6,8 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Reply;
 import dev.orrery.sim.node.Server;
 import dev.orrery.sim.node.Timer;
-import dev.orrery.supervisor.Frame.Type;
+import dev.orrery.supervisor.Frame.Kind;
 import dev.orrery.tcp.Tcp;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -67,11 +66,17 @@ public final class NativeProcess implements Server {
      * @param nodes the nodes that have names; the list may grow during the run
      * @param exited receives the end of a message with the last lines, and the status, if the program exits without being asked to
      */
-    public NativeProcess(Supplier<NativeProgram> program, Host host, List<NodeId> nodes, ObjIntConsumer<String> exited) {
+    public NativeProcess(
+            Supplier<NativeProgram> program, Host host, List<NodeId> nodes, ObjIntConsumer<String> exited) {
         this(program, host, nodes, START_NANOS, exited);
     }
 
-    NativeProcess(Supplier<NativeProgram> program, Host host, List<NodeId> nodes, long startNanos, ObjIntConsumer<String> exited) {
+    NativeProcess(
+            Supplier<NativeProgram> program,
+            Host host,
+            List<NodeId> nodes,
+            long startNanos,
+            ObjIntConsumer<String> exited) {
         this.program = program;
         this.host = host;
         this.nodes = nodes;
@@ -109,11 +114,11 @@ public final class NativeProcess implements Server {
     private void boot() {
         supervisor = Supervisor.start();
         String name = host.self().name();
-        program.get().sharedPaths().forEach(path -> send(Frame.of(Type.SHARE, path)));
-        program.get().words(host.self()).forEach(word -> send(Frame.of(Type.ARGUMENT, word)));
-        program.get().variables(host.self()).forEach(variable -> send(Frame.of(Type.VARIABLE, variable)));
+        program.get().sharedPaths().forEach(path -> send(Frame.of(Kind.SHARE, path)));
+        program.get().words(host.self()).forEach(word -> send(Frame.of(Kind.ARGUMENT, word)));
+        program.get().variables(host.self()).forEach(variable -> send(Frame.of(Kind.VARIABLE, variable)));
         int loopSeconds = Integer.getInteger(LOOP_SECONDS, DEFAULT_LOOP_SECONDS);
-        send(new Frame(Type.BOOT, loopSeconds, host.random().next(), Streams.number(tcp.localHost()), bytes(name)));
+        send(new Frame(Kind.BOOT, loopSeconds, host.random().next(), Streams.number(tcp.localHost()), bytes(name)));
         put("/etc/hostname", name + "\n");
         put("/etc/passwd", "orrery:x:1000:1000::/data:/bin/sh\n");
         put("/etc/group", "orrery:x:1000:\n");
@@ -135,7 +140,7 @@ public final class NativeProcess implements Server {
 
     private void put(String path, long offset, long fileLength, byte[] content) {
         if (supervisor != null) {
-            supervisor.send(new Frame(Type.PUT_FILE, 0, offset, fileLength, bytes(path + "\0")), content);
+            supervisor.send(new Frame(Kind.PUT_FILE, 0, offset, fileLength, bytes(path + "\0")), content);
         }
     }
 
@@ -160,17 +165,17 @@ public final class NativeProcess implements Server {
         streams.exchange();
         while (hasNews && supervisor != null) {
             supervisor.send(
-                    new Frame(Type.GO, 0, monotonic(), wallOrigin + host.clock().wall(), Frame.NOTHING));
+                    new Frame(Kind.GO, 0, monotonic(), wallOrigin + host.clock().wall(), Frame.NOTHING));
             hasNews = false;
             Frame last = supervisor.receive();
-            for (; last.type() != Type.IDLE && last.type() != Type.EXITED; last = supervisor.receive()) {
+            for (; last.type() != Kind.IDLE && last.type() != Kind.EXITED; last = supervisor.receive()) {
                 handle(last);
             }
             if (program.get().isHashingCalls()) {
                 host.note("system-calls", "hash", last.second());
             }
             streams.exchange();
-            if (last.type() == Type.EXITED) {
+            if (last.type() == Kind.EXITED) {
                 exit(last.id());
             } else if (last.first() == Long.MAX_VALUE) {
                 deadline.cancel();
@@ -196,7 +201,7 @@ public final class NativeProcess implements Server {
             }
             case WRITE, TRUNCATE, RENAME, DELETE, SYNC ->
                 files.handle(frame, error -> {
-                    send(Frame.of(Type.DISK_DONE, frame.id(), error));
+                    send(Frame.of(Kind.DISK_DONE, frame.id(), error));
                     advance(/* isDue= */ false);
                 });
             default -> streams.handle(frame);
@@ -244,7 +249,7 @@ public final class NativeProcess implements Server {
             return false;
         }
         isStopping = true;
-        send(Frame.of(Type.SIGNAL, program.get().stopSignal(), 0));
+        send(Frame.of(Kind.SIGNAL, program.get().stopSignal(), 0));
         change.set(0);
         host.after("SIGKILL", STOP_NANOS, () -> {
             closeSockets();

@@ -5,28 +5,27 @@ import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Server;
+import dev.orrery.sim.system.Binary;
 import dev.orrery.sim.system.ServerSupplier;
+import dev.orrery.sim.system.SetupException;
 import dev.orrery.tcp.Tcp;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
-import dev.orrery.sim.system.Binary;
-import dev.orrery.sim.system.SetupException;
-import java.nio.file.Files;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.function.ObjIntConsumer;
 import org.apiguardian.api.API;
 
 /**
@@ -74,7 +73,8 @@ public final class NativeProgram implements ServerSupplier {
      */
     public static NativeProgram command(String program, String... arguments) {
         Supervisor.usesNamespaces();
-        return new NativeProgram().running(program, arguments)
+        return new NativeProgram()
+                .running(program, arguments)
                 .environment("HOME", "/data")
                 .environment("HOSTNAME", "{self}")
                 .environment("LANG", "C.UTF-8")
@@ -248,11 +248,14 @@ public final class NativeProgram implements ServerSupplier {
 
     List<String> variables(NodeId node) {
         Map<String, String> all = new TreeMap<>(environment);
-        Stream<String> own = executables.stream().map(file -> Executables.directory(file).toString());
+        Stream<String> own =
+                executables.stream().map(file -> Executables.directory(file).toString());
         // The system's directories come last, so that each name means the program that was looked up.
-        all.putIfAbsent("PATH", Stream.concat(own.filter(each -> !SYSTEM_PATH.contains(each)), SYSTEM_PATH.stream())
-                .distinct()
-                .collect(Collectors.joining(":")));
+        all.putIfAbsent(
+                "PATH",
+                Stream.concat(own.filter(each -> !SYSTEM_PATH.contains(each)), SYSTEM_PATH.stream())
+                        .distinct()
+                        .collect(Collectors.joining(":")));
         return all.entrySet().stream()
                 .map(each -> each.getKey() + "=" + expand(each.getValue(), node))
                 .toList();

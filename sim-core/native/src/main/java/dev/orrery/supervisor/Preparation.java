@@ -2,6 +2,7 @@ package dev.orrery.supervisor;
 
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.SimulationConfig;
+import dev.orrery.sim.SimulationException;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
@@ -9,9 +10,8 @@ import dev.orrery.sim.node.Reply;
 import dev.orrery.sim.node.Server;
 import dev.orrery.sim.random.Seed;
 import java.time.Duration;
-import java.util.Collections;
-import dev.orrery.sim.SimulationException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

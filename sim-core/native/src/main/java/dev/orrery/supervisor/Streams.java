@@ -1,6 +1,6 @@
 package dev.orrery.supervisor;
 
-import dev.orrery.supervisor.Frame.Type;
+import dev.orrery.supervisor.Frame.Kind;
 import dev.orrery.tcp.Connection;
 import dev.orrery.tcp.KeepAlive;
 import dev.orrery.tcp.Tcp;
@@ -77,9 +77,9 @@ final class Streams {
     /** Handles a frame about sockets. */
     void handle(Frame frame) {
         Stream stream = streams.get(frame.id());
-        if (frame.type() == Type.LISTEN || frame.type() == Type.UNLISTEN) {
-            listen(address(frame.first()), (int) frame.second(), frame.type() == Type.LISTEN);
-        } else if (frame.type() == Type.CONNECT) {
+        if (frame.type() == Kind.LISTEN || frame.type() == Kind.UNLISTEN) {
+            listen(address(frame.first()), (int) frame.second(), frame.type() == Kind.LISTEN);
+        } else if (frame.type() == Kind.CONNECT) {
             connect(frame);
         } else if (stream != null) {
             switch (frame.type()) {
@@ -118,7 +118,7 @@ final class Streams {
             Connection connection = tcp.beginConnect(address(frame.first()), (int) frame.second(), null, localPort);
             streams.put(frame.id(), new Stream(connection, /* isOpen= */ false));
         } catch (IOException noSuchHost) {
-            supervisor.accept(Frame.of(Type.CLOSE, frame.id(), EHOSTUNREACH));
+            supervisor.accept(Frame.of(Kind.CLOSE, frame.id(), EHOSTUNREACH));
         }
     }
 
@@ -149,10 +149,9 @@ final class Streams {
         try {
             Connection accepted = tcp.accept(listener, 0);
             streams.put(--lastAccepted, new Stream(accepted, /* isOpen= */ true));
-            ByteBuffer peer = Frame.buffer(new byte[2 * Integer.BYTES]);
-            peer.putInt(number(accepted.peerAddress)).putInt(accepted.peerPort);
-            supervisor.accept(
-                    new Frame(Type.ACCEPTED, lastAccepted, number(listener.address), listener.port, peer.array()));
+            byte[] peer = new byte[2 * Integer.BYTES];
+            Frame.buffer(peer).putInt(number(accepted.peerAddress)).putInt(accepted.peerPort);
+            supervisor.accept(new Frame(Kind.ACCEPTED, lastAccepted, number(listener.address), listener.port, peer));
         } catch (IOException impossible) {
             throw new IllegalStateException(impossible);
         }
@@ -164,14 +163,14 @@ final class Streams {
         try {
             if (!stream.isOpen && connection.isConnected()) {
                 stream.isOpen = true;
-                supervisor.accept(Frame.of(Type.CONNECTED, id, 0));
+                supervisor.accept(Frame.of(Kind.CONNECTED, id, 0));
             }
             receive(id, stream);
             send(id, stream);
         } catch (IOException broken) {
             String reason = String.valueOf(broken.getMessage());
             int error = reason.contains("refused") ? ECONNREFUSED : reason.contains("route") ? EHOSTUNREACH : ETIMEDOUT;
-            supervisor.accept(Frame.of(Type.CLOSE, id, error));
+            supervisor.accept(Frame.of(Kind.CLOSE, id, error));
             connection.abort();
             return false;
         }
@@ -199,7 +198,7 @@ final class Streams {
             stream.hasEnded = count < 0;
             stream.credit -= Math.max(0, count);
             supervisor.accept(
-                    new Frame(count < 0 ? Type.END : Type.BYTES, id, 0, 0, Arrays.copyOf(buffer, Math.max(0, count))));
+                    new Frame(count < 0 ? Kind.END : Kind.BYTES, id, 0, 0, Arrays.copyOf(buffer, Math.max(0, count))));
         }
     }
 
@@ -213,7 +212,7 @@ final class Streams {
         }
         // Each frame costs a turn of the supervisor, so credit is granted in large steps.
         if (stream.owed >= WINDOW_BYTES / 2) {
-            supervisor.accept(Frame.of(Type.CREDIT, id, stream.owed));
+            supervisor.accept(Frame.of(Kind.CREDIT, id, stream.owed));
             stream.owed = 0;
         }
     }

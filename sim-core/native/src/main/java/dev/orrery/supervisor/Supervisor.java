@@ -1,10 +1,10 @@
 package dev.orrery.supervisor;
 
 import dev.orrery.sim.runtime.OutsideTheClockwork;
-import dev.orrery.supervisor.Frame.Type;
+import dev.orrery.sim.system.SetupException;
+import dev.orrery.supervisor.Frame.Kind;
 import java.io.BufferedOutputStream;
 import java.io.EOFException;
-import dev.orrery.sim.system.SetupException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,9 +15,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Stream;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A supervisor process, and the channel to it. It ends, with all processes of its program, when the channel closes. */
@@ -30,7 +30,7 @@ final class Supervisor implements AutoCloseable {
     private static final int HEADER_BYTES = 32;
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int MAX_EXIT_SECONDS = 5;
-    private static final Type[] TYPES = Type.values();
+    private static final Kind[] TYPES = Kind.values();
 
     private static @Nullable Path executable;
 
@@ -45,8 +45,8 @@ final class Supervisor implements AutoCloseable {
         process = builder.start();
         out = new BufferedOutputStream(process.getOutputStream(), BUFFER_BYTES);
         if (!withNamespaces) {
- send(Frame.of(Type.NO_NAMESPACES, ""));
- }
+            send(Frame.of(Kind.NO_NAMESPACES, ""));
+        }
     }
 
     /** Starts a supervisor, which waits for the frames that describe its program. */
@@ -68,7 +68,8 @@ final class Supervisor implements AutoCloseable {
         if (!platform.equals("Linux on amd64")) {
             throw unsupported("they need Linux on x86-64, but this is " + platform + ". Use a Linux virtual machine");
         }
-        if (!"false".equals(System.getProperty(NAMESPACES)) && obstacle(/* withNamespaces= */ true).isEmpty()) {
+        if (!"false".equals(System.getProperty(NAMESPACES))
+                && obstacle(/* withNamespaces= */ true).isEmpty()) {
             return true;
         }
         String obstacle = obstacle(/* withNamespaces= */ false);
@@ -86,16 +87,16 @@ final class Supervisor implements AutoCloseable {
     private static String obstacle(boolean withNamespaces) {
         return OBSTACLES.computeIfAbsent(withNamespaces, first -> {
             try (Supervisor probe = new Supervisor(executable(), withNamespaces)) {
-                Executables.SYSTEM.forEach(path -> probe.send(Frame.of(Type.SHARE, path)));
-                Stream.of("/bin/sh", "-c", "echo").forEach(word -> probe.send(Frame.of(Type.ARGUMENT, word)));
-                probe.send(new Frame(Type.BOOT, 1, 0, 0, Frame.NOTHING));
-                probe.send(Frame.of(Type.GO, 0, 0));
+                Executables.SYSTEM.forEach(path -> probe.send(Frame.of(Kind.SHARE, path)));
+                Stream.of("/bin/sh", "-c", "echo").forEach(word -> probe.send(Frame.of(Kind.ARGUMENT, word)));
+                probe.send(new Frame(Kind.BOOT, 1, 0, 0, Frame.NOTHING));
+                probe.send(Frame.of(Kind.GO, 0, 0));
                 String output = "";
                 Frame frame = probe.receive();
-                for (; frame.type() == Type.OUTPUT; frame = probe.receive()) {
+                for (; frame.type() == Kind.OUTPUT; frame = probe.receive()) {
                     output = frame.text();
                 }
-                return frame.type() == Type.EXITED && frame.id() == 0
+                return frame.type() == Kind.EXITED && frame.id() == 0
                         ? ""
                         : "they need ptrace, and either user namespaces or Landlock (" + (output + frame.text()).strip()
                                 + "). In Docker, add '--cap-add SYS_PTRACE --security-opt seccomp=unconfined'";
@@ -121,7 +122,7 @@ final class Supervisor implements AutoCloseable {
         return executable;
     }
 
-    /** Queues a frame, which is sent at the latest with the next {@link Type#GO}. */
+    /** Queues a frame, which is sent at the latest with the next {@link Kind#GO}. */
     void send(Frame frame) {
         send(frame, Frame.NOTHING);
     }
@@ -129,14 +130,15 @@ final class Supervisor implements AutoCloseable {
     /** Queues a frame whose data continues in a second array. */
     @SuppressWarnings("EnumOrdinal") // The order is the protocol.
     void send(Frame frame, byte[] rest) {
-        ByteBuffer header = Frame.buffer(new byte[HEADER_BYTES]);
+        byte[] bytes = new byte[HEADER_BYTES];
+        ByteBuffer header = Frame.buffer(bytes);
         header.putInt(frame.type().ordinal()).putInt(frame.id());
         header.putLong(frame.first()).putLong(frame.second()).putLong((long) frame.data().length + rest.length);
         try {
-            out.write(header.array());
+            out.write(bytes);
             out.write(frame.data());
             out.write(rest);
-            if (frame.type() == Type.GO) {
+            if (frame.type() == Kind.GO) {
                 out.flush();
             }
         } catch (IOException ended) {

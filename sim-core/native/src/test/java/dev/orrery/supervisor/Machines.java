@@ -1,5 +1,6 @@
 package dev.orrery.supervisor;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.orrery.sim.Observer;
@@ -8,7 +9,6 @@ import dev.orrery.sim.SimulationConfig;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.SetupException;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +50,16 @@ final class Machines implements AutoCloseable {
         try (Machines machines = new Machines(0)) {
             machines.add("n1", program);
             return machines.run(Duration.ofHours(1));
+        }
+    }
+
+    /** Leaves a program running, so that a test can kill this JVM. */
+    public static void main(String[] arguments) throws InterruptedException {
+        try (Machines machines = new Machines(0)) {
+            machines.add("n1", bash("sleep 100 & sleep 100"));
+            machines.run(Duration.ofSeconds(1));
+            System.out.println("running");
+            Thread.sleep(60_000);
         }
     }
 

@@ -20,15 +20,19 @@ import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Shell scripts as nodes, with and without namespaces. All runs have seed 0 unless they name another. */
 @ParameterizedClass
@@ -47,8 +51,8 @@ final class SupervisorTest {
         System.clearProperty("orrery.namespaces");
     }
 
-    private static void assertContains(String expected, Object actual) {
-        assertTrue(actual.toString().contains(expected), actual::toString);
+    private static void assertContains(String expected, @Nullable Object actual) {
+        assertTrue(String.valueOf(actual).contains(expected), String.valueOf(actual));
     }
 
     @Test
@@ -60,8 +64,11 @@ final class SupervisorTest {
 
     @Test
     void timeoutInterruptsAChild() {
-        assertEquals(List.of("124 after 07"), output(bash("timeout 7 sleep 100; echo $? after $(date +%S)")).stream()
-                .filter(line -> !line.startsWith("orrery:")).toList());
+        assertEquals(
+                List.of("124 after 07"),
+                output(bash("timeout 7 sleep 100; echo $? after $(date +%S)")).stream()
+                        .filter(line -> !line.startsWith("orrery:"))
+                        .toList());
     }
 
     @Test
@@ -69,7 +76,7 @@ final class SupervisorTest {
         try (Machines machines = new Machines(0)) {
             NodeId node = machines.add("n1", bash("sleep 2; date +%T"));
             machines.run(ofSeconds(1));
-            machines.simulation.jumpClock(node, ofSeconds(3600).toNanos());
+            machines.simulation.jumpClock(node, Duration.ofHours(1).toNanos());
             assertEquals(List.of("01:00:02"), machines.run(ofSeconds(2)));
         }
     }
@@ -77,7 +84,11 @@ final class SupervisorTest {
     @Test
     void machineHasAFixedIdentity() {
         assertEquals(
-                List.of("Linux n1 6.12.0", "orrery 2 /data", "group hostname hosts nsswitch.conf passwd resolv.conf", "1 1735689600"),
+                List.of(
+                        "Linux n1 6.12.0",
+                        "orrery 2 /data",
+                        "group hostname hosts nsswitch.conf passwd resolv.conf",
+                        "1 1735689600"),
                 output(bash("""
                         uname -snr
                         echo $(id -un) $$ $PWD
@@ -120,11 +131,94 @@ final class SupervisorTest {
     @Test
     void programReachesNoRealSocket() throws IOException {
         try (ServerSocketChannel real = ServerSocketChannel.open()) {
-            real.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)).configureBlocking(false);
+            real.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                    .configureBlocking(false);
 
-            assertContains("Connection refused", output(bash("echo > /dev/tcp/127.0.0.1/" + real.socket().getLocalPort())));
+            assertContains(
+                    "Connection refused",
+                    output(bash("echo > /dev/tcp/127.0.0.1/" + real.socket().getLocalPort())));
             assertNull(real.accept());
         }
+    }
+
+    @Test
+    void sharedFileCannotBeChanged(@TempDir Path directory) throws IOException {
+        Path canary = Files.writeString(directory.resolve("canary"), "intact");
+        Set<PosixFilePermission> mode = Files.getPosixFilePermissions(canary);
+
+        List<String> lines =
+                output(bash("""
+                cat $FILE; echo; exec 2> /dev/null
+                ln -s $FILE /tmp/link; ln $FILE /tmp/hard
+                for file in $FILE /tmp/link ../../../..$FILE; do chmod 0 $file; truncate -s 0 $file; echo changed >> $file; done
+                mv $FILE moved; rm -f $FILE""").environment("FILE", canary.toString()).readOnly(directory));
+
+        assertEquals("intact", lines.get(0));
+        assertEquals("intact", Files.readString(canary));
+        assertEquals(mode, Files.getPosixFilePermissions(canary));
+    }
+
+    @Test
+    void programSignalsNoRealProcess() throws IOException {
+        Process canary = new ProcessBuilder("sleep", "60").start();
+        try {
+            assertContains("No such process", output(bash("kill -9 " + canary.pid())));
+            assertTrue(canary.isAlive());
+        } finally {
+            canary.destroy();
+        }
+    }
+
+    @Test
+    void nothingOutlivesAKilledSimulator() throws Exception {
+        bash("");
+        Process simulator = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Dorrery.namespaces=" + allowsNamespaces,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Machines.class.getName())
+                .start();
+        assertEquals("running", simulator.inputReader().readLine());
+        List<ProcessHandle> processes = simulator.descendants().toList();
+
+        simulator.destroyForcibly();
+
+        assertTrue(processes.size() >= 3, processes::toString);
+        for (int i = 0;
+                i < 600
+                        && processes.stream()
+                                .anyMatch(each -> each.info().command().isPresent());
+                i++) {
+            Thread.sleep(100);
+        }
+        // A process that has ended has no command, even if nobody reaps it.
+        assertEquals(
+                List.of(),
+                processes.stream()
+                        .flatMap(each -> each.info().command().stream())
+                        .toList());
+    }
+
+    @Test
+    void pausedProgramContinuesLater() {
+        try (Machines machines = new Machines(0)) {
+            NodeId node = machines.add("n1", bash("sleep 2; date +%T"));
+            machines.run(ofSeconds(1));
+            machines.simulation.pause(node);
+            assertEquals(List.of(), machines.run(ofSeconds(9)));
+            machines.simulation.resume(node);
+            assertEquals(List.of("00:00:10"), machines.run(ofSeconds(1)));
+        }
+    }
+
+    @Test
+    void loopThatReadsTheClockLetsTimePass() {
+        assertEquals(
+                List.of("done"),
+                output(
+                        bash(
+                                "end=$((${EPOCHREALTIME/./} + 2000)); while ((${EPOCHREALTIME/./} < end)); do :; done; echo done")));
     }
 
     @Test
@@ -137,7 +231,9 @@ final class SupervisorTest {
         NativeProgram loop = bash("while ((1)); do ((1)); done");
         System.setProperty("orrery.loopSeconds", "1");
         try {
-            assertContains("infinite loop", assertThrows(RuntimeException.class, () -> output(loop)).getCause());
+            assertContains(
+                    "infinite loop",
+                    assertThrows(RuntimeException.class, () -> output(loop)).getCause());
         } finally {
             System.clearProperty("orrery.loopSeconds");
         }
@@ -155,7 +251,10 @@ final class SupervisorTest {
     /** Returns the files that a script has left after a crash, with their content. */
     private static List<String> filesAfter(CrashPolicy policy, String script) {
         try (Machines machines = new Machines(0)) {
-            NodeId node = machines.add("n1", bash("if [ -e booted ]; then grep -rI . | sort; else touch booted; sync booted; " + script + "; fi"));
+            NodeId node = machines.add(
+                    "n1",
+                    bash("if [ -e booted ]; then grep -rI . | sort; else touch booted; sync booted; " + script
+                            + "; fi"));
             machines.run(ofMillis(500));
             machines.simulation.kill(node, policy);
             machines.simulation.restart(node);
@@ -165,9 +264,7 @@ final class SupervisorTest {
 
     @Test
     void killKeepsAllChanges() {
-        assertEquals(
-                List.of("b:new", "e/f/c:12", "t:ab"),
-                filesAfter(CrashPolicy.KEEP, """
+        assertEquals(List.of("b:new", "e/f/c:12", "t:ab"), filesAfter(CrashPolicy.KEEP, """
                         echo old > b; echo new > a; mv a b; mkdir -p d/f; echo -n 1 > d/f/c; mv d e; echo 2 >> e/f/c
                         echo gone > g; rm g; echo abcd > t; truncate -s 2 t"""));
     }
@@ -198,7 +295,9 @@ final class SupervisorTest {
 
         assertContains(
                 "exited with status 3; its last lines: \"no schema\"",
-                assertThrows(IllegalArgumentException.class, () -> program.preparedBy("/bin/sh", "-c", "echo no schema; exit 3")));
+                assertThrows(
+                        IllegalArgumentException.class,
+                        () -> program.preparedBy("/bin/sh", "-c", "echo no schema; exit 3")));
     }
 
     @Test
@@ -208,7 +307,8 @@ final class SupervisorTest {
             machines.run(ofSeconds(1));
             machines.simulation.stop(node);
 
-            assertEquals(List.of("stopping", "orrery: the program has exited with status 0"), machines.run(ofSeconds(1)));
+            assertEquals(
+                    List.of("stopping", "orrery: the program has exited with status 0"), machines.run(ofSeconds(1)));
             assertNull(machines.simulation.process(node));
         }
     }

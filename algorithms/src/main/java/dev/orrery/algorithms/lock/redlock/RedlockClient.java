@@ -170,8 +170,8 @@ public final class RedlockClient extends LockClient {
 
     @Override
     public void receive(NodeId from, Message message) {
-stores.receive(from, message);
-}
+        stores.receive(from, message);
+    }
 
     /**
      * The common configuration of all clients. Times are nanoseconds.
@@ -217,8 +217,8 @@ stores.receive(from, message);
             this.decided = decided;
             open = stores.size();
             for (int store = 0; store < stores.size(); store++) {
-stores.request(store, request, config.storeTimeout(), this);
-}
+                stores.request(store, request, config.storeTimeout(), this);
+            }
         }
 
         /** The time of the request, in nanoseconds by the client's own clock. */

@@ -55,12 +55,19 @@ final class RealBenchmarks {
                 row("real: three etcd, 20 s", () -> SweepBenchmarks.runs(ETCD), TWO_SECONDS),
                 row("real: Sentinel failover, 20 s", () -> SweepBenchmarks.runs(FAILOVER), null),
                 row("real: PostgreSQL, 20 s", () -> postgres(Duration.ofSeconds(22)), TWO_SECONDS),
-                row("real: boot of a fresh PostgreSQL", () -> postgres(Duration.ofMillis(1500)), new Goal("value", 200)));
+                row(
+                        "real: boot of a fresh PostgreSQL",
+                        () -> postgres(Duration.ofMillis(1500)),
+                        new Goal("value", 200)));
     }
 
     private static BenchmarkCase row(String name, Supplier<Work> work, @Nullable Goal goal) {
         return new BenchmarkCase(
-                name, FigureUnit.MILLISECONDS, () -> withChildren(work.get()), () -> SweepBenchmarks.runs(ETCD.replace("real-etcd", "raft-kv")), goal);
+                name,
+                FigureUnit.MILLISECONDS,
+                () -> withChildren(work.get()),
+                () -> SweepBenchmarks.runs(ETCD.replace("real-etcd", "raft-kv")),
+                goal);
     }
 
     private static Work postgres(Duration duration) {
@@ -90,8 +97,12 @@ final class RealBenchmarks {
             public long cpuNanos() {
                 try {
                     String status = Files.readString(Path.of("/proc/self/stat"));
-                    String[] fields = status.substring(status.lastIndexOf(')') + 2).split(" ", -1);
-                    return work.cpuNanos() + TICK_NANOS * (Long.parseLong(fields[CHILDREN_FIELD]) + Long.parseLong(fields[CHILDREN_FIELD + 1]));
+                    String[] fields =
+                            status.substring(status.lastIndexOf(')') + 2).split(" ", -1);
+                    return work.cpuNanos()
+                            + TICK_NANOS
+                                    * (Long.parseLong(fields[CHILDREN_FIELD])
+                                            + Long.parseLong(fields[CHILDREN_FIELD + 1]));
                 } catch (IOException unreadable) {
                     throw new UncheckedIOException(unreadable);
                 }

@@ -83,7 +83,9 @@ final class ProgramRewriter {
                     : new MonitoredMethod(
                             next, owner, access, name, descriptor, code -> new MonitorCalls(code, isFine), null);
             // An assertion library catches errors to examine them, as in assertThatThrownBy.
-            return ProgramLoader.isAsserting(owner.replace('/', '.')) ? monitors : new CaughtErrors(monitors, access, name, descriptor);
+            return ProgramLoader.isAsserting(owner.replace('/', '.'))
+                    ? monitors
+                    : new CaughtErrors(monitors, access, name, descriptor);
         }
 
         @Override

@@ -1,19 +1,19 @@
 package dev.orrery.scenarios.folder;
 
+import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.sim.system.Binary;
+import dev.orrery.sim.system.NativeSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import dev.orrery.sim.system.Binary;
-import dev.orrery.sim.system.NativeSystem;
-import dev.orrery.reports.run.RunFolderException;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The hash of the program that a scenario names. The scenario has only its path, and another program gives another run. */
 public final class ProgramHash {
@@ -32,7 +32,9 @@ public final class ProgramHash {
     public static Optional<String> change(Path folder, Scenario scenario) throws IOException {
         if (scenario.system().provider() instanceof NativeSystem) {
             try {
-                return changedBinaries(SavedRun.result(folder).versions().binaries(), scenario.system().cluster().binaries());
+                return changedBinaries(
+                        SavedRun.result(folder).versions().binaries(),
+                        scenario.system().cluster().binaries());
             } catch (RunFolderException onlyATrace) {
                 return Optional.empty();
             }

@@ -11,6 +11,7 @@ import dev.orrery.scenarios.result.ResultDocument;
 import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.scenarios.run.NodeLog;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.history.EdnReader;
 import dev.orrery.sim.history.EdnWriter;
@@ -20,7 +21,6 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import dev.orrery.scenarios.run.NodeLog;
 import java.util.List;
 import org.apiguardian.api.API;
 

@@ -30,8 +30,9 @@ public final class Library {
     private static final class Index {
         static final List<String> ALL =
                 topics().stream().flatMap(topic -> topic.names().stream()).toList();
-        static final List<String> NAMES =
-                ALL.stream().filter(name -> !name.startsWith(STUDIES) && !name.startsWith(REAL)).toList();
+        static final List<String> NAMES = ALL.stream()
+                .filter(name -> !name.startsWith(STUDIES) && !name.startsWith(REAL))
+                .toList();
     }
 
     /** Returns the names of the scenarios that need only Orrery, in a good order for reading them. */

@@ -36,8 +36,8 @@ import dev.orrery.sim.latency.LatencyPart;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.schedule.Schedule.Pct;
-import java.util.ArrayList;
 import dev.orrery.sim.system.Binary;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -380,7 +380,10 @@ public final class ResultJson {
                 keys.key("java", Versions::java, TEXT),
                 keys.key("os", Versions::os, TEXT),
                 Objects.requireNonNullElse(
-                        keys.optional("binaries", all -> all.binaries().isEmpty() ? null : all.binaries(), list(object(ResultJson::binary))),
+                        keys.optional(
+                                "binaries",
+                                all -> all.binaries().isEmpty() ? null : all.binaries(),
+                                list(object(ResultJson::binary))),
                         List.of()));
     }
 

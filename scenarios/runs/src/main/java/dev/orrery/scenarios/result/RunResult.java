@@ -10,8 +10,8 @@ import dev.orrery.sim.exhibit.LockUsage;
 import dev.orrery.sim.exhibit.Ring;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.schedule.Schedule;
-import java.util.LinkedHashMap;
 import dev.orrery.sim.system.Binary;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apiguardian.api.API;
@@ -271,7 +271,8 @@ public record RunResult(
                     ResultJson.VERSION,
                     1,
                     System.getProperty("java.version", ""),
-                    System.getProperty("os.name", ""), binaries);
+                    System.getProperty("os.name", ""),
+                    binaries);
         }
     }
 

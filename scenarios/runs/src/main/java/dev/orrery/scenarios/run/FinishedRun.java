@@ -49,8 +49,8 @@ public final class FinishedRun {
             FaultInjector faults,
             Cluster cluster,
             Scenario scenario,
- List<NodeLog.Line> log) {
- this.log = log;
+            List<NodeLog.Line> log) {
+        this.log = log;
         this.result = result;
         this.simulation = simulation;
         this.header = header;

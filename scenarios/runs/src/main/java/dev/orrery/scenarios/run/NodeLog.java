@@ -3,8 +3,8 @@ package dev.orrery.scenarios.run;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.orrery.sim.Observer;
-import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.history.ControlCharacters;
+import dev.orrery.sim.node.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +26,13 @@ public final class NodeLog implements Observer {
     public record Line(long at, String source, String text) {
         /** Returns the line with its time, and with its source in a column of this width. */
         public String format(int width) {
-            return String.format(Locale.ROOT, "%3d.%03ds %-" + width + "s  %s", at / 1_000_000_000, at / 1_000_000 % 1000, source, ControlCharacters.escape(text));
+            return String.format(
+                    Locale.ROOT,
+                    "%3d.%03ds %-" + width + "s  %s",
+                    at / 1_000_000_000,
+                    at / 1_000_000 % 1000,
+                    source,
+                    ControlCharacters.escape(text));
         }
     }
 

@@ -102,7 +102,8 @@ public final class Runs {
                 stage.tracedBeforeReseeding(),
                 stage.faults(),
                 stage.cluster(),
-                scenario, stage.log.lines);
+                scenario,
+                stage.log.lines);
     }
 
     private TraceHeader header() {

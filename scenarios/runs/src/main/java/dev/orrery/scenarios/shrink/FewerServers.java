@@ -19,7 +19,8 @@ final class FewerServers implements Reduction {
     @Override
     public Scenario reduce(Scenario scenario, Oracle oracle) {
         if (scenario.system().provider() instanceof NativeSystem) {
-            // Commands and options refer to servers by name and position, so the result would be a misconfigured cluster.
+            // Commands and options refer to servers by name and position, so the result would be a misconfigured
+            // cluster.
             return scenario;
         }
         List<Node> least = DeltaDebugging.least(

@@ -39,7 +39,7 @@ final class LibraryTest {
                     .filter(file -> file.endsWith(".yaml"))
                     .map(file -> file.substring(0, file.length() - ".yaml".length()))
                     .toList();
-            Set<String> named = new TreeSet<>(names());
+            Set<String> named = new TreeSet<>(Library.namesWithReal());
             Library.studies().forEach(study -> named.add("studies/" + study));
             assertEquals(new TreeSet<>(found), named);
         }

@@ -6,6 +6,7 @@ import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.form.ByKind;
 import dev.orrery.scenarios.language.form.Definitions;
+import dev.orrery.scenarios.language.form.Entries;
 import dev.orrery.scenarios.language.form.Form;
 import dev.orrery.scenarios.language.form.Key;
 import dev.orrery.scenarios.language.form.ListForm;
@@ -13,9 +14,8 @@ import dev.orrery.scenarios.language.form.Scope;
 import dev.orrery.scenarios.language.form.Shape;
 import dev.orrery.scenarios.language.form.TextForm;
 import dev.orrery.scenarios.language.form.Values;
-import dev.orrery.sim.cpu.CpuConfig;
-import dev.orrery.scenarios.language.form.Entries;
 import dev.orrery.scenarios.language.form.Vocabulary;
+import dev.orrery.sim.cpu.CpuConfig;
 import dev.orrery.sim.system.NativeSystem;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
@@ -69,11 +69,17 @@ final class SystemKeys {
             .exampleFrame("system: {name: raft-kv, nodes: [{…}]}\ncpu: {service-time: 20ms}\n"
                     + "workload: {name: register, clients: 8, rate: 200/s}");
 
-    private static final String NATIVE_FRAME = "system: {name: real-redis, nodes: [n1, {…}]}\nworkload: {name: register, clients: 2}";
+    private static final String NATIVE_FRAME =
+            "system: {name: real-redis, nodes: [n1, {…}]}\nworkload: {name: register, clients: 2}";
 
     private static final Key<Node, String> NODE_COMMAND = Key.<Node, String>of(
                     "command",
-                    new TextForm<>("a shell command", ProblemCode.WRONG_KIND, SystemKeys::command, text -> text, Definitions.object("type", "string")),
+                    new TextForm<>(
+                            "a shell command",
+                            ProblemCode.WRONG_KIND,
+                            SystemKeys::command,
+                            text -> text,
+                            Definitions.object("type", "string")),
                     Node::command,
                     "A shell command that this node runs instead of the system's server, for systems such as real-redis."
                             + " {self} stands for the node's name and {address} for its IP address.")
@@ -115,7 +121,9 @@ final class SystemKeys {
                         values.get(NODE_NAME),
                         values.find(NODE_ZONE),
                         values.get(NODE_WEIGHT),
-                        cores == null ? 0 : cores, values.find(NODE_COMMAND), values.get(NODE_FILES));
+                        cores == null ? 0 : cores,
+                        values.find(NODE_COMMAND),
+                        values.get(NODE_FILES));
             });
 
     private static final Form<Node> NAME_ALONE = new TextForm<>(
@@ -299,17 +307,19 @@ final class SystemKeys {
     }
 
     private static void checkNative(Values values, Scope scope) {
-        scope.known(Facts.SYSTEM).filter(system -> !(system instanceof NativeSystem)).ifPresent(system -> {
-            for (Key<Node, ?> key : List.<Key<Node, ?>>of(NODE_COMMAND, NODE_FILES)) {
-                if (values.has(key)) {
-                    scope.problem(
-                            ProblemCode.NEEDS_ANOTHER_KEY,
-                            values.keyAt(key),
-                            system.name() + " runs no native programs, so '" + key.name() + "' has no effect: remove it, or use a"
-                                    + " system such as real-redis");
-                }
-            }
-        });
+        scope.known(Facts.SYSTEM)
+                .filter(system -> !(system instanceof NativeSystem))
+                .ifPresent(system -> {
+                    for (Key<Node, ?> key : List.<Key<Node, ?>>of(NODE_COMMAND, NODE_FILES)) {
+                        if (values.has(key)) {
+                            scope.problem(
+                                    ProblemCode.NEEDS_ANOTHER_KEY,
+                                    values.keyAt(key),
+                                    system.name() + " runs no native programs, so '" + key.name()
+                                            + "' has no effect: remove it, or use a" + " system such as real-redis");
+                        }
+                    }
+                });
     }
 
     private static void checkNames(Values values, Scope scope) {
@@ -343,7 +353,8 @@ final class SystemKeys {
         }
         SystemProvider provider = Catalog.in(scope).system(name);
         Options options = Options.of(provider.options(), chosen);
-        String objection = new SystemSpec(provider, nodes, options).providerForNodes().objection(nodes.size(), options);
+        String objection =
+                new SystemSpec(provider, nodes, options).providerForNodes().objection(nodes.size(), options);
         if (objection != null) {
             scope.problem(ProblemCode.WRONG_OPTION, OptionsForm.place(values.at(OPTIONS), objection), objection);
         }

@@ -1,0 +1,112 @@
+package dev.orrery.scenarios.project;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.orrery.scenarios.library.Library;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The program with the installed Redis and etcd. Each scenario runs with its own seed. */
+@Tag("long")
+final class RealServersTest {
+    @TempDir
+    private Path directory;
+
+    /** Runs a command line, and returns its output. Skips the test if this machine cannot run native programs. */
+    private String orrery(int exitCode, String option, String... words) throws Exception {
+        List<String> command = new ArrayList<>(List.of(
+                ProjectFiles.java().toString(),
+                "-XX:TieredStopAtLevel=1",
+                option,
+                "-jar",
+                ProjectFiles.jar().toString()));
+        command.addAll(List.of(words));
+        Program.Outcome outcome = new Program(command, directory, Map.of()).run();
+        String output = outcome.out() + outcome.err();
+        assumeFalse(output.contains("this machine cannot run native programs"), output);
+        assertEquals(exitCode, outcome.exitCode(), output);
+        return output;
+    }
+
+    private String orrery(int exitCode, List<String> words) throws Exception {
+        return orrery(exitCode, "-Dorrery.namespaces=true", words.toArray(String[]::new));
+    }
+
+    static Stream<String> scenarios() {
+        return Library.namesWithReal().stream().filter(name -> name.startsWith("real/"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("scenarios")
+    void scenarioEndsAsExpectedAndRepeatsEachSystemCall(String name) throws Exception {
+        orrery(0, List.of("run", name, "--set", "system.options.hash-calls=true", "--out", "runs"));
+
+        assertContains("IDENTICAL", orrery(0, List.of("replay", onlyRun())));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"real/redis-quick-restart", "real/etcd-serializable"})
+    void runRepeatsWithoutNamespaces(String name) throws Exception {
+        orrery(0, "-Dorrery.namespaces=false", "run", name, "--set", "system.options.hash-calls=true");
+
+        assertContains("IDENTICAL", orrery(0, "-Dorrery.namespaces=false", "replay", onlyRun()));
+    }
+
+    @Test
+    void knownBugOfEtcdFailsOnTheOldVersionAndReplayNamesBothBinaries() throws Exception {
+        String old = System.getenv("ORRERY_OLD_ETCD");
+        assumeTrue(old != null, "SKIPPED: set ORRERY_OLD_ETCD to the directory of etcd 3.4.16");
+
+        assertContains("no order explains", orrery(1, "-Dorrery.path=" + old, "run", "real/etcd-single-member"));
+        assertContains("etcd Version: 3.4.16", orrery(4, List.of("replay", onlyRun())));
+    }
+
+    @Test
+    void lockOnEtcdExcludesUnderALeaderCrash() throws Exception {
+        Files.writeString(directory.resolve("lock.yaml"), """
+                name: lock
+                system: {name: real-etcd-lock, nodes: 4, options: {ttl: 3s, renewal-interval: 1s}}
+                seed: 1
+                duration: 15s
+                workload: {name: critical-section, clients: 3, timeout: 5s, think: 100ms, options: {length: 1500ms}}
+                faults: [{kill: {target: {role: leader}}, at: 6s}]
+                checks: [mutual-exclusion]
+                """);
+
+        assertContains("acquisitions, none while", orrery(0, List.of("run", "lock.yaml")));
+    }
+
+    @Test
+    void missingServerIsAUsageErrorWithItsFix() throws Exception {
+        assertContains(
+                "orrery-missing is not on the PATH: install it",
+                orrery(2, List.of("run", "real/etcd-nemesis", "--set", "system.options.server=orrery-missing")));
+    }
+
+    private String onlyRun() throws Exception {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.filter(file -> file.endsWith("result.json"))
+                    .findFirst()
+                    .map(Path::getParent)
+                    .orElseThrow()
+                    .toString();
+        }
+    }
+
+    private static void assertContains(String expected, String output) {
+        assertTrue(output.contains(expected), output);
+    }
+}
