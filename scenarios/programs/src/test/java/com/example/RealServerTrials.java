@@ -92,7 +92,9 @@ public final class RealServerTrials {
     @Test
     void fullDiskRejectsAnInsertUntilThereIsRoom() {
         run(sim -> {
-            ActiveFault full = sim.fillDisk(start(sim));
+            Node db = start(sim);
+            sim.call(() -> query("select 1"));
+            ActiveFault full = sim.fillDisk(db);
             SQLException rejected =
                     assertThrows(SQLException.class, () -> sim.call(() -> query("insert into orders default values")));
             assertTrue(rejected.getMessage().contains("No space left on device"), rejected::toString);

@@ -25,6 +25,9 @@ final class StoredFiles {
     /** The prefix of files that are created only to sync all earlier changes of names. */
     private static final String MARK = "/.sync:";
 
+    /** The recovery of etcd and PostgreSQL relies on atomic sectors. */
+    private static final int SECTOR_BYTES = 512;
+
     private static final int CHUNK_BYTES = 1 << 18;
     private static final long RETRY_NANOS = 10_000_000;
     private static final int EIO = 5;
@@ -37,6 +40,7 @@ final class StoredFiles {
     StoredFiles(Host host) {
         this.host = host;
         disk = host.disk();
+        disk.useSectors(SECTOR_BYTES);
     }
 
     /** A receiver for the content of files. It gets at least one part of each file. */

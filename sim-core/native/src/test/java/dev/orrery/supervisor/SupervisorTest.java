@@ -253,8 +253,8 @@ final class SupervisorTest {
         try (Machines machines = new Machines(0)) {
             NodeId node = machines.add(
                     "n1",
-                    bash("if [ -e booted ]; then grep -rI . | sort; else touch booted; sync booted; " + script
-                            + "; fi"));
+                    bash("if [ -e booted ]; then grep -ra . | tr '\\0' _ | sort; else touch booted; sync booted; "
+                            + script + "; fi"));
             machines.run(ofMillis(500));
             machines.simulation.kill(node, policy);
             machines.simulation.restart(node);
@@ -277,6 +277,20 @@ final class SupervisorTest {
 
         assertEquals(List.of("dsync:3", "renamed:4", "synced:1"), lines.subList(0, 3));
         assertTrue(lines.size() < 20, lines::toString);
+    }
+
+    @Test
+    void powerCutLeavesNoHoleInsideASector() {
+        List<String> lines = filesAfter(CrashPolicy.LOSE_UNSYNCED, """
+                for file in {1..9}; do touch $file; sync $file; done
+                for file in {1..9}; do for part in abc def ghi; do echo -n $part >> $file; done; done""");
+
+        assertEquals(
+                List.of(),
+                lines.stream()
+                        .filter(line -> !line.matches("\\d:abc(def(ghi)?)?"))
+                        .toList());
+        assertTrue(lines.size() > 3 && lines.stream().anyMatch(line -> !line.endsWith("ghi")), lines::toString);
     }
 
     @Test

@@ -17,6 +17,9 @@ final class Contents {
     /** By file: the space reserved in addition to its contents, in bytes. */
     private final Map<String, Long> reservations = new TreeMap<>();
 
+    /** The number of bytes that reach the platter atomically. */
+    int sectorBytes = 1;
+
     private long used;
     private int unsynced;
 
@@ -109,7 +112,7 @@ final class Contents {
 
     /** Loses the cache. The fate of each unsynced change is drawn. */
     CrashReport losePower(boolean tear) {
-        CrashReport report = new PowerLoss(directory, platter, draws, port).settle(unsynced(), tear);
+        CrashReport report = new PowerLoss(directory, platter, draws, port, sectorBytes).settle(unsynced(), tear);
         unsynced = 0;
         used = directory.size()
                 + reservations.values().stream().mapToLong(Long::longValue).sum();

@@ -75,6 +75,14 @@ public interface Disk {
         done.done(null);
     }
 
+    /**
+     * Makes sectors atomic, as on real drives: after a power failure, each sector of a file has a content that it once had in the cache.
+     * Without this call, a write can be torn at any byte. The default implementation does nothing.
+     *
+     * @param bytes the size of a sector, at least 1
+     */
+    default void useSectors(int bytes) {}
+
     /** Returns the length of a file in bytes, as a read would see it now; -1 if it does not exist. Takes no time. */
     long length(String file);
 

@@ -38,6 +38,14 @@ final class OpenDisk implements Disk {
     }
 
     @Override
+    public void useSectors(int bytes) {
+        if (bytes < 1) {
+            throw new IllegalArgumentException("a sector must have at least 1 byte, but has " + bytes);
+        }
+        contents.sectorBytes = bytes;
+    }
+
+    @Override
     public void append(String file, byte[] bytes, Done done) {
         if (!closed) {
             StoredFile target = contents.file(file);

@@ -1,6 +1,10 @@
 package dev.orrery.sim.disk;
 
 import dev.orrery.sim.disk.DiskDraws.Choice;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A crash that loses the cache: decides for each unsynced change whether it had reached the platter. */
@@ -9,10 +13,12 @@ final class PowerLoss {
     private final Platter platter;
     private final DiskDraws draws;
     private final DiskPort port;
+    private final int sectorBytes;
     private int kept;
     private int torn;
 
-    PowerLoss(Directory directory, Platter platter, DiskDraws draws, DiskPort port) {
+    PowerLoss(Directory directory, Platter platter, DiskDraws draws, DiskPort port, int sectorBytes) {
+        this.sectorBytes = sectorBytes;
         this.directory = directory;
         this.platter = platter;
         this.draws = draws;
@@ -78,6 +84,10 @@ final class PowerLoss {
             port.happened("lost", name, change.offset, length);
             return;
         }
+        if (sectorBytes > 1 && left > 0 && !change.misdirected) {
+            keepEarlierWrites(file, change, change.offset);
+            keepEarlierWrites(file, change, change.offset + left);
+        }
         platter.makeDurable(name, file, change, left);
         if (left < length) {
             torn++;
@@ -85,6 +95,32 @@ final class PowerLoss {
         } else {
             kept++;
             port.happened("kept", name, change.offset, length);
+        }
+    }
+
+    /** Makes a sector that a surviving write covers only in part as durable as that write. */
+    private void keepEarlierWrites(StoredFile file, Unsynced write, int edge) {
+        if (edge % sectorBytes == 0) {
+            return;
+        }
+        int start = edge - edge % sectorBytes;
+        List<Unsynced> earlier = new ArrayList<>();
+        for (Unsynced each : file.unsynced()) {
+            if (each == write) {
+                break;
+            } else if (each.bytes == null) {
+                earlier.clear();
+            } else if (!each.abandoned && !each.misdirected) {
+                earlier.add(each);
+            }
+        }
+        for (Unsynced each : earlier) {
+            byte[] bytes = Objects.requireNonNull(each.bytes);
+            int from = Math.max(start, each.offset);
+            int to = (int) Math.min((long) start + sectorBytes, each.offset + bytes.length);
+            if (from < to) {
+                file.put(from, Arrays.copyOfRange(bytes, from - each.offset, to - each.offset), to - from);
+            }
         }
     }
 
@@ -103,7 +139,10 @@ final class PowerLoss {
         };
     }
 
+    /** Returns the length of a prefix that ends with a sector; -1 if the write is lost instead. */
     private int tornLength(Unsynced change, int length) {
-        return 1 + draws.below(length - 1, Choice.TORN_LENGTH, change.ordinal);
+        int end = change.offset + 1 + draws.below(length - 1, Choice.TORN_LENGTH, change.ordinal);
+        int left = end - end % sectorBytes - change.offset;
+        return left > 0 ? left : -1;
     }
 }
