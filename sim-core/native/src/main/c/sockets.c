@@ -176,8 +176,9 @@ static bool poke_address(Thread *t, int copy, bool is_peer) {
         name.address.sin_addr.s_addr = htonl(is_loopback(address_in(&peer)) ? INADDR_LOOPBACK : own_address);
     }
     peek(t, t->arg[2], &room, sizeof room);
-    poke(t, t->arg[1], &name.address, room < sizeof name.address ? room : sizeof name.address);
-    poke(t, t->arg[2], &(socklen_t){sizeof name.address}, sizeof room);
+    socklen_t length = sizeof name.address;
+    poke(t, t->arg[1], &name.address, room < length ? room : length);
+    poke(t, t->arg[2], &length, sizeof length);
     return true;
 }
 
