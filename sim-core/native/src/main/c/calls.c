@@ -65,11 +65,9 @@ void install_filter(void) {
         SKIP_UNLESS(BPF_JEQ, SYS_fcntl, 10), LOAD(args[1]),
         STOP_IF_EQUAL(F_SETLKW), STOP_IF_EQUAL(F_OFD_SETLKW), STOP_IF_EQUAL(F_SETOWN), STOP_IF_EQUAL(F_SETOWN_EX), RETURN(SECCOMP_RET_ALLOW),
     };
-    static const struct sock_filter opening[] = {STOP_IF_BITS(SYS_open, 1, O_CREAT | O_TRUNC), STOP_IF_BITS(SYS_openat, 2, O_CREAT | O_TRUNC)};
-    struct sock_filter filter[COUNT(start) + COUNT(opening) + COUNT(HARMLESS) + COUNT(CONTAINED) + 2];
+    struct sock_filter filter[COUNT(start) + COUNT(HARMLESS) + COUNT(CONTAINED) + 2];
     memcpy(filter, start, sizeof start);
-    memcpy(filter + COUNT(start), opening, sizeof opening);
-    size_t length = COUNT(start) + (has_namespaces ? COUNT(opening) : 0), allowed = COUNT(HARMLESS) + (has_namespaces ? COUNT(CONTAINED) : 0);
+    size_t length = COUNT(start), allowed = COUNT(HARMLESS) + (has_namespaces ? COUNT(CONTAINED) : 0);
     for (size_t i = 0; i < allowed; i++) {
         unsigned call = i < COUNT(HARMLESS) ? HARMLESS[i] : CONTAINED[i - COUNT(HARMLESS)];
         filter[length++] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, call, allowed - i, 0);
@@ -138,6 +136,7 @@ Outcome dispatch(Thread *t) {
     case SYS_getrusage: case SYS_getcpu: case SYS_sched_getaffinity: case SYS_sysinfo: case SYS_uname: return describe_machine(t);
     case SYS_getrlimit: case SYS_setrlimit: case SYS_prlimit64: return resource_limit(t);
     case SYS_alarm: case SYS_setitimer: case SYS_getitimer: return set_alarm(t);
+    case SYS_timer_create: case SYS_timer_settime: case SYS_timer_delete: return use_timer(t);
 
     case SYS_nanosleep: case SYS_clock_nanosleep: return sleep_thread(t);
     case SYS_futex: return futex(t);

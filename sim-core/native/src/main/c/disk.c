@@ -164,9 +164,23 @@ Outcome write_file(Thread *t, int copy, struct stat *status) {
     return outcome;
 }
 
+// Returns the file descriptor that a path such as /dev/stdout stands for, or -1.
+static int descriptor_in(const char *path) {
+    static const char *const standard[] = {"/dev/stdin", "/dev/stdout", "/dev/stderr"};
+    int file, length = 0;
+    for (file = 0; file < 3; file++) {
+        if (!strcmp(path, standard[file])) return file;
+    }
+    bool has_number = sscanf(path, "/dev/fd/%d%n", &file, &length) > 0 || sscanf(path, "/proc/self/fd/%d%n", &file, &length) > 0;
+    return has_number && !path[length] ? file : -1;
+}
+
 Outcome open_file(Thread *t) {
     bool is_relative = t->number == SYS_openat;
     int flags = t->number == SYS_creat ? O_CREAT | O_TRUNC : t->arg[is_relative + 1];
+    char path[PATH_MAX];
+    int file = peek_path(t, t->arg[is_relative], path) ? descriptor_in(path) : -1;
+    if (file >= 0) return respond(t, perform(t, SYS_fcntl, (uint64_t[6]){file, flags & O_CLOEXEC ? F_DUPFD_CLOEXEC : F_DUPFD}));
     if (!(flags & (O_CREAT | O_TRUNC))) return RUNS;
     Name name;
     resolve(t, is_relative ? (int)t->arg[0] : AT_FDCWD, t->arg[is_relative], &name);

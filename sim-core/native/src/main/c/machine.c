@@ -139,3 +139,24 @@ Outcome set_alarm(Thread *t) {
     }
     return respond(t, 0);
 }
+
+// The only POSIX timer is one that sends SIGALRM, as timeout(1) creates it. It replaces the process's alarm.
+Outcome use_timer(Thread *t) {
+    if (t->number == SYS_timer_create) {
+        struct {
+            uint64_t value;
+            int signal, notify;
+        } event = {0, SIGALRM, SIGEV_SIGNAL};
+        if (t->arg[1]) peek(t, t->arg[1], &event, sizeof event);
+        if (event.signal != SIGALRM || event.notify != SIGEV_SIGNAL) return refuse(t, "timer_create for anything but SIGALRM", ENOSYS);
+        poke_zeros(t, t->arg[2], sizeof(int));
+        return respond(t, 0);
+    }
+    bool sets = t->number == SYS_timer_settime;
+    if (sets && (t->arg[1] || t->arg[3])) return refuse(t, "timer_settime with an absolute time or a result", EINVAL);
+    Thread *leader = find_thread(t->process);
+    int64_t delay = sets ? peek_time(t, t->arg[2] + sizeof(struct timespec), 1) : 0, interval = sets ? peek_time(t, t->arg[2], 1) : 0;
+    leader->alarm_at = delay && delay != FOREVER ? now + delay : FOREVER;
+    leader->alarm_interval = interval == FOREVER ? 0 : interval;
+    return respond(t, 0);
+}

@@ -179,6 +179,7 @@ long poke_random(Thread *t, uint64_t address, size_t bytes);
 Outcome describe_machine(Thread *t);
 Outcome resource_limit(Thread *t);
 Outcome set_alarm(Thread *t);
+Outcome use_timer(Thread *t);
 
 // --- waits.c: the calls that can block
 

@@ -62,13 +62,19 @@ static void normalize(const char *path, char plain[PATH_MAX]) {
     plain[length] = 0;
 }
 
+static bool is_shared(const char *path) {
+    for (char **each = shared_paths; *each; each++) {
+        if (is_below(path, *each)) return true;
+    }
+    return false;
+}
+
 bool to_real_path(char path[PATH_MAX]) {
     char plain[PATH_MAX];
     if (!*root || *path != '/' || is_below(path, root)) return false;
     normalize(path, plain);
-    for (char **each = shared_paths; *each; each++) {
-        if (is_below(plain, *each)) return false;
-    }
+    // A shared link may point to a file that is not shared.
+    if (is_shared(plain) && (!realpath(path, plain) || is_shared(plain))) return false;
     if (snprintf(path, PATH_MAX, "%s%s", root, plain) >= PATH_MAX) *path = 0;
     return true;
 }

@@ -121,13 +121,20 @@ final class Deployment {
         for (NodeId node : nodes) {
             NativeSystem.Node own = specified.get(node.index());
             NativeProgram program =
-                    roles.apply(own.command() == null ? server.apply(node) : NativeProgram.shell(own.command()));
+                    roles.apply(own.command() == null ? server.apply(node) : shell(own.command(), own.files()));
             for (Map.Entry<String, String> file : own.files().entrySet()) {
                 program = program.file(file.getKey(), file.getValue());
             }
             programs.add(get(HASH_CALLS) ? program.hashingCalls() : program);
         }
         return new Programs(nodes, programs);
+    }
+
+    private static NativeProgram shell(String command, Map<String, String> files) {
+        // A script among the node's own files is not looked up on this machine.
+        String first = command.strip().split("\\s", 2)[0].replaceFirst("^(\\./|/data/)", "");
+        return NativeProgram.shell(
+                files.containsKey(first) && command.matches("[^;&|]*") ? "exec " + command : command);
     }
 
     /** The programs of the nodes, in the same order. */

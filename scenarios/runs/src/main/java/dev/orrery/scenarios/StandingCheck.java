@@ -17,6 +17,12 @@ public enum StandingCheck {
                     + " time before the end of the run. Runs in scenarios with a heal, if the system guarantees"
                     + " convergence. Only the healed servers are compared. A violation reports the difference and"
                     + " the time of the last change."),
+    /** Runs for native systems, and is reported only if it is inconclusive. */
+    PROGRAMS_RUN(
+            "programs-run",
+            "The native programs of a scenario work. It is reported only as inconclusive: if a program exits with an error before the"
+                    + " first fault, if it still exits repeatedly at the end while no fault is active, or if the servers reject all"
+                    + " operations. The run has then not tested what the scenario describes. nodes.log has the programs' output."),
     /** Runs always, and is reported only if it fails. */
     NO_EXCEPTION(
             "no-exception",

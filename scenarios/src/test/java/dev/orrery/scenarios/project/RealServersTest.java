@@ -89,6 +89,36 @@ final class RealServersTest {
         assertContains("acquisitions, none while", orrery(0, List.of("run", "lock.yaml")));
     }
 
+    private void write(String nodes, String rest) throws Exception {
+        Files.writeString(
+                directory.resolve("own.yaml"),
+                "name: own\nduration: 8s\nworkload: {name: register, clients: 4, rate: 50/s}\n"
+                        + "system: {name: real-redis, nodes: " + nodes + ", options: {endpoints: [r1]}}\n" + rest);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            redis-server --apendonly yes | exited before any fault
+            test -e booted && exit 1; touch booted; sleep 9 | has not recovered
+            """)
+    void failingProgramMakesTheRunInconclusive(String command, String reason) throws Exception {
+        write(
+                "[r1, {name: r2, command: '" + command + "'}]",
+                "faults: [{kill: {target: {nodes: [r2]}, disk: keep, restart-after: 1s}, at: 1s}]");
+
+        assertContains("r2 " + reason, orrery(3, List.of("run", "own.yaml", "--seed", "1")));
+    }
+
+    @Test
+    void shrunkFailureOfAnOwnScriptStillFails() throws Exception {
+        write(
+                "[r1, {name: op, command: ./op.sh, files: {op.sh: \"#!/bin/sh\\nsleep 1; redis-cli -h r1 flushall\"}}]",
+                "");
+        orrery(0, List.of("shrink", "own.yaml", "--seed", "1", "--out", "small.yaml", "--budget", "20"));
+
+        assertContains("EXPECTED FAILURE", orrery(0, List.of("run", "small.yaml")));
+    }
+
     @Test
     void missingServerIsAUsageErrorWithItsFix() throws Exception {
         assertContains(

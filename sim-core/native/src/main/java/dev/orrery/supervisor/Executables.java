@@ -104,20 +104,23 @@ final class Executables {
 
     /** Returns the version and the hash of an executable. */
     static Binary identify(Path executable) {
-        return IDENTITIES.computeIfAbsent(executable, file -> {
-            try (DigestInputStream in =
-                    new DigestInputStream(Files.newInputStream(file), MessageDigest.getInstance("SHA-256"))) {
-                in.transferTo(OutputStream.nullOutputStream());
-                String version = Preparation.firstLine(NativeProgram.command(file.toString(), "--version"));
-                return new Binary(
+        return IDENTITIES.computeIfAbsent(
+                executable,
+                file -> new Binary(
                         file.toString(),
-                        version,
-                        HexFormat.of().formatHex(in.getMessageDigest().digest()));
-            } catch (IOException | NoSuchAlgorithmException unreadable) {
-                throw new SetupException(
-                        "cannot read " + file + ": " + unreadable.getMessage(), /* isUnsupported= */ false);
-            }
-        });
+                        Preparation.firstLine(NativeProgram.command(file.toString(), "--version")),
+                        sha256(file)));
+    }
+
+    static String sha256(Path file) {
+        try (DigestInputStream in =
+                new DigestInputStream(Files.newInputStream(file), MessageDigest.getInstance("SHA-256"))) {
+            in.transferTo(OutputStream.nullOutputStream());
+            return HexFormat.of().formatHex(in.getMessageDigest().digest());
+        } catch (IOException | NoSuchAlgorithmException unreadable) {
+            throw new SetupException(
+                    "cannot read " + file + ": " + unreadable.getMessage(), /* isUnsupported= */ false);
+        }
     }
 
     static Path directory(Path file) {

@@ -47,6 +47,9 @@ public final class NativeProgram implements ServerSupplier {
     private static final String WITHOUT_RDRAND = "~0x4000000000000000:~0x40000";
 
     private static final Pattern SIMPLE_COMMAND = Pattern.compile("[\\w./+-]+( [ \\w./+=:,@%{}-]*)?");
+    /** After a dollar sign, the same text is a shell variable. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("(?<!\\$)\\{(self|address)}");
+
     private static final Pattern WORD = Pattern.compile("(?<![\\w./+=$-])[\\w/][\\w./+-]{0,250}");
     private static final Set<String> BUILT_IN = Set.of("exec", "exit", "cd", "set", "export", "eval", "wait");
 
@@ -219,9 +222,10 @@ public final class NativeProgram implements ServerSupplier {
         return isHashingCalls;
     }
 
-    /** Returns the version and the hash of each executable that the command mentions. */
+    /** Returns the version and the hash of each executable that the command mentions, and of the supervisor. */
     public List<Binary> binaries() {
-        return executables.stream().map(Executables::identify).toList();
+        return Stream.concat(executables.stream().map(Executables::identify), Stream.of(Supervisor.identity()))
+                .toList();
     }
 
     int stopSignal() {
@@ -275,7 +279,10 @@ public final class NativeProgram implements ServerSupplier {
     }
 
     private static String expand(String text, NodeId node) {
-        return text.replace("{self}", node.name())
-                .replace("{address}", Tcp.addressOf(node).getHostAddress());
+        return PLACEHOLDER
+                .matcher(text)
+                .replaceAll(found -> found.group(1).equals("self")
+                        ? node.name()
+                        : Tcp.addressOf(node).getHostAddress());
     }
 }

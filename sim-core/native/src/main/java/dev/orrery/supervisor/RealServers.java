@@ -75,7 +75,7 @@ public final class RealServers {
     public static NativeProgram postgres(String... settings) {
         List<String> arguments = new ArrayList<>();
         for (String setting : settings) {
-            arguments.addAll(List.of("-c", setting));
+            arguments.addAll(List.of("-c", setting.replaceFirst("\\s*=\\s*", "=")));
         }
         return NativeProgram.command("postgres", arguments.toArray(String[]::new))
                 .environment("PGDATA", "/data/pg")

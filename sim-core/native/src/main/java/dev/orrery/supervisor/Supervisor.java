@@ -1,6 +1,7 @@
 package dev.orrery.supervisor;
 
 import dev.orrery.sim.runtime.OutsideTheClockwork;
+import dev.orrery.sim.system.Binary;
 import dev.orrery.sim.system.SetupException;
 import dev.orrery.supervisor.Frame.Kind;
 import java.io.BufferedOutputStream;
@@ -77,6 +78,16 @@ final class Supervisor implements AutoCloseable {
             throw unsupported(obstacle);
         }
         return false;
+    }
+
+    /** Describes the supervisor and its confinement, which a run also depends on. */
+    static Binary identity() {
+        try {
+            String mode = usesNamespaces() ? "with namespaces" : "without namespaces, as with " + NAMESPACES + "=false";
+            return new Binary("supervisor", mode, Executables.sha256(executable()));
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
     }
 
     private static SetupException unsupported(String reason) {

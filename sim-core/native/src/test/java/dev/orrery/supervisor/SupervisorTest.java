@@ -64,11 +64,7 @@ final class SupervisorTest {
 
     @Test
     void timeoutInterruptsAChild() {
-        assertEquals(
-                List.of("124 after 07"),
-                output(bash("timeout 7 sleep 100; echo $? after $(date +%S)")).stream()
-                        .filter(line -> !line.startsWith("orrery:"))
-                        .toList());
+        assertEquals(List.of("124 after 07.5"), output(bash("timeout 7.5 sleep 100; echo $? after $(date +%S.%1N)")));
     }
 
     @Test
@@ -291,6 +287,30 @@ final class SupervisorTest {
                         .filter(line -> !line.matches("\\d:abc(def(ghi)?)?"))
                         .toList());
         assertTrue(lines.size() > 3 && lines.stream().anyMatch(line -> !line.endsWith("ghi")), lines::toString);
+    }
+
+    @Test
+    void powerCutKeepsAPrefixOfAppends() {
+        List<String> lines = filesAfter(CrashPolicy.LOSE_UNSYNCED, """
+                for file in {1..9}; do touch $file; sync $file; done
+                for file in {1..9}; do for part in {1..9}; do printf %0400d 0 >> $file; done; done""");
+
+        assertEquals(
+                List.of(),
+                lines.stream().filter(line -> !line.matches("\\d:0+")).toList());
+        assertFalse(lines.isEmpty());
+    }
+
+    @Test
+    void descriptorsHavePaths() {
+        assertEquals(
+                List.of("out", "error", "piped"),
+                output(bash("echo out > /dev/stdout; echo error > /dev/stderr; cat <(echo piped)")));
+    }
+
+    @Test
+    void shellVariableIsNoPlaceholder() {
+        assertEquals(List.of("mine n1"), output(bash("self=mine; echo ${self} {self}")));
     }
 
     @Test

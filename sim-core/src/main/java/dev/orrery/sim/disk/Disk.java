@@ -76,8 +76,8 @@ public interface Disk {
     }
 
     /**
-     * Makes sectors atomic, as on real drives: after a power failure, each sector of a file has a content that it once had in the cache.
-     * Without this call, a write can be torn at any byte. The default implementation does nothing.
+     * Makes power failures act as on ext4 with a real drive: each sector of a file keeps a content that it once had in the cache, and a file
+     * does not grow past a lost append. Without this call, a write can be torn at any byte. The default implementation does nothing.
      *
      * @param bytes the size of a sector, at least 1
      */

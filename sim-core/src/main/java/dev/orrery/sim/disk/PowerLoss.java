@@ -17,6 +17,9 @@ final class PowerLoss {
     private int kept;
     private int torn;
 
+    /** Whether a write that extends the current file was lost or torn. */
+    private boolean hasLostGrowth;
+
     PowerLoss(Directory directory, Platter platter, DiskDraws draws, DiskPort port, int sectorBytes) {
         this.sectorBytes = sectorBytes;
         this.directory = directory;
@@ -36,6 +39,7 @@ final class PowerLoss {
         Unsynced victim = tear ? lastWrite() : null;
         for (var each : directory.durable().entrySet()) {
             StoredFile file = each.getValue();
+            hasLostGrowth = false;
             for (Unsynced change : file.unsynced()) {
                 settle(each.getKey(), file, change, change == victim);
             }
@@ -80,6 +84,10 @@ final class PowerLoss {
     private void settle(String name, StoredFile file, Unsynced change, boolean tear) {
         int length = change.bytes == null ? 0 : change.bytes.length;
         int left = tear ? tornLength(change, length) : survives(change, length);
+        if (sectorBytes > 1 && change.bytes != null) {
+            left = hasLostGrowth && change.offset / sectorBytes > file.durableLength() / sectorBytes ? -1 : left;
+            hasLostGrowth |= left < length && change.offset + length > file.durableLength();
+        }
         if (left < 0) {
             port.happened("lost", name, change.offset, length);
             return;

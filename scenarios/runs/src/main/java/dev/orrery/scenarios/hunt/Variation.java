@@ -161,7 +161,7 @@ public final class Variation {
     /** Returns whether the system accepts the changed options, and has no new warning about them. */
     private static boolean isSensible(SystemSpec changed, SystemSpec written) {
         SystemProvider provider = changed.provider();
-        return provider.objection(changed.nodes().size(), changed.options()) == null
+        return changed.providerForNodes().objection(changed.nodes().size(), changed.options()) == null
                 && Objects.equals(provider.doubt(changed.options()), provider.doubt(written.options()));
     }
 

@@ -34,6 +34,7 @@ import dev.orrery.sim.history.Provenance;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.schedule.Schedule;
+import dev.orrery.sim.system.NativeSystem;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.trace.TraceExecutor;
 import dev.orrery.sim.trace.TraceHeader;
@@ -279,6 +280,11 @@ public final class Runs {
             } else if (check instanceof Check.OnHistory onHistory) {
                 checks.add(verdicts.of(check.name(), onHistory.make().get()));
             }
+        }
+        if (scenario.system().provider() instanceof NativeSystem) {
+            new ProgramFailures(stage.simulation(), stage.faults().executed())
+                    .verdict()
+                    .ifPresent(checks::add);
         }
         Heal heal = scenario.faults().heal();
         if (heal != null) {

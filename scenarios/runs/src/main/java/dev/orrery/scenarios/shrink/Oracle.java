@@ -115,7 +115,7 @@ final class Oracle {
     /** Returns whether the system accepts these servers and options. */
     private static boolean isAccepted(Subject subject) {
         SystemSpec system = subject.scenario().system();
-        if (system.provider().objection(system.nodes().size(), system.options()) != null) {
+        if (system.providerForNodes().objection(system.nodes().size(), system.options()) != null) {
             return false;
         }
         try {

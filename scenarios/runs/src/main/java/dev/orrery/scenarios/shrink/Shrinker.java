@@ -114,7 +114,7 @@ public final class Shrinker {
     }
 
     private ShrinkResult shrink(FinishedRun first, Seed seed) {
-        Scenario least = StartingPoint.of(first, origin, oracle, seed).orElse(origin);
+        Scenario least = StartingPoint.of(first, origin, oracle, seed).orElse(origin.withSeed(seed));
         least = apply(new FewerFaults(), apply(new ShorterRun(), least));
         // A failure that needs more faults probably depends on many random choices.
         if (least.faults().faults().size() > OtherSeeds.WithoutOptionalFaults.FEW_FAULTS
