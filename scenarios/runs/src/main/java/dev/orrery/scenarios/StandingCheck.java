@@ -20,9 +20,10 @@ public enum StandingCheck {
     /** Runs for native systems, and is reported only if it is inconclusive. */
     PROGRAMS_RUN(
             "programs-run",
-            "The native programs of a scenario work. It is reported only as inconclusive: if a program exits with an error before the"
-                    + " first fault, if it still exits repeatedly at the end while no fault is active, or if the servers reject all"
-                    + " operations. The run has then not tested what the scenario describes. nodes.log has the programs' output."),
+            "The native programs of a scenario work. It is reported only as inconclusive: if a program exits with an"
+                    + " error although no fault has affected it, if it still keeps exiting at the end, or if no"
+                    + " operation succeeds. The run has then not tested what the scenario describes. nodes.log has"
+                    + " the programs' output."),
     /** Runs always, and is reported only if it fails. */
     NO_EXCEPTION(
             "no-exception",

@@ -98,7 +98,7 @@ final class RealServersTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            redis-server --apendonly yes | exited before any fault
+            redis-server --apendonly yes | exited, without any fault
             test -e booted && exit 1; touch booted; sleep 9 | has not recovered
             """)
     void failingProgramMakesTheRunInconclusive(String command, String reason) throws Exception {

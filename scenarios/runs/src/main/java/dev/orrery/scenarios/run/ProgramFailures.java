@@ -40,18 +40,24 @@ record ProgramFailures(Simulation simulation, List<ExecutedFault> faults) {
             return Optional.empty();
         }
         ProcessExit last = exits.get(exits.size() - 1);
-        if (faults.stream().allMatch(fault -> fault.at() > exits.get(0).at())) {
-            return Optional.of(node + " exited before any fault " + exits.get(0).reason());
+        ProcessExit first = exits.get(0);
+        if (!isDuringAFault(first)
+                && faults.stream()
+                        .noneMatch(fault ->
+                                fault.at() <= first.at() && fault.nodes().contains(node))) {
+            return Optional.of(node + " exited, without any fault, " + first.reason());
         }
-        long unprovoked = exits.stream()
-                .filter(exit -> faults.stream()
-                        .noneMatch(fault -> fault.at() <= exit.at()
-                                && (fault.until() == ExecutedFault.NEVER || exit.at() <= fault.until())))
-                .count();
+        long unprovoked = exits.stream().filter(exit -> !isDuringAFault(exit)).count();
         return unprovoked >= MIN_REPEATED_EXITS && simulation.now() - last.at() < RECENT_NANOS
                 ? Optional.of(node + " has not recovered: it exited " + Counted.times(exits.size()) + ", last "
                         + last.reason())
                 : Optional.empty();
+    }
+
+    private boolean isDuringAFault(ProcessExit exit) {
+        return faults.stream()
+                .anyMatch(fault -> fault.at() <= exit.at()
+                        && (fault.until() == ExecutedFault.NEVER || exit.at() <= fault.until()));
     }
 
     private Optional<String> rejection() {
