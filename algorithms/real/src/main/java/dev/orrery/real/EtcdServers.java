@@ -40,8 +40,7 @@ final class EtcdServers {
                 "--listen-peer-urls=http://0.0.0.0:2380",
                 "--initial-advertise-peer-urls=http://{address}:2380",
                 deployment.members.stream()
-                        .map(member ->
-                                member + "=http://" + Tcp.addressOf(member).getHostAddress() + ":2380")
+                        .map(member -> member + "=http://" + Tcp.hostAddress(member) + ":2380")
                         .collect(Collectors.joining(",", "--initial-cluster=", ""))));
         Stream.of(deployment.get(FLAGS).split(",?\\s+", -1))
                 .filter(word -> !word.isEmpty())

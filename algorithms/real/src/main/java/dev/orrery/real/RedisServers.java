@@ -123,7 +123,7 @@ final class RedisServers {
     }
 
     private static String address(NodeId node) {
-        return Tcp.addressOf(node).getHostAddress();
+        return Tcp.hostAddress(node);
     }
 
     /** Returns the state that {@code redis-cli --cluster create} would leave behind. */

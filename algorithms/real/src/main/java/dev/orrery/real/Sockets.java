@@ -26,7 +26,7 @@ final class Sockets<T> {
     /** The IP address and the port of a server. */
     record Endpoint(String address, int port) {
         static Endpoint of(NodeId node, int port) {
-            return new Endpoint(Tcp.addressOf(node).getHostAddress(), port);
+            return new Endpoint(Tcp.hostAddress(node), port);
         }
     }
 
@@ -64,7 +64,7 @@ final class Sockets<T> {
     NodeId node(String nameOrAddress) {
         return nodes.stream()
                 .filter(node -> node.name().equals(nameOrAddress)
-                        || Tcp.addressOf(node).getHostAddress().equals(nameOrAddress))
+                        || Tcp.hostAddress(node).equals(nameOrAddress))
                 .findFirst()
                 .orElse(null);
     }
@@ -138,7 +138,7 @@ final class Sockets<T> {
         Link(Endpoint endpoint, NodeId node) {
             this.endpoint = endpoint;
             try {
-                connection = tcp.beginConnect(Tcp.addressOf(node), endpoint.port(), null, 0);
+                connection = tcp.beginConnect(node, endpoint.port());
             } catch (IOException impossible) {
                 throw new IllegalStateException(impossible);
             }

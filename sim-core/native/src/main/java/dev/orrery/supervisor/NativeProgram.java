@@ -281,8 +281,6 @@ public final class NativeProgram implements ServerSupplier {
     private static String expand(String text, NodeId node) {
         return PLACEHOLDER
                 .matcher(text)
-                .replaceAll(found -> found.group(1).equals("self")
-                        ? node.name()
-                        : Tcp.addressOf(node).getHostAddress());
+                .replaceAll(found -> found.group(1).equals("self") ? node.name() : Tcp.hostAddress(node));
     }
 }

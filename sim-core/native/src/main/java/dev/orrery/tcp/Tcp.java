@@ -283,6 +283,16 @@ public class Tcp {
         return ((long) peer.index() << 32) + ((long) localPort << 16) + peerPort;
     }
 
+    /** Asks for a connection to a node from any free port, and does not wait for it. */
+    public Connection beginConnect(NodeId to, int port) throws IOException {
+        return beginConnect(addressOf(to), port, null, 0);
+    }
+
+    /** Returns the IP address of a node as a string, such as {@code 198.18.0.1}. */
+    public static String hostAddress(NodeId node) {
+        return addressOf(node).getHostAddress();
+    }
+
     public static InetAddress addressOf(NodeId node) {
         try {
             return address(node);

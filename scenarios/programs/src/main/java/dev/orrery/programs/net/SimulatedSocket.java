@@ -1,6 +1,7 @@
 package dev.orrery.programs.net;
 
 import dev.orrery.tcp.Connection;
+import dev.orrery.tcp.Tcp;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -42,7 +43,7 @@ public final class SimulatedSocket extends SocketImpl {
     private final Network network;
     private final SocketSettings settings;
     private long timeoutNanos;
-    private Network.@Nullable Listener listener;
+    private Tcp.@Nullable Listener listener;
     private @Nullable Connection connection;
     private @Nullable InetAddress bound;
     private boolean isClosed;
