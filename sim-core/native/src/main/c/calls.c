@@ -29,7 +29,7 @@ static const unsigned HARMLESS[] = {
     SYS_close, SYS_close_range, SYS_dup, SYS_dup2, SYS_dup3, SYS_pipe, SYS_pipe2, SYS_shutdown, SYS_eventfd, SYS_eventfd2,
     SYS_epoll_create, SYS_epoll_create1, SYS_epoll_ctl, SYS_lseek, SYS_fchdir, SYS_umask,
     // Signal handlers and threads.
-    SYS_rt_sigaction, SYS_rt_sigprocmask, SYS_rt_sigpending, SYS_rt_sigreturn, SYS_sigaltstack, SYS_arch_prctl, SYS_set_robust_list,
+    SYS_rt_sigprocmask, SYS_rt_sigpending, SYS_rt_sigreturn, SYS_sigaltstack, SYS_arch_prctl, SYS_set_robust_list,
 };
 
 // These calls are harmless too, but only inside namespaces.
@@ -57,7 +57,7 @@ static const unsigned CONTAINED[] = {
 
 void install_filter(void) {
     static const struct sock_filter start[] = {
-        LOAD(arch), BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, AUDIT_ARCH_X86_64, 1, 0), RETURN(SECCOMP_RET_KILL_PROCESS), LOAD(nr),
+        LOAD(arch), BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SECCOMP_MACHINE, 1, 0), RETURN(SECCOMP_RET_KILL_PROCESS), LOAD(nr),
         STOP_IF_BITS(SYS_mmap, 3, MAP_SHARED),
         // Without a timeout, these calls do not wait.
         STOP_IF_BITS(SYS_epoll_wait, 3, ~0U),
@@ -65,9 +65,16 @@ void install_filter(void) {
         SKIP_UNLESS(BPF_JEQ, SYS_fcntl, 10), LOAD(args[1]),
         STOP_IF_EQUAL(F_SETLKW), STOP_IF_EQUAL(F_OFD_SETLKW), STOP_IF_EQUAL(F_SETOWN), STOP_IF_EQUAL(F_SETOWN_EX), RETURN(SECCOMP_RET_ALLOW),
     };
-    struct sock_filter filter[COUNT(start) + COUNT(HARMLESS) + COUNT(CONTAINED) + 2];
+    // If the standard files do not block, reading and writing them needs no stop.
+    static const struct sock_filter console[] = {
+        BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_read, 1, 0), SKIP_UNLESS(BPF_JEQ, SYS_write, 4),
+        LOAD(args[0]), SKIP_UNLESS(BPF_JGT, STDERR_FILENO, 1), RETURN(SECCOMP_RET_TRACE), RETURN(SECCOMP_RET_ALLOW),
+    };
+    struct sock_filter filter[COUNT(start) + COUNT(console) + COUNT(HARMLESS) + COUNT(CONTAINED) + 2];
     memcpy(filter, start, sizeof start);
-    size_t length = COUNT(start), allowed = COUNT(HARMLESS) + (has_namespaces ? COUNT(CONTAINED) : 0);
+    memcpy(filter + COUNT(start), console, sizeof console);
+    size_t length = COUNT(start) + (has_nonblocking_console ? COUNT(console) : 0);
+    size_t allowed = COUNT(HARMLESS) + (has_namespaces ? COUNT(CONTAINED) : 0);
     for (size_t i = 0; i < allowed; i++) {
         unsigned call = i < COUNT(HARMLESS) ? HARMLESS[i] : CONTAINED[i - COUNT(HARMLESS)];
         filter[length++] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, call, allowed - i, 0);
@@ -93,7 +100,11 @@ void hash_bytes(const void *bytes, size_t length) {
     }
 }
 
-void reset_call_budget(void) { calls_this_turn = 0; }
+bool reset_call_budget(void) {
+    bool was_reached = calls_this_turn > CALLS_PER_MILLISECOND;
+    calls_this_turn = 0;
+    return was_reached;
+}
 
 Outcome refuse(Thread *t, const char *what, int error) {
     send_frame((Frame){.type = REFUSED, .length = strlen(what)}, what);
@@ -137,6 +148,7 @@ Outcome dispatch(Thread *t) {
     case SYS_getrlimit: case SYS_setrlimit: case SYS_prlimit64: return resource_limit(t);
     case SYS_alarm: case SYS_setitimer: case SYS_getitimer: return set_alarm(t);
     case SYS_timer_create: case SYS_timer_settime: case SYS_timer_delete: return use_timer(t);
+    case SYS_timerfd_create: case SYS_timerfd_settime: case SYS_timerfd_gettime: return use_timerfd(t);
 
     case SYS_nanosleep: case SYS_clock_nanosleep: return sleep_thread(t);
     case SYS_futex: return futex(t);
@@ -177,6 +189,7 @@ Outcome dispatch(Thread *t) {
     case SYS_getsockopt: return get_socket_option(t);
 
     case SYS_kill: case SYS_tkill: case SYS_tgkill: return send_signal(t);
+    case SYS_rt_sigaction: return set_signal_action(t);
     case SYS_prctl: return control_process(t);
     case SYS_clone:
         return t->arg[0] & (CLONE_UNTRACED | CLONE_NEWUSER | CLONE_PIDFD) ? refuse(t, "clone with a namespace or a pidfd", EINVAL) : RUNS;
@@ -211,6 +224,8 @@ Outcome handle_call(Thread *t) {
     uint64_t call[] = {visible_id(t->id), t->number, now};
     hash_bytes(call, sizeof call);
     if (t->number != SYS_nanosleep && t->number != SYS_getcpu) t->short_sleeps = 0;
+    bool is_poll = t->number == SYS_poll || t->number == SYS_ppoll || t->number == SYS_select || t->number == SYS_pselect6;
+    if (!is_poll && t->number != SYS_getcpu) t->empty_polls = 0;
     if (++calls_this_turn <= CALLS_PER_MILLISECOND || t->is_retry) return has_namespaces ? dispatch(t) : dispatch_without_namespaces(t);
     t->deadline = now + MILLISECOND;
     park(t);

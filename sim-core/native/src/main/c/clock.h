@@ -4,7 +4,11 @@
 #include <stdint.h>
 
 // The address of the vDSO in each process, below the kernel's usual mappings. The clock follows it, and then some scratch space.
+#ifdef __aarch64__
+#define VDSO_ADDRESS 0x7000000000UL
+#else
 #define VDSO_ADDRESS 0x7e0000000000UL
+#endif
 #define VDSO_BYTES 4096
 
 // Reading a clock takes this many nanoseconds, so that a loop that waits for the clock ends.

@@ -71,6 +71,11 @@ void fail(const char *format, ...) {
     leave();
 }
 
+void report_weakness(const char *text) {
+    send_frame((Frame){.type = WEAKNESS, .length = strlen(text)}, text);
+    flush_frames();
+}
+
 long require(long result, const char *call) {
     if (result < 0) fail("%s: %s", call, strerror(errno));
     return result;

@@ -93,7 +93,7 @@ Outcome describe_machine(Thread *t) {
         break;
     }
     case SYS_uname: {
-        struct utsname name = {.sysname = "Linux", .release = "6.12.0", .version = "#1 SMP", .machine = "x86_64"};
+        struct utsname name = {.sysname = "Linux", .release = "6.12.0", .version = "#1 SMP", .machine = MACHINE};
         strcpy(name.nodename, host_name);
         poke(t, arg[0], &name, sizeof name);
         break;

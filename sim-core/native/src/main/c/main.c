@@ -29,6 +29,10 @@ static void await_turn(void) {
         char *data = receive_frame(&frame);
         switch (frame.type) {
         case NO_NAMESPACES: has_namespaces = false; break;
+        case INTERACTIVE:
+            is_interactive = true;
+            has_nonblocking_console = frame.id;
+            break;
         case SHARE: add(&shared, data); break;
         case ARGUMENT: add(&arguments, data); break;
         case VARIABLE: add(&environment, data); break;
@@ -59,20 +63,19 @@ static void await_turn(void) {
 int main(void) {
     signal(SIGPIPE, SIG_IGN);
     // Ctrl-C is for the simulator, which then closes the channel. It also keeps the program's signals away from the simulator's process group.
-    setsid();
+    // A new session would escape the priority of the simulator.
+    setpgid(0, 0);
     await_turn();
+    int console[3];
+    create_console(console);
     stay_on_this_processor();
-    int output[2];
-    MUST(pipe2(output, O_CLOEXEC));
-    set_console(output[0]);
-    adopt_program(launch(arguments, environment, output[1]));
+    adopt_program(launch(arguments, environment, console));
     for (;;) {
         while (run_ready_thread()) {}
         int64_t deadline = wake_due_threads();
         if (run_ready_thread() || pump_streams()) continue;
-        send_frame((Frame){.type = IDLE, .first = deadline, .second = call_hash}, NULL);
+        send_frame((Frame){.type = IDLE, .id = reset_call_budget(), .first = deadline, .second = call_hash}, NULL);
         flush_frames();
-        reset_call_budget();
         await_turn();
         deliver_streams();
     }

@@ -42,7 +42,7 @@ static void enter_namespaces(void) {
         _exit(0);
     }
     MUST(prctl(PR_SET_PDEATHSIG, SIGKILL));
-    MUST(setsid());
+    MUST(setpgid(0, 0));
 }
 
 void make_parents(const char *path, mode_t mode) {
@@ -88,10 +88,19 @@ static void mount_tree(char **shared) {
     MUST(syscall(SYS_pivot_root, "/sys", "/sys" REAL));
     MUST(chdir("/"));
     make_directories();
+    MUST(mount("none", DATA, "tmpfs", 0, "size=4g,mode=700"));
     for (char **each = shared; *each; each++) share(*each);
     MUST(umount2(REAL, MNT_DETACH));
     MUST(rmdir(REAL));
-    MUST(mount("none", DATA, "tmpfs", 0, "size=4g,mode=700"));
+}
+
+// Without namespaces, makes a shared file or directory appear when the program lists its parent.
+static void add_placeholder(const char *path) {
+    struct stat status;
+    if (stat(path, &status)) return;
+    make_parents(path + 1, 0755);
+    if (S_ISDIR(status.st_mode)) mkdir(path + 1, 0755);
+    else close(creat(path + 1, 0));
 }
 
 void enter_sandbox(char **shared) {
@@ -104,7 +113,7 @@ void enter_sandbox(char **shared) {
         MUST(prctl(PR_SET_CHILD_SUBREAPER, 1));
         create_tree(shared);
         make_directories();
-        for (char **each = shared; *each; each++) make_parents(*each + 1, 0755);
+        for (char **each = shared; *each; each++) add_placeholder(*each);
     }
     add_process_id(getpid());
     MUST(chdir("." DATA));
@@ -115,20 +124,23 @@ void enter_sandbox(char **shared) {
 
 static void limit(int resource, rlim_t value) { MUST(setrlimit(resource, &(struct rlimit){value, value})); }
 
-static _Noreturn void execute(char **arguments, char **environment, int output) {
+static _Noreturn void execute(char **arguments, char **environment, const int console[3]) {
     // These may fail, and are reported while standard output is still the channel.
     limit(RLIMIT_NOFILE, MAX_FILES);
     limit(RLIMIT_STACK, STACK_BYTES);
     limit(RLIMIT_CORE, 0);
-    MUST(personality(ADDR_NO_RANDOMIZE));
+    if (personality(ADDR_NO_RANDOMIZE) < 0) {
+        report_weakness("address randomization cannot be turned off here, so a seed may not reproduce the run of a program that depends on"
+                        " its memory addresses; in Docker, add '--security-opt seccomp=unconfined'");
+    }
     MUST(prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0));
     if (!has_namespaces) confine_to_tree();
-    MUST(prctl(PR_SET_TSC, PR_TSC_SIGSEGV));
+    // On arm64, this needs Linux 6.12. Few programs read the cycle counter there.
+    prctl(PR_SET_TSC, PR_TSC_SIGSEGV);
     MUST(ptrace(PTRACE_TRACEME, 0, 0, 0));
-    dup2(open("/dev/null", O_RDONLY), STDIN_FILENO);
-    dup2(output, STDOUT_FILENO);
-    dup2(output, STDERR_FILENO);
-    syscall(SYS_close_range, 3, ~0U, 0);
+    for (int file = 0; file < 3; file++) dup2(console[file], file);
+    // Linux has this call since 5.9.
+    if (syscall(SYS_close_range, 3, ~0U, 0)) for (int file = 3; file < MAX_FILES; file++) close(file);
     for (int each = 1; each < NSIG; each++) signal(each, SIG_DFL);
     sigset_t none;
     sigemptyset(&none);
@@ -141,9 +153,9 @@ static _Noreturn void execute(char **arguments, char **environment, int output) 
     _exit(127);
 }
 
-pid_t launch(char **arguments, char **environment, int output) {
+pid_t launch(char **arguments, char **environment, const int console[3]) {
     pid_t child = MUST(fork());
-    if (!child) execute(arguments, environment, output);
+    if (!child) execute(arguments, environment, console);
     // The supervisor has the other end of each connection, and copies of watched files.
     struct rlimit files;
     MUST(getrlimit(RLIMIT_NOFILE, &files));

@@ -1,4 +1,4 @@
-// The supervisor's ends of the program's connections and of its output. Each side sends only as many bytes as the other has granted, so a slow
+// The supervisor's ends of the program's connections and of its standard files. Each side sends only as many bytes as the other has granted, so a slow
 // reader slows its writer down.
 #include "supervisor.h"
 
@@ -19,7 +19,13 @@ typedef struct Stream {
 } Stream;
 
 static Stream *streams;
-static int console;
+bool is_interactive, has_nonblocking_console;
+
+// The supervisor's ends of standard output and standard error. The first is -1 if both go to the second.
+static int outputs[2] = {-1, -1};
+
+// The stream to standard input, and the bytes for it that arrive before the program starts.
+static Stream input = {.file = -1};
 
 // The errors of failed attempts to connect, by stream.
 static unsigned char *connect_errors;
@@ -27,9 +33,24 @@ static int connect_error_count;
 
 static char buffer[WINDOW_BYTES];
 
-void set_console(int file) {
-    console = file;
-    MUST(fcntl(file, F_SETFL, O_NONBLOCK));
+// Creates a pipe, gets the program's end, and returns the supervisor's end.
+static int create_pipe(int *program, bool is_input) {
+    int ends[2];
+    MUST(pipe2(ends, O_CLOEXEC | (has_nonblocking_console ? O_NONBLOCK : 0)));
+    MUST(fcntl(ends[is_input], F_SETFL, O_NONBLOCK));
+    *program = ends[!is_input];
+    return ends[is_input];
+}
+
+void create_console(int files[3]) {
+    outputs[1] = create_pipe(&files[STDERR_FILENO], false);
+    if (is_interactive) {
+        outputs[0] = create_pipe(&files[STDOUT_FILENO], false);
+        input.file = create_pipe(&files[STDIN_FILENO], true);
+    } else {
+        files[STDOUT_FILENO] = files[STDERR_FILENO];
+        files[STDIN_FILENO] = MUST(open("/dev/null", O_RDONLY | O_CLOEXEC));
+    }
 }
 
 void add_stream(int id, int file, bool is_open, int filler, pid_t connecting) {
@@ -75,11 +96,11 @@ static void finish_connect(Stream *stream, int error) {
 }
 
 static bool deliver(Stream *stream) {
-    ssize_t sent = stream->pending_length ? send(stream->file, stream->pending, stream->pending_length, MSG_NOSIGNAL) : 0;
+    ssize_t sent = stream->pending_length ? write(stream->file, stream->pending, stream->pending_length) : 0;
     if (sent > 0) {
         stream->pending_length -= sent;
         memmove(stream->pending, stream->pending + sent, stream->pending_length);
-        send_frame((Frame){.type = CREDIT, .id = stream->id, .first = sent}, NULL);
+        if (stream != &input) send_frame((Frame){.type = CREDIT, .id = stream->id, .first = sent}, NULL);
     }
     bool ends = stream->must_end && !stream->pending_length;
     if (ends) {
@@ -90,11 +111,12 @@ static bool deliver(Stream *stream) {
 }
 
 void deliver_streams(void) {
+    deliver(&input);
     for (Stream *each = streams; each; each = each->next) deliver(each);
 }
 
 void handle_stream_frame(Frame frame, const char *data) {
-    Stream *stream = streams;
+    Stream *stream = frame.id ? streams : &input;
     while (stream && stream->id != frame.id) stream = stream->next;
     if (!stream) return;
     switch (frame.type) {
@@ -143,18 +165,22 @@ bool pump_streams(void) {
     size_t count = 0;
     for (const Stream *each = streams; each; each = each->next) count++;
     static size_t capacity;
-    if (count >= capacity) files = resize(files, (capacity = 2 * count + 1) * sizeof *files);
+    if (count + 2 > capacity) files = resize(files, (capacity = 2 * count + 2) * sizeof *files);
     struct pollfd *file = files;
-    *file++ = (struct pollfd){console, POLLIN, 0};
+    for (int i = 0; i < 2; i++) *file++ = (struct pollfd){outputs[i], POLLIN, 0};
     for (const Stream *each = streams; each; each = each->next) *file++ = (struct pollfd){each->file, POLLIN, 0};
-    while (poll(files, count + 1, 0) < 0 && errno == EINTR) {}
+    while (poll(files, count + 2, 0) < 0 && errno == EINTR) {}
 
-    bool has_moved = false;
-    for (ssize_t length; files->revents && (length = read(console, buffer, sizeof buffer)) > 0; has_moved = true) {
+    bool has_moved = deliver(&input);
+    // The log comes first, because it may explain a wrong message.
+    for (int i = 1; i >= 0; i--) {
+        ssize_t length = files[i].revents ? read(outputs[i], buffer, sizeof buffer) : 0;
+        if (length <= 0) continue;
         hash_bytes(buffer, length);
-        send_frame((Frame){.type = OUTPUT, .length = length}, buffer);
+        send_frame((Frame){.type = OUTPUT, .id = STDOUT_FILENO + i, .length = length}, buffer);
+        has_moved = true;
     }
-    file = files + 1;
+    file = files + 2;
     for (Stream *each = streams, *next; each; each = next, file++) {
         next = each->next;
         has_moved |= deliver(each);

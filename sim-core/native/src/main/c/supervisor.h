@@ -2,6 +2,7 @@
 #pragma once
 #define _GNU_SOURCE
 #include "clock.h"
+#include "processor.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -14,8 +15,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/syscall.h>
-#include <sys/user.h>
 #include <unistd.h>
 
 // All times are in nanoseconds.
@@ -43,11 +42,11 @@
 
 enum FrameType {
     // To the supervisor.
-    NO_NAMESPACES, SHARE, ARGUMENT, VARIABLE, BOOT, PUT_FILE, GO, SIGNAL, DISK_DONE, ACCEPTED, CONNECTED,
+    NO_NAMESPACES, INTERACTIVE, SHARE, ARGUMENT, VARIABLE, BOOT, PUT_FILE, GO, SIGNAL, DISK_DONE, ACCEPTED, CONNECTED,
     // In both directions.
     BYTES, CREDIT, END, CLOSE,
     // To the simulator.
-    IDLE, EXITED, FAILED, REFUSED, OUTPUT, LISTEN, UNLISTEN, CONNECT, KEEP_ALIVE, WRITE, TRUNCATE, RENAME, DELETE, SYNC
+    IDLE, EXITED, FAILED, WEAKNESS, REFUSED, OUTPUT, LISTEN, UNLISTEN, CONNECT, KEEP_ALIVE, WRITE, TRUNCATE, RENAME, DELETE, SYNC
 };
 
 typedef struct {
@@ -60,6 +59,7 @@ void flush_frames(void);
 // Returns the frame's data, followed by a zero byte. It is valid until the next call.
 char *receive_frame(Frame *frame);
 _Noreturn void fail(const char *format, ...) __attribute__((format(printf, 1, 2)));
+void report_weakness(const char *text);
 long require(long result, const char *call);
 void *resize(void *memory, size_t bytes);
 
@@ -85,20 +85,26 @@ typedef struct Thread {
     int pidfd;
     pid_t real_id;
     int64_t alarm_at, alarm_interval;
+    // A bit for each signal that has a handler, and for each whose handler has SA_RESTART.
+    uint64_t handled_signals, restarting_signals;
 
     // Its current system call.
-    struct user_regs_struct registers;
+    Registers registers;
     long number;
     uint64_t arg[6];
     // Whether it was parked in this call, and whether it has made the call again since.
     bool was_parked, is_retry;
+    // The bytes that a blocking write has written so far.
+    size_t written;
 
     // Whether the supervisor can retry the call without the thread, and whether it will do so next.
     bool is_emulated, retries_here;
     // The number of very short sleeps since its last other call.
     int short_sleeps;
+    // The number of polls without a timeout since its last other call, or since it last found a file ready.
+    int empty_polls;
     // The registers with which it continues, if they have changed.
-    struct user_regs_struct changed_registers;
+    Registers changed_registers;
     bool has_changed_registers;
 
     // What wakes it: a time, a futex, the end of a change on the disk, or copies of its file descriptors.
@@ -125,8 +131,9 @@ void wake(Thread *t);
 // Wakes the threads of a process; of all processes if the ID is not positive.
 void wake_process(pid_t process);
 Outcome send_signal(Thread *t);
+Outcome set_signal_action(Thread *t);
 
-// --- tracee.c: the memory, registers and files of a stopped thread
+// --- tracee.c: the memory and the system calls of a stopped thread
 
 bool peek(Thread *t, uint64_t address, void *to, size_t bytes);
 bool peek_path(Thread *t, uint64_t address, char path[PATH_MAX]);
@@ -135,13 +142,20 @@ void poke_zeros(Thread *t, uint64_t address, size_t bytes);
 // Reads a timespec (unit 1) or a timeval (unit MICROSECOND); FOREVER if there is none.
 int64_t peek_time(Thread *t, uint64_t address, int64_t unit);
 void poke_time(Thread *t, uint64_t address, int64_t time, int64_t unit);
-// Returns a copy of one of its file descriptors; -1 if that is not open.
-int borrow(Thread *t, int file);
 void read_call(Thread *t);
 // Ends the call with a result, or with a negated error number.
 Outcome respond(Thread *t, long result);
 // Lets the kernel execute a call instead, which must not block. At most once for each call.
 long perform(Thread *t, long number, const uint64_t arg[6]);
+// The state of a thread that executes additional calls for the supervisor, after which it is back in its own call.
+typedef struct {
+    bool was_at_entry, had_changed_registers;
+    Registers changed_registers;
+    uint64_t signal_mask;
+} Detour;
+Detour start_detour(Thread *t);
+long inject(Thread *t, long number, const uint64_t arg[6]);
+void finish_detour(Thread *t, Detour detour);
 Outcome park(Thread *t);
 void resume(Thread *t);
 // Lets the kernel execute the current call with redirected paths, if it has any.
@@ -155,6 +169,19 @@ void prepare_executable(Thread *t);
 pid_t await_thread(pid_t id, const Thread *running, int *status);
 void start_watchdog(int cpu_seconds);
 
+// --- descriptors.c: the program's file descriptors
+
+// Returns a copy of a file descriptor; -1 if that is not open.
+int borrow(Thread *t, int file);
+// Returns the number after a label in /proc/PROCESS/fdinfo/FILE; -1 if there is none.
+int describe_descriptor(const char *process, int file, const char *label);
+
+// --- timerfd.c
+
+Outcome use_timerfd(Thread *t);
+// Returns the time of the next expiration.
+int64_t expire_timerfds(void);
+
 // --- machine.c: time, randomness and the identity of the machine
 
 #define now (scratch->clock.monotonic)
@@ -165,6 +192,7 @@ typedef struct {
     Clock clock;
     int64_t zero_timeout[2];
     char paths[2][PATH_MAX];
+    uint64_t letter[32];
 } Scratch;
 
 extern Scratch *scratch;
@@ -241,7 +269,10 @@ void add_stream(int id, int file, bool is_open, int filler, pid_t connecting);
 void handle_stream_frame(Frame frame, const char *data);
 // Returns and clears the error with which an attempt to connect has failed.
 int take_connect_error(int id);
-void set_console(int file);
+// Whether the program has a standard input and separate outputs, and whether these do not block.
+extern bool is_interactive, has_nonblocking_console;
+// Creates the pipes for the three standard files, and gets the program's ends.
+void create_console(int files[3]);
 void deliver_streams(void);
 // Moves bytes between the simulator and the program, and returns whether any have moved.
 bool pump_streams(void);
@@ -254,8 +285,8 @@ void install_filter(void);
 Outcome handle_call(Thread *t);
 Outcome dispatch(Thread *t);
 Outcome refuse(Thread *t, const char *what, int error);
-// Tells the limit for calls that virtual time has had a chance to pass.
-void reset_call_budget(void);
+// Tells the limit for calls that virtual time has had a chance to pass, and returns whether the program had reached that limit.
+bool reset_call_budget(void);
 
 // --- sandbox.c: the namespaces of the node
 
@@ -266,7 +297,7 @@ extern bool has_namespaces;
 extern char host_name[64];
 void make_parents(const char *path, mode_t mode);
 void enter_sandbox(char **shared);
-pid_t launch(char **arguments, char **environment, int output);
+pid_t launch(char **arguments, char **environment, const int console[3]);
 
 // --- tree.c and identities.c: the replacement for namespaces. With namespaces, the conversions change nothing.
 

@@ -16,24 +16,14 @@ Thread *find_thread(pid_t id) {
     return t;
 }
 
-// Returns the ID under which the real /proc lists a process.
-static pid_t real_id(int pidfd) {
-    char path[64], text[512] = "";
-    snprintf(path, sizeof path, "self/fdinfo/%d", pidfd);
-    int file = MUST(openat(real_proc, path, O_RDONLY));
-    MUST(read(file, text, sizeof text - 1));
-    close(file);
-    const char *label = strstr(text, "Pid:");
-    return label ? atoi(label + strlen("Pid:")) : 0;
-}
-
 static Thread *add_thread(pid_t id, pid_t process) {
     Thread *t = resize(NULL, sizeof *t), **last = &threads;
     *t = (Thread){.id = id, .process = process, .pidfd = -1, .alarm_at = FOREVER};
     add_process_id(id);
     if (id == process) {
         t->pidfd = MUST(syscall(SYS_pidfd_open, id, 0));
-        t->real_id = real_id(t->pidfd);
+        // The real /proc lists the process under this ID.
+        t->real_id = describe_descriptor("self", t->pidfd, "Pid:");
     }
     while (*last) last = &(*last)->next;
     *last = t;
@@ -86,7 +76,7 @@ static void release_vfork_parent(Thread *t) {
 }
 
 static _Noreturn void finish(int status) {
-    pump_streams();
+    while (pump_streams()) {}
     int code = WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
     send_frame((Frame){.type = EXITED, .id = code, .second = call_hash}, NULL);
     flush_frames();
@@ -174,12 +164,24 @@ Outcome send_signal(Thread *t) {
     return respond(t, result);
 }
 
+Outcome set_signal_action(Thread *t) {
+    struct {
+        uint64_t handler, flags;
+    } action;
+    if (t->arg[0] - 1 >= 64 || !t->arg[1] || !peek(t, t->arg[1], &action, sizeof action)) return RUNS;
+    Thread *leader = find_thread(t->process);
+    uint64_t bit = 1UL << (t->arg[0] - 1);
+    leader->handled_signals = (leader->handled_signals & ~bit) | (action.handler > (uint64_t)SIG_IGN ? bit : 0);
+    leader->restarting_signals = (leader->restarting_signals & ~bit) | (action.flags & SA_RESTART ? bit : 0);
+    return RUNS;
+}
+
 // Replaces the real IDs that the kernel has stored for a new thread.
 static void hide_child_id(Thread *t, Thread *child) {
     uint64_t flags = t->number == SYS_clone ? t->arg[0] : 0;
     t->new_child = visible_id(child->id);
     if (flags & CLONE_PARENT_SETTID) poke(t, t->arg[2], &t->new_child, sizeof t->new_child);
-    if (flags & CLONE_CHILD_SETTID) poke(child, t->arg[3], &t->new_child, sizeof t->new_child);
+    if (flags & CLONE_CHILD_SETTID) poke(child, t->arg[CLONE_CHILD_ID_ARGUMENT], &t->new_child, sizeof t->new_child);
 }
 
 // Replaces the real IDs and CPU times in the description of a signal.
@@ -196,10 +198,12 @@ static Outcome adopt_child(Thread *t, int event) {
     unsigned long child;
     ptrace(PTRACE_GETEVENTMSG, t->id, 0, &child);
     // Its first stop may have been collected already.
-    struct user_regs_struct registers;
-    for (int status; ptrace(PTRACE_GETREGS, child, 0, &registers);) await_thread(child, NULL, &status);
+    Registers registers;
+    for (int status; !read_registers(child, &registers);) await_thread(child, NULL, &status);
     bool is_thread = t->number == SYS_clone && (t->arg[0] & CLONE_THREAD);
     Thread *added = add_thread(child, is_thread ? t->process : (pid_t)child);
+    added->handled_signals = find_thread(t->process)->handled_signals;
+    added->restarting_signals = find_thread(t->process)->restarting_signals;
     if (!has_namespaces) hide_child_id(t, added);
     if (event != PTRACE_EVENT_VFORK) return RUNS;
     added->vfork_parent = t->id;
@@ -274,7 +278,7 @@ static const struct pollfd *poll_watched(void) {
 
 // Wakes the threads whose deadline has passed or whose files are ready, and returns the next deadline.
 int64_t wake_due_threads(void) {
-    int64_t next = FOREVER;
+    int64_t next = expire_timerfds();
     for (Thread *t = threads; t; t = t->next) {
         if (t->alarm_at <= now) {
             t->alarm_at = t->alarm_interval ? now + t->alarm_interval : FOREVER;

@@ -1,8 +1,7 @@
-// Access to a stopped thread: its memory, its file descriptors, and the registers of x86-64.
+// Access to a stopped thread: its memory and its system calls.
 #include "supervisor.h"
 
 #include <elf.h>
-#include <stddef.h>
 #include <sys/ptrace.h>
 #include <sys/shm.h>
 #include <sys/time.h>
@@ -10,17 +9,20 @@
 #include <sys/wait.h>
 #include <time.h>
 
-#define SYSCALL_INSTRUCTION 0x050f
-#define SYSCALL_INSTRUCTION_BYTES 2
+// The kernel's results for an interrupted call start here.
+#define INTERRUPTED -512
 
-// The kernel's results for an interrupted call: restart it if the handler has SA_RESTART, or only if there is no handler.
-#define RESTART_IF_ALLOWED -512
-#define RESTART_WITHOUT_HANDLER -514
+// The bit of AT_HWCAP2 that announces random instructions on arm64. It has no meaning on x86-64.
+#define RANDOM_INSTRUCTIONS (1UL << 16)
 
 // The real time after which a thread that neither computes nor stops is reported.
 #define MAX_BLOCKED_SECONDS 120
 
+// Interactive programs are small, and a run may have dozens of them. A resource limit would also count the unused stacks of their threads.
+#define INTERACTIVE_MEMORY_BYTES (1L << 30)
+
 static int max_cpu_seconds;
+static volatile sig_atomic_t has_ticked;
 
 static ssize_t peek_some(Thread *t, uint64_t address, void *to, size_t bytes) {
     return process_vm_readv(t->id, &(struct iovec){to, bytes}, 1, &(struct iovec){(void *)address, bytes}, 1, 0);
@@ -53,8 +55,6 @@ void poke_time(Thread *t, uint64_t address, int64_t time, int64_t unit) {
     poke(t, address, parts, sizeof parts);
 }
 
-int borrow(Thread *t, int file) { return syscall(SYS_pidfd_getfd, find_thread(t->process)->pidfd, file, 0); }
-
 int locate(Thread *t, int directory, const char *path) {
     char link[64], real[PATH_MAX];
     snprintf(link, sizeof link, "%d/cwd", find_thread(t->process)->real_id);
@@ -65,30 +65,46 @@ int locate(Thread *t, int directory, const char *path) {
     return file;
 }
 
-static void set_registers(Thread *t, const struct user_regs_struct *registers) {
+static void set_registers(Thread *t, const Registers *registers) {
     t->changed_registers = *registers;
     t->has_changed_registers = true;
 }
 
 static void continue_until(Thread *t, int request, int signal) {
-    if (t->has_changed_registers) ptrace(PTRACE_SETREGS, t->id, 0, &t->changed_registers);
+    if (t->has_changed_registers) write_registers(t->id, &t->changed_registers);
     t->has_changed_registers = false;
     ptrace(request, t->id, 0, signal);
 }
 
-// Lets a thread run to the next stage of a system call, and returns its result so far.
-static long step(Thread *t) {
-    continue_until(t, PTRACE_SYSCALL, 0);
+static struct __ptrace_syscall_info stage_of(const Thread *t) {
+    struct __ptrace_syscall_info stage = {0};
+    MUST(ptrace(PTRACE_GET_SYSCALL_INFO, t->id, sizeof stage, &stage));
+    return stage;
+}
+
+static void step(Thread *t, int request) {
+    continue_until(t, request, 0);
     int status;
     await_thread(t->id, t, &status);
     if (!WIFSTOPPED(status)) fail("a process of the node was killed from outside the simulation");
-    return ptrace(PTRACE_PEEKUSER, t->id, offsetof(struct user_regs_struct, rax), 0);
+}
+
+// Lets a thread run to the end of a system call, and returns the result.
+static long finish_call(Thread *t) {
+    for (;;) {
+        step(t, PTRACE_SYSCALL);
+        struct __ptrace_syscall_info stage = stage_of(t);
+        if (stage.op == PTRACE_SYSCALL_INFO_EXIT) return stage.exit.rval;
+    }
 }
 
 void resume(Thread *t) {
     if (t->new_child) {
-        step(t);
-        ptrace(PTRACE_POKEUSER, t->id, offsetof(struct user_regs_struct, rax), t->new_child);
+        finish_call(t);
+        Registers r;
+        read_registers(t->id, &r);
+        r.RESULT = t->new_child;
+        set_registers(t, &r);
         t->new_child = 0;
     }
     continue_until(t, PTRACE_CONT, t->signal);
@@ -96,43 +112,51 @@ void resume(Thread *t) {
 }
 
 void read_call(Thread *t) {
-    struct user_regs_struct r;
-    MUST(ptrace(PTRACE_GETREGS, t->id, 0, &r));
-    t->is_retry = t->was_parked && r.rip == t->registers.rip && r.rsp == t->registers.rsp && (long)r.orig_rax == t->number;
+    Registers r;
+    if (!read_registers(t->id, &r)) fail("ptrace: %s", strerror(errno));
+    long number = get_call(&r, t->arg);
+    t->is_retry = t->was_parked && r.PC == t->registers.PC && r.SP == t->registers.SP && number == t->number;
+    if (!t->is_retry) t->written = 0;
     t->was_parked = t->is_emulated = false;
     t->registers = r;
-    t->number = r.orig_rax;
-    memcpy(t->arg, (uint64_t[]){r.rdi, r.rsi, r.rdx, r.r10, r.r8, r.r9}, sizeof t->arg);
+    t->number = number;
 }
 
 Outcome respond(Thread *t, long result) {
-    struct user_regs_struct r = t->registers;
-    r.orig_rax = -1;
-    r.rax = result;
+    Registers r = t->registers;
+    r.CALL = -1;
+    r.RESULT = result;
     set_registers(t, &r);
     t->was_parked = false;
     return RUNS;
+}
+
+// Replaces the call that the kernel is about to execute.
+static void replace_call(Thread *t, long number, const uint64_t arg[6]) {
+    Registers r = t->registers;
+    r.CALL = number;
+    set_arguments(&r, arg);
+    set_registers(t, &r);
+}
+
+// Puts a thread back in front of its system call instruction.
+static void rewind_to(Thread *t, long number, const uint64_t arg[6]) {
+    replace_call(t, -1, arg);
+    t->changed_registers.NUMBER = number;
+    t->changed_registers.PC -= SYSCALL_INSTRUCTION_BYTES;
 }
 
 static void set_call(Thread *t, long number, const uint64_t given[6]) {
     uint64_t arg[6];
     memcpy(arg, given, sizeof arg);
     redirect_paths(t, number, arg);
-    struct user_regs_struct r = t->registers;
-    r.orig_rax = number;
-    r.rdi = arg[0];
-    r.rsi = arg[1];
-    r.rdx = arg[2];
-    r.r10 = arg[3];
-    r.r8 = arg[4];
-    r.r9 = arg[5];
-    set_registers(t, &r);
+    replace_call(t, number, arg);
 }
 
 long perform(Thread *t, long number, const uint64_t arg[6]) {
     set_call(t, number, arg);
-    long result = step(t);
-    return result <= RESTART_IF_ALLOWED ? -EINTR : result;
+    long result = finish_call(t);
+    return result <= INTERRUPTED ? -EINTR : result;
 }
 
 void redirect_call(Thread *t) {
@@ -140,12 +164,31 @@ void redirect_call(Thread *t) {
     else if (redirect_paths(t, t->number, (uint64_t[6]){0})) respond(t, perform(t, t->number, t->arg));
 }
 
+Detour start_detour(Thread *t) {
+    Detour detour = {stage_of(t).op == PTRACE_SYSCALL_INFO_SECCOMP, t->has_changed_registers, t->changed_registers, 0};
+    MUST(ptrace(PTRACE_GETSIGMASK, t->id, sizeof detour.signal_mask, &detour.signal_mask));
+    MUST(ptrace(PTRACE_SETSIGMASK, t->id, sizeof detour.signal_mask, &(uint64_t){UINT64_MAX}));
+    return detour;
+}
+
+long inject(Thread *t, long number, const uint64_t arg[6]) {
+    if (stage_of(t).op == PTRACE_SYSCALL_INFO_SECCOMP) replace_call(t, number, arg);
+    else rewind_to(t, number, arg);
+    return finish_call(t);
+}
+
+void finish_detour(Thread *t, Detour detour) {
+    if (detour.was_at_entry) {
+        rewind_to(t, t->number, t->arg);
+        step(t, PTRACE_CONT);
+    }
+    MUST(ptrace(PTRACE_SETSIGMASK, t->id, sizeof detour.signal_mask, &detour.signal_mask));
+    t->changed_registers = detour.changed_registers;
+    t->has_changed_registers = detour.had_changed_registers;
+}
+
 Outcome park(Thread *t) {
-    struct user_regs_struct r = t->registers;
-    r.orig_rax = -1;
-    r.rax = t->number;
-    r.rip -= SYSCALL_INSTRUCTION_BYTES;
-    set_registers(t, &r);
+    rewind_to(t, t->number, t->arg);
     t->state = PARKED;
     t->was_parked = true;
     return YIELDS;
@@ -156,70 +199,64 @@ static bool is_restartable(const Thread *t) {
     case SYS_pause: case SYS_rt_sigsuspend: case SYS_rt_sigtimedwait: case SYS_nanosleep: case SYS_clock_nanosleep:
     case SYS_poll: case SYS_ppoll: case SYS_select: case SYS_pselect6: case SYS_epoll_wait: case SYS_epoll_pwait: case CALL_EPOLL_PWAIT2:
         return false;
-    default: return t->deadline == FOREVER;
+    default: return t->deadline == FOREVER && !t->written;
     }
 }
 
-// Makes a thread that receives a signal in front of its call look as if it had been waiting in the kernel.
+// Ends the call of a thread that receives a signal in front of it, if the signal would have interrupted the call in the kernel.
 void interrupt_parked_call(Thread *t) {
-    struct user_regs_struct r;
-    ptrace(PTRACE_GETREGS, t->id, 0, &r);
-    if (!t->was_parked || r.rip != t->registers.rip - SYSCALL_INSTRUCTION_BYTES) return;
-    r = t->registers;
-    r.rax = is_restartable(t) ? RESTART_IF_ALLOWED : RESTART_WITHOUT_HANDLER;
-    set_registers(t, &r);
+    const Thread *leader = find_thread(t->process);
+    uint64_t bit = 1UL << (t->signal - 1);
+    Registers r;
+    read_registers(t->id, &r);
+    if (!t->was_parked || r.PC != t->registers.PC - SYSCALL_INSTRUCTION_BYTES || !(leader->handled_signals & bit)) return;
+    if (is_restartable(t) && (leader->restarting_signals & bit)) return;
+    respond(t, t->written ? (long)t->written : -EINTR);
     if (t->number == SYS_nanosleep || t->number == SYS_clock_nanosleep) {
         poke_time(t, t->arg[t->number == SYS_nanosleep ? 1 : 3], t->deadline > now ? t->deadline - now : 0, 1);
     }
 }
 
-// Executes rdtsc or rdtscp, if the thread has faulted at one of them.
+// Executes the instruction at which the thread has faulted, if it reads the cycle counter.
 bool emulate_counter(Thread *t) {
-    struct user_regs_struct r;
-    unsigned char code[3];
-    ptrace(PTRACE_GETREGS, t->id, 0, &r);
-    if (!peek(t, r.rip, code, sizeof code)) return false;
-    bool has_processor = !memcmp(code, "\x0f\x01\xf9", 3);
-    if (!has_processor && memcmp(code, "\x0f\x31", 2)) return false;
-    uint64_t time = read_clock();
-    r.rax = (uint32_t)time;
-    r.rdx = time >> 32;
-    if (has_processor) r.rcx = 0;
-    r.rip += has_processor ? 3 : 2;
+    Registers r;
+    uint32_t instruction = 0;
+    read_registers(t->id, &r);
+    peek_some(t, r.PC, &instruction, sizeof instruction);
+    if (!execute_counter_instruction(&r, instruction)) return false;
     set_registers(t, &r);
     return true;
 }
 
 // Makes a new executable attach the vDSO and the scratch space before its first instruction.
-static void attach_clock(Thread *t) {
-    step(t);
-    struct user_regs_struct start, r;
-    MUST(ptrace(PTRACE_GETREGS, t->id, 0, &start));
-    long code = ptrace(PTRACE_PEEKTEXT, t->id, start.rip, 0);
-    MUST(ptrace(PTRACE_POKETEXT, t->id, start.rip, SYSCALL_INSTRUCTION));
-    r = start;
-    r.rax = SYS_shmat;
-    r.rdi = clock_segment;
-    r.rsi = VDSO_ADDRESS;
-    r.rdx = SHM_EXEC;
+static void attach_clock(Thread *t, const Registers *start) {
+    long code = ptrace(PTRACE_PEEKTEXT, t->id, start->PC, 0);
+    MUST(ptrace(PTRACE_POKETEXT, t->id, start->PC, (long)SYSCALL_INSTRUCTION));
+    Registers r = *start;
+    r.NUMBER = SYS_shmat;
+    set_arguments(&r, (uint64_t[6]){clock_segment, VDSO_ADDRESS, SHM_EXEC});
     set_registers(t, &r);
-    long result;
-    // The stops before the end of the call have a placeholder as their result.
-    while ((result = step(t)) == -ENOSYS || result == SYS_shmat) {}
-    ptrace(PTRACE_POKETEXT, t->id, start.rip, code);
-    set_registers(t, &start);
+    long result = finish_call(t);
+    ptrace(PTRACE_POKETEXT, t->id, start->PC, code);
+    set_registers(t, start);
     if (result != (long)VDSO_ADDRESS) fail("shmat: %s", strerror(-result));
 }
 
 // Changes what the kernel has passed to a new executable.
 void prepare_executable(Thread *t) {
-    attach_clock(t);
-    uint64_t at = ptrace(PTRACE_PEEKUSER, t->id, offsetof(struct user_regs_struct, rsp), 0) + sizeof at, word = 1;
+    finish_call(t);
+    Registers start;
+    read_registers(t->id, &start);
+    attach_clock(t, &start);
+    t->handled_signals = 0;
+    uint64_t at = start.SP + sizeof at, word = 1;
     // The arguments and the environment come first.
     for (int lists = 0; lists < 2 && peek(t, at, &word, sizeof word); at += sizeof word) lists += !word;
     for (Elf64_auxv_t entry; peek(t, at, &entry, sizeof entry) && entry.a_type; at += sizeof entry) {
         if (entry.a_type == AT_SYSINFO_EHDR) poke(t, at + sizeof word, &(uint64_t){VDSO_ADDRESS}, sizeof word);
         if (entry.a_type >= AT_UID && entry.a_type <= AT_EGID) poke(t, at + sizeof word, &(uint64_t){USER}, sizeof word);
+        word = entry.a_un.a_val & ~RANDOM_INSTRUCTIONS;
+        if (entry.a_type == AT_HWCAP2) poke(t, at + sizeof word, &word, sizeof word);
         if (entry.a_type == AT_RANDOM) poke_random(t, entry.a_un.a_val, 16);
     }
     // The dynamic loader finds libraries next to the executable through this link.
@@ -233,6 +270,7 @@ void prepare_executable(Thread *t) {
 
 static void tick(int signal) {
     (void)signal;
+    has_ticked = true;
     struct pollfd channel = {.fd = STDIN_FILENO};
     int error = errno;
     // The simulator is gone.
@@ -253,14 +291,27 @@ static int64_t cpu_time(pid_t process) {
     return clock_getcpuclockid(process, &clock) || clock_gettime(clock, &time) ? 0 : time.tv_sec * SECOND + time.tv_nsec;
 }
 
+static void check_memory(const Thread *t) {
+    char path[64], text[128] = "";
+    long pages = 0;
+    has_ticked = false;
+    snprintf(path, sizeof path, "%d/statm", find_thread(t->process)->real_id);
+    int file = openat(real_proc, path, O_RDONLY);
+    if (read(file, text, sizeof text - 1) > 0) sscanf(text, "%*s %ld", &pages);
+    close(file);
+    if (pages * getpagesize() > INTERACTIVE_MEMORY_BYTES) fail("it needs more than 1 GB of memory; look for data that grows without bound");
+}
+
 pid_t await_thread(pid_t id, const Thread *running, int *status) {
     int64_t start = 0;
     for (int ticks = 0;; ticks++) {
+        if (has_ticked && is_interactive && running) check_memory(running);
         pid_t changed = waitpid(id, status, __WALL);
         if (changed >= 0 || errno != EINTR) return require(changed, "waitpid");
         int64_t used = running ? cpu_time(running->process) : 0;
         if (!ticks) start = used;
         if (used - start > max_cpu_seconds * SECOND) {
+            pump_streams();
             fail("the program has computed for %d s of CPU time without a system call that waits, probably in an infinite loop", max_cpu_seconds);
         }
         if (ticks > MAX_BLOCKED_SECONDS) fail("the program has been blocked in the kernel for %d s of real time", MAX_BLOCKED_SECONDS);

@@ -9,9 +9,8 @@
 #include <sys/socket.h>
 #include <sys/un.h>
 
-// Version 3 of Landlock is the first that covers truncation. It has 15 rights.
-#define MIN_LANDLOCK_VERSION 3
-#define ALL_RIGHTS ((1 << 15) - 1)
+// Version 1 of Landlock has 13 rights. Version 2 adds renaming across directories, and version 3 adds truncation.
+#define ALL_RIGHTS(version) ((1UL << ((version) < 3 ? 12 + (version) : 15)) - 1)
 #define READ_FILE (LANDLOCK_ACCESS_FS_EXECUTE | LANDLOCK_ACCESS_FS_READ_FILE)
 
 // Empty with namespaces.
@@ -24,7 +23,6 @@ static bool is_below(const char *path, const char *directory) {
 }
 
 void create_tree(char **shared) {
-    if (syscall(SYS_landlock_create_ruleset, 0, 0, LANDLOCK_CREATE_RULESET_VERSION) < MIN_LANDLOCK_VERSION) fail("no Landlock of Linux 6.2");
     char name[] = "/dev/shm/orrery-XXXXXX";
     if (!mkdtemp(name)) fail("/dev/shm: %s", strerror(errno));
     strcpy(root, name);
@@ -124,10 +122,17 @@ static void allow(int rules, const char *path, uint64_t file_rights, uint64_t di
 void confine_to_tree(void) {
     // A program of root starts without capabilities.
     if (!geteuid()) MUST(prctl(PR_SET_SECUREBITS, SECBIT_NOROOT | SECBIT_NOROOT_LOCKED));
-    int rules = MUST(syscall(SYS_landlock_create_ruleset, &(uint64_t){ALL_RIGHTS}, sizeof(uint64_t), 0));
+    long version = syscall(SYS_landlock_create_ruleset, 0, 0, LANDLOCK_CREATE_RULESET_VERSION);
+    if (version < 1) {
+        report_weakness("this Linux kernel allows neither user namespaces nor Landlock, so the program can read and write your files; run only"
+                        " programs that you trust");
+        return;
+    }
+    uint64_t rights = ALL_RIGHTS(version);
+    int rules = MUST(syscall(SYS_landlock_create_ruleset, &rights, sizeof rights, 0));
     for (char **each = shared_paths; *each; each++) allow(rules, *each, READ_FILE, READ_FILE | LANDLOCK_ACCESS_FS_READ_DIR);
     allow(rules, "/dev/null", LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_WRITE_FILE, 0);
-    allow(rules, root, 0, ALL_RIGHTS);
+    allow(rules, root, 0, rights);
     MUST(syscall(SYS_landlock_restrict_self, rules, 0));
 }
 

@@ -19,6 +19,13 @@
 #define SHORT_SLEEP (50 * MICROSECOND)
 #define POLLING_SLEEP MILLISECOND
 
+// Go's monitor thread takes over from threads that block in the kernel. If the standard files do not block, it has hardly anything to do.
+#define IDLE_MONITOR_SLEEP (100 * MILLISECOND)
+
+// A thread that polls its files this many times in a row is in a busy loop. It then waits for them, each time a little longer.
+#define MAX_EMPTY_POLLS 10
+#define MAX_POLL_WAIT (10 * MILLISECOND)
+
 #define MAX_EVENTS 256
 
 #define LOCK_RETRY_TIME MILLISECOND
@@ -53,6 +60,7 @@ Outcome sleep_thread(Thread *t) {
     int64_t time = peek_time(t, t->arg[has_clock ? 2 : 0], 1);
     if (has_clock && (t->arg[1] & TIMER_ABSTIME)) time = time_until(time, t->arg[0] == CLOCK_REALTIME);
     if (!has_clock && !t->is_retry && time < SHORT_SLEEP && t->short_sleeps++) time = POLLING_SLEEP;
+    if (!has_clock && has_nonblocking_console && time < IDLE_MONITOR_SLEEP) time = IDLE_MONITOR_SLEEP;
     t->is_emulated = true;
     return has_timed_out(t, time) ? respond(t, 0) : park(t);
 }
@@ -89,6 +97,12 @@ Outcome futex(Thread *t) {
     }
 }
 
+static bool has_poll_timed_out(Thread *t, int64_t timeout) {
+    if (timeout || t->is_retry || ++t->empty_polls <= MAX_EMPTY_POLLS) return has_timed_out(t, timeout);
+    int64_t wait = t->empty_polls * TIMER_SLACK;
+    return has_timed_out(t, wait < MAX_POLL_WAIT ? wait : MAX_POLL_WAIT);
+}
+
 static Outcome await_select(Thread *t) {
     int count = t->arg[0];
     if (count < 0 || count > FD_SETSIZE) return respond(t, -EINVAL);
@@ -96,8 +110,9 @@ static Outcome await_select(Thread *t) {
     fd_set sets[3] = {0};
     for (int i = 0; i < 3; i++) peek(t, t->arg[1 + i], &sets[i], bytes);
     int64_t unit = t->number == SYS_select ? MICROSECOND : 1;
-    bool is_over = has_timed_out(t, peek_time(t, t->arg[4], unit));
+    bool is_over = has_poll_timed_out(t, peek_time(t, t->arg[4], unit));
     long found = perform(t, t->number, (uint64_t[]){t->arg[0], t->arg[1], t->arg[2], t->arg[3], zero_timeout(), t->arg[5]});
+    if (found) t->empty_polls = 0;
     if (found || is_over) {
         if (t->deadline != FOREVER) poke_time(t, t->arg[4], time_until(t->deadline, false), unit);
         return respond(t, found);
@@ -129,13 +144,14 @@ Outcome await_files(Thread *t) {
     bool is_poll = t->number == SYS_poll || t->number == SYS_ppoll;
     bool has_timespec = t->number == SYS_ppoll || t->number == CALL_EPOLL_PWAIT2;
     int timeout = is_poll ? 2 : 3;
-    bool is_over = has_timed_out(t, has_timespec ? peek_time(t, t->arg[timeout], 1) : (int)t->arg[timeout] * MILLISECOND);
+    bool is_over = has_poll_timed_out(t, has_timespec ? peek_time(t, t->arg[timeout], 1) : (int)t->arg[timeout] * MILLISECOND);
     uint64_t arg[6];
     memcpy(arg, t->arg, sizeof arg);
     arg[timeout] = has_timespec ? zero_timeout() : 0;
     bool has_mask = t->number != SYS_epoll_wait && t->arg[4];
     bool is_collected = t->is_emulated || !(is_poll || has_mask || has_signalfd);
     long found = is_collected ? collect_events(t) : perform(t, t->number, arg);
+    if (found) t->empty_polls = 0;
     if (found || is_over) return respond(t, found);
     struct pollfd each;
     for (size_t i = 0; is_poll && i < t->arg[1] && peek(t, t->arg[0] + i * sizeof each, &each, sizeof each); i++) watch(t, each.fd, each.events);
@@ -214,15 +230,28 @@ static Outcome transfer_copy(Thread *t, short events, int copy) {
     bool is_accept = t->number == SYS_accept || t->number == SYS_accept4;
     bool may_wait = !(flags & O_NONBLOCK) && !(message_flags(t) & MSG_DONTWAIT);
     if (!may_wait && !is_accept) return RUNS;
+    if (S_ISFIFO(status.st_mode) && (t->number == SYS_read || (t->number == SYS_write && t->arg[2] <= PIPE_BUF))) {
+        // These calls do not block if the pipe is ready, which saves a stop.
+        if (!t->arg[2] || poll(&(struct pollfd){copy, events, 0}, 1, 0) > 0) return RUNS;
+        watch(t, t->arg[0], events);
+        return park_forever(t);
+    }
+    uint64_t arg[6] = {t->arg[0], t->arg[1] + t->written, t->arg[2] - t->written, t->arg[3], t->arg[4], t->arg[5]};
+    if (is_accept) arg[1] = arg[2] = 0;
     fcntl(copy, F_SETFL, flags | O_NONBLOCK);
-    long result = perform(t, t->number, is_accept ? (uint64_t[6]){t->arg[0], 0, 0, t->arg[3]} : t->arg);
+    long result = perform(t, t->number, arg);
     fcntl(copy, F_SETFL, flags);
+    // A blocking write returns only when it has written everything.
+    if ((t->number == SYS_write || t->number == SYS_sendto) && result > 0) {
+        t->written += result;
+        result = t->written < t->arg[2] ? -EAGAIN : 0;
+    }
     if (result == -EAGAIN && may_wait && !has_timed_out(t, socket_timeout(copy, events))) {
         watch(t, t->arg[0], events);
         return park(t);
     }
     if (is_accept && result >= 0) finish_accept(t, result);
-    return respond(t, result);
+    return respond(t, t->written ? (long)t->written : result);
 }
 
 // Handles a read or accept (POLLIN) or a write (POLLOUT), for any kind of file.

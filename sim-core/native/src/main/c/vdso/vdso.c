@@ -8,12 +8,23 @@
 // One read in this many is a system call, so that the supervisor can interrupt a loop that only reads the clock.
 #define READS_PER_CALL 256
 
+#ifdef __aarch64__
+#define __vdso_clock_gettime __kernel_clock_gettime
+#define __vdso_gettimeofday __kernel_gettimeofday
+
+static void stop(void) {
+    __asm__ volatile("mov x8, %0; mov x0, 0; mov x1, 0; svc 0" : : "i"(__NR_getcpu) : "x0", "x1", "x8", "memory");
+}
+#else
+static void stop(void) {
+    long number = __NR_getcpu;
+    __asm__ volatile("syscall" : "+a"(number) : "D"(0L), "S"(0L) : "rcx", "r11", "memory");
+}
+#endif
+
 static int64_t read_clock(int id) {
     Clock *clock = (Clock *)(VDSO_ADDRESS + VDSO_BYTES);
-    if (++clock->reads % READS_PER_CALL == 0) {
-        long number = __NR_getcpu;
-        __asm__ volatile("syscall" : "+a"(number) : "D"(0L), "S"(0L) : "rcx", "r11", "memory");
-    }
+    if (++clock->reads % READS_PER_CALL == 0) stop();
     clock->monotonic += CLOCK_READ_TIME;
     return clock->monotonic + (is_wall_clock(id) ? clock->offset : 0);
 }

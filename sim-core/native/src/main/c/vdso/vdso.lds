@@ -12,4 +12,7 @@ SECTIONS {
     .text : { *(.text*) *(.rodata*) } :text
     /DISCARD/ : { *(.note*) *(.comment) *(.eh_frame*) }
 }
-VERSION { LINUX_2.6 { global: __vdso_*; local: *; }; }
+VERSION {
+    LINUX_2.6 { global: __vdso_*; local: *; };
+    LINUX_2.6.39 { global: __kernel_*; };
+}

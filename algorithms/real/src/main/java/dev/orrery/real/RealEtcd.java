@@ -14,6 +14,7 @@ import dev.orrery.sim.system.NativeSystem;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
+import dev.orrery.supervisor.NativeProgram;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,11 @@ public final class RealEtcd implements NativeSystem {
     @Override
     public String description() {
         return "The etcd that is installed on this machine, version 3.4 or later. Requires Linux.";
+    }
+
+    @Override
+    public @Nullable String doubt(Options options) {
+        return NativeProgram.warning();
     }
 
     @Override

@@ -18,6 +18,7 @@ import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.time.DurationRange;
 import dev.orrery.sim.time.Durations;
+import dev.orrery.supervisor.NativeProgram;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,11 @@ abstract class RealLock extends LockProvider implements NativeSystem {
         } else {
             response.answered(new StoreMessage.StoreAnswer(result.value()));
         }
+    }
+
+    @Override
+    public @Nullable String doubt(Options options) {
+        return NativeProgram.warning();
     }
 
     @Override

@@ -16,6 +16,7 @@ import dev.orrery.sim.system.NativeSystem;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
+import dev.orrery.supervisor.NativeProgram;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +58,11 @@ public final class RealRedis implements NativeSystem {
     @Override
     public String description() {
         return "The Redis or Valkey that is installed on this machine, with replicas, Sentinel or Cluster. Requires Linux.";
+    }
+
+    @Override
+    public @Nullable String doubt(Options options) {
+        return NativeProgram.warning();
     }
 
     @Override

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
@@ -52,6 +53,8 @@ import org.jspecify.annotations.Nullable;
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public final class Sim {
+    private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
+
     /** The name of the test's own node. */
     static final String TEST = "test";
 
@@ -181,6 +184,10 @@ public final class Sim {
 
     private Node addNative(Node node, Supplier<NativeProgram> program) {
         node.isNative = true;
+        String warning = NativeProgram.warning();
+        if (warning != null && !HAS_WARNED.getAndSet(true)) {
+            System.err.println("orrery: " + warning);
+        }
         stage.binaries().addAll(program.get().binaries());
         return add(
                 node,

@@ -14,6 +14,8 @@ record Frame(Kind type, int id, long first, long second, byte[] data) {
     enum Kind {
         /** The supervisor must do without namespaces. */
         NO_NAMESPACES,
+        /** The program has a standard input and two separate outputs. These do not block if the ID is 1. */
+        INTERACTIVE,
         /** A real path that the program may read. */
         SHARE,
         /** A word of the command. */
@@ -34,7 +36,7 @@ record Frame(Kind type, int id, long first, long second, byte[] data) {
         ACCEPTED,
         /** An outgoing stream is established. */
         CONNECTED,
-        /** Bytes of a stream. */
+        /** Bytes of a stream. Stream 0 is standard input, which needs no credit. */
         BYTES,
         /** The number of further bytes that the other side may send. */
         CREDIT,
@@ -42,15 +44,17 @@ record Frame(Kind type, int id, long first, long second, byte[] data) {
         END,
         /** The end of a stream, with an error number if it was never established. */
         CLOSE,
-        /** All threads wait: the next deadline and the hash of all calls. */
+        /** All threads wait: the next deadline and the hash of all calls. The ID is 1 if they had to be stopped. */
         IDLE,
         /** The program has exited with the status in the ID. The second number is the hash of all calls. */
         EXITED,
         /** The supervisor cannot continue, for the reason in the data. */
         FAILED,
+        /** This machine lacks a feature that the confinement or the determinism relies on, as the data explains. */
+        WEAKNESS,
         /** The program has tried something that is not simulated. */
         REFUSED,
-        /** Bytes on standard output or standard error. */
+        /** Bytes on the standard file in the ID. If the program is not interactive, both outputs count as standard error. */
         OUTPUT,
         /** The program listens at an address and a port. */
         LISTEN,

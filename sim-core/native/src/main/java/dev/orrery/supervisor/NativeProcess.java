@@ -8,6 +8,7 @@ import dev.orrery.sim.node.Server;
 import dev.orrery.sim.node.Timer;
 import dev.orrery.supervisor.Frame.Kind;
 import dev.orrery.tcp.Tcp;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -48,6 +49,11 @@ public final class NativeProcess implements Server {
     private final Timer deadline;
     private final Timer change;
     private final Set<String> refusals = new TreeSet<>();
+
+    /** Null unless the program is an {@link InteractiveProgram}. */
+    InteractiveProgram.@Nullable Terminal terminal;
+
+    private final ByteArrayOutputStream input = new ByteArrayOutputStream();
 
     /** Null before the boot and after the end. */
     private @Nullable Supervisor supervisor;
@@ -114,6 +120,9 @@ public final class NativeProcess implements Server {
     private void boot() {
         supervisor = Supervisor.start();
         String name = host.self().name();
+        if (terminal != null) {
+            send(Frame.of(Kind.INTERACTIVE, terminal.isNonBlocking() ? 1 : 0, 0));
+        }
         program.get().sharedPaths().forEach(path -> send(Frame.of(Kind.SHARE, path)));
         program.get().words(host.self()).forEach(word -> send(Frame.of(Kind.ARGUMENT, word)));
         program.get().variables(host.self()).forEach(variable -> send(Frame.of(Kind.VARIABLE, variable)));
@@ -151,6 +160,17 @@ public final class NativeProcess implements Server {
         }
     }
 
+    /** Queues bytes for the standard input of an {@link InteractiveProgram}. */
+    public void input(byte[] bytes) {
+        input.writeBytes(bytes);
+        hasNews = true;
+    }
+
+    /** Lets the program read the queued input. */
+    public void deliverInput() {
+        advance(/* isDue= */ false);
+    }
+
     /** Lets the program run until it has handled all news, and its deadline if that is due. */
     private void advance(boolean isDue) {
         hasNews |= isDue;
@@ -164,6 +184,10 @@ public final class NativeProcess implements Server {
         }
         streams.exchange();
         while (hasNews && supervisor != null) {
+            if (input.size() > 0) {
+                supervisor.send(Frame.of(Kind.BYTES, 0, 0), input.toByteArray());
+                input.reset();
+            }
             supervisor.send(
                     new Frame(Kind.GO, 0, monotonic(), wallOrigin + host.clock().wall(), Frame.NOTHING));
             hasNews = false;
@@ -175,6 +199,12 @@ public final class NativeProcess implements Server {
                 host.note("system-calls", "hash", last.second());
             }
             streams.exchange();
+            if (terminal != null) {
+                if (last.type() == Kind.EXITED) {
+                    throw terminal.exited(last.id());
+                }
+                terminal.stopped(last.id() == 1);
+            }
             if (last.type() == Kind.EXITED) {
                 exit(last.id());
             } else if (last.first() == Long.MAX_VALUE) {
@@ -192,11 +222,30 @@ public final class NativeProcess implements Server {
 
     private void handle(Frame frame) {
         switch (frame.type()) {
-            case FAILED -> throw new IllegalStateException(frame.text() + console.lastLines());
-            case OUTPUT -> console.write(frame.data());
+            case FAILED ->
+                throw terminal == null
+                        ? new IllegalStateException(frame.text() + console.lastLines())
+                        : terminal.failed(frame.text());
+            case WEAKNESS -> {
+                // NativeProgram.warning has reported it.
+            }
+            case OUTPUT -> {
+                if (terminal == null) {
+                    console.write(frame.data());
+                } else if (frame.id() == 1) {
+                    terminal.output(frame.data());
+                } else {
+                    terminal.log(frame.data());
+                }
+            }
             case REFUSED -> {
-                if (refusals.add(frame.text())) {
-                    console.print("orrery: " + frame.text() + " is not simulated, so the call fails");
+                String line = "orrery: " + frame.text() + " is not simulated, so the call fails";
+                if (!refusals.add(frame.text())) {
+                    return;
+                } else if (terminal == null) {
+                    console.print(line);
+                } else {
+                    terminal.log(bytes(line + "\n"));
                 }
             }
             case WRITE, TRUNCATE, RENAME, DELETE, SYNC ->

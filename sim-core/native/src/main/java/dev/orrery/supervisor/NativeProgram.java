@@ -27,6 +27,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An unmodified Linux program that runs as a node, with virtual time, seeded randomness, simulated TCP and the node's disk.
@@ -97,6 +98,14 @@ public final class NativeProgram implements ServerSupplier {
             }
         }
         return command("/bin/sh", "-c", script).usingProgramsIn(script);
+    }
+
+    /**
+     * Returns a warning if this machine lacks a feature that the confinement or the determinism of native programs relies on; otherwise null.
+     * The result is also null if the machine cannot run them at all.
+     */
+    public static @Nullable String warning() {
+        return Supervisor.weaknesses();
     }
 
     private NativeProgram usingProgramsIn(String script) {
@@ -208,6 +217,14 @@ public final class NativeProgram implements ServerSupplier {
             throw new IllegalArgumentException(path.toAbsolutePath() + " does not exist");
         }
         return with(copy -> copy.shared.add(path.toAbsolutePath().normalize().toString()));
+    }
+
+    /** Returns a copy that can read no other real files than these. */
+    NativeProgram readingOnly(List<Path> paths) {
+        return with(copy -> {
+            copy.shared.clear();
+            paths.forEach(path -> copy.shared.add(path.toString()));
+        });
     }
 
     /**

@@ -14,7 +14,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +38,9 @@ final class Supervisor implements AutoCloseable {
     private static @Nullable Path executable;
 
     private static final Map<Boolean, String> OBSTACLES = new HashMap<>();
+
+    /** The warnings of the probe that has succeeded. */
+    private static final List<String> WEAKNESSES = new ArrayList<>();
 
     private final Process process;
     private final OutputStream out;
@@ -66,8 +71,9 @@ final class Supervisor implements AutoCloseable {
      */
     static synchronized boolean usesNamespaces() {
         String platform = System.getProperty("os.name") + " on " + System.getProperty("os.arch");
-        if (!platform.equals("Linux on amd64")) {
-            throw unsupported("they need Linux on x86-64, but this is " + platform + ". Use a Linux virtual machine");
+        if (!platform.matches("Linux on (amd64|aarch64)")) {
+            throw unsupported(
+                    "they need Linux on x86-64 or arm64, but this is " + platform + ". Use a Linux virtual machine");
         }
         if (!"false".equals(System.getProperty(NAMESPACES))
                 && obstacle(/* withNamespaces= */ true).isEmpty()) {
@@ -78,6 +84,16 @@ final class Supervisor implements AutoCloseable {
             throw unsupported(obstacle);
         }
         return false;
+    }
+
+    /** Returns what this machine lacks, if the supervisor works nevertheless; otherwise null. */
+    static synchronized @Nullable String weaknesses() {
+        try {
+            usesNamespaces();
+            return WEAKNESSES.isEmpty() ? null : String.join(". Also, ", WEAKNESSES);
+        } catch (SetupException reportedByTheRun) {
+            return null;
+        }
     }
 
     /** Describes the supervisor and its confinement, which a run also depends on. */
@@ -104,16 +120,21 @@ final class Supervisor implements AutoCloseable {
                 probe.send(Frame.of(Kind.GO, 0, 0));
                 String output = "";
                 Frame frame = probe.receive();
-                for (; frame.type() == Kind.OUTPUT; frame = probe.receive()) {
-                    output = frame.text();
+                WEAKNESSES.clear();
+                for (; frame.type() == Kind.OUTPUT || frame.type() == Kind.WEAKNESS; frame = probe.receive()) {
+                    if (frame.type() == Kind.OUTPUT) {
+                        output = frame.text();
+                    } else {
+                        WEAKNESSES.add(frame.text());
+                    }
                 }
                 return frame.type() == Kind.EXITED && frame.id() == 0
                         ? ""
-                        : "they need ptrace, and either user namespaces or Landlock (" + (output + frame.text()).strip()
-                                + "). In Docker, add '--cap-add SYS_PTRACE --security-opt seccomp=unconfined'";
+                        : "they need ptrace and Linux 5.3 or later (" + (output + frame.text()).strip()
+                                + "). In a container, add the capability SYS_PTRACE";
             } catch (IOException | UncheckedIOException failed) {
                 return "the supervisor does not start (" + failed.getMessage()
-                        + "). Set java.io.tmpdir to a directory that has free space and allows executables";
+                        + "). Choose a temporary directory that has free space and allows executables, with JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=DIR";
             }
         });
     }
@@ -125,7 +146,8 @@ final class Supervisor implements AutoCloseable {
                     "",
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             file.toFile().deleteOnExit();
-            try (InputStream in = Objects.requireNonNull(Supervisor.class.getResourceAsStream("supervisor-x86_64"))) {
+            String name = "aarch64".equals(System.getProperty("os.arch")) ? "supervisor-aarch64" : "supervisor-x86_64";
+            try (InputStream in = Objects.requireNonNull(Supervisor.class.getResourceAsStream(name))) {
                 Files.write(file, in.readAllBytes());
             }
             executable = file;

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.orrery.sim.disk.CrashPolicy;
 import dev.orrery.sim.node.NodeId;
@@ -65,6 +66,29 @@ final class SupervisorTest {
     @Test
     void timeoutInterruptsAChild() {
         assertEquals(List.of("124 after 07.5"), output(bash("timeout 7.5 sleep 100; echo $? after $(date +%S.%1N)")));
+    }
+
+    @Test
+    void timerfdCountsExpirationsInVirtualTime() {
+        assumeTrue(Files.exists(Path.of("/usr/bin/python3")), "this test needs /usr/bin/python3");
+        assertEquals(List.of("1 at 2", "3 at 5"), output(Machines.command("/usr/bin/python3", "-uc", """
+                import ctypes, os, time
+                c, start = ctypes.CDLL(None), time.time()
+                timer = c.timerfd_create(1, 0)
+                c.timerfd_settime(timer, 0, (ctypes.c_long * 4)(1, 0, 2, 0), None)
+                for pause in (3.2, 10000):
+                    print(os.read(timer, 8)[0], 'at', round(time.time() - start))
+                    if pause > 100: os.close(timer)
+                    time.sleep(pause)
+                """)));
+    }
+
+    @Test
+    void blockingWriteToAPipeWritesEverything() {
+        assumeTrue(Files.exists(Path.of("/usr/bin/python3")), "this test needs /usr/bin/python3");
+        assertEquals(
+                List.of("1000000"),
+                output(bash("/usr/bin/python3 -c 'import os; os.write(1, bytes(1000000))' | wc -c")));
     }
 
     @Test
