@@ -48,6 +48,11 @@ public interface Cluster {
         return Collections.emptyMap();
     }
 
+    /** Returns the only server that a client talks to, so that a violation can report it. The default, null, means any server. */
+    default @Nullable NodeId serverOf(String client) {
+        return null;
+    }
+
     /**
      * Returns groups of interchangeable servers. An exhaustive search treats states as equal if they differ only by a permutation of such
      * servers. By default there are none.

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public interface NativeSystem extends SystemProvider {
     /**
-     * What a scenario specifies for a node.
+     * The settings of a node in a scenario.
      *
      * @param command a shell command; null for the system's own server
      * @param files the content of initial files, by their paths in the working directory

@@ -17,6 +17,9 @@ final class ClientPace {
     /** The time of the next operation of a client that has finished. */
     static final long NEVER = Long.MAX_VALUE;
 
+    /** The time of the next operation when the load has ended. Unlike {@link #NEVER}, it does not cancel the final reads. */
+    private static final long AFTER_THE_RUN = Long.MAX_VALUE / 2;
+
     private final Load load;
     private final int client;
     private final LongSupplier seed;
@@ -133,6 +136,10 @@ final class ClientPace {
     private long nextTime(long now) {
         if (load instanceof Load.Open open) {
             arrivedAt = open.after(arrivedAt, gap(open));
+            if (open.arrival() == Load.Arrival.STAGGER) {
+                arrivedAt = Math.max(arrivedAt, now);
+                return open.isOver(arrivedAt) ? AFTER_THE_RUN : arrivedAt;
+            }
             return arrivedAt;
         }
         return now + ((Load.Closed) load).think().sample(drawGap());
@@ -142,7 +149,7 @@ final class ClientPace {
         long mean = open.at(arrivedAt).rate().gap() * open.clients();
         return switch (open.arrival()) {
             case CONSTANT -> mean;
-            case POISSON -> Distribution.exponential(mean).sample(drawGap());
+            case POISSON, STAGGER -> Distribution.exponential(mean).sample(drawGap());
         };
     }
 

@@ -50,6 +50,11 @@ public sealed interface Load {
             }
         }
 
+        /** Returns whether all stages have ended at a time, in nanoseconds since the beginning. */
+        boolean isOver(long time) {
+            return time >= stages.stream().mapToLong(Stage::length).reduce(0, Durations::plus);
+        }
+
         /** Returns the stage at a time, in nanoseconds since the beginning. */
         Stage at(long time) {
             long ends = 0;
@@ -118,7 +123,12 @@ public sealed interface Load {
         /** Evenly spaced. */
         CONSTANT,
         /** Independent of each other, with exponentially distributed gaps. */
-        POISSON
+        POISSON,
+        /**
+         * As {@link #POISSON}, but like Jepsen's {@code stagger}. A busy client builds no backlog, latency is measured from the actual start
+         * of an operation, and the load ends with the last stage.
+         */
+        STAGGER
     }
 
     private static void requireClients(int clients) {

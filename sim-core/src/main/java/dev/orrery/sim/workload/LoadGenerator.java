@@ -128,7 +128,8 @@ final class LoadGenerator implements Process, ClientProcess {
         }
         loadAt = scheduled == Workload.BY_LOAD ? time : scheduled;
         FinalReads last = workload.finalReads();
-        if (last != null && loadAt >= last.loadUntil() && loadAt != ClientPace.NEVER) {
+        // A client that has fallen behind drops its backlog.
+        if (last != null && Math.max(loadAt, clients.now()) >= last.loadUntil() && loadAt != ClientPace.NEVER) {
             isEnding = true;
             finalRead = workload.finalRead(null, null);
             loadAt = Math.max(last.at(), clients.now());

@@ -37,7 +37,7 @@ public final class Register implements WorkloadProvider {
 
     @Override
     public List<Option<?>> options() {
-        return List.of(STEPS);
+        return List.of(STEPS, RotatingKeys.WRITES_PER_KEY);
     }
 
     @Override
@@ -93,10 +93,12 @@ public final class Register implements WorkloadProvider {
         private static final Long NEVER_WRITTEN = 0L;
 
         private final WorkloadConfig config;
+        private final RotatingKeys keys;
         private final List<Map<Object, Long>> seen = new ArrayList<>();
 
         RegisterWorkload(WorkloadConfig config) {
             this.config = config;
+            keys = new RotatingKeys(config);
             for (int client = 0; client < config.clients(); client++) {
                 seen.add(new LinkedHashMap<>());
             }
@@ -105,7 +107,9 @@ public final class Register implements WorkloadProvider {
         @Override
         public Invocation next(int client, long ordinal, RandomStream random) {
             String f = config.mix().pick(random);
-            Object key = config.keys().key(random.next());
+            Object key = keys.rotates()
+                    ? (Object) keys.use(config.keys().sample(random.next()), !f.equals("read"))
+                    : config.keys().key(random.next());
             Long fresh = 1 + client + ordinal * config.clients();
             return switch (f) {
                 case "write" -> new Invocation(f, key, fresh);

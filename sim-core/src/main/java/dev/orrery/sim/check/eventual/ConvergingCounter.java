@@ -51,7 +51,7 @@ final class ConvergingCounter implements EventualProperty {
             }
         }
         if (finals.reads().isEmpty() && !changes.isEmpty()) {
-            return new Finding.Undecided("the counter was never read");
+            return new Finding.Undecided(finals.areMarked() ? "no final read succeeded" : "the counter was never read");
         }
         return new Finding.Kept(finals.reads().size());
     }

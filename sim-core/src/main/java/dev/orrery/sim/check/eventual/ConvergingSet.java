@@ -55,7 +55,7 @@ final class ConvergingSet implements EventualProperty {
     private static Finding checkFinalReads(
             ObjectHistory object, Map<Object, List<Interval>> adds, Set<Object> removed) {
         ObjectHistory.FinalReads finals = object.finalReads(ConvergingSet::isRead);
-        long held = 0;
+        Set<Object> held = new LinkedHashSet<>();
         for (Interval read : finals.reads()) {
             Collection<Object> found = elements(read.operation());
             List<Operation> missing = new ArrayList<>();
@@ -65,7 +65,7 @@ final class ConvergingSet implements EventualProperty {
                         .findFirst()
                         .orElse(null);
                 if (acknowledged != null && !removed.contains(add.getKey())) {
-                    held++;
+                    held.add(add.getKey());
                     if (!found.contains(add.getKey())) {
                         missing.add(acknowledged.operation());
                     }
@@ -80,9 +80,9 @@ final class ConvergingSet implements EventualProperty {
             }
         }
         if (finals.reads().isEmpty() && !adds.isEmpty()) {
-            return new Finding.Undecided("the set was never read");
+            return new Finding.Undecided(finals.areMarked() ? "no final read succeeded" : "the set was never read");
         }
-        return new Finding.Kept(held);
+        return new Finding.Kept(held.size());
     }
 
     private static Finding missing(String kind, Operation read, List<Operation> missing) {
@@ -122,7 +122,8 @@ final class ConvergingSet implements EventualProperty {
 
     @Override
     public String evidence(long count) {
-        return "final reads contain " + Counted.of(count, "acknowledged element") + ", and nothing that was not added";
+        return "the last reads contain " + Counted.of(count, "acknowledged element")
+                + ", and nothing that was not added";
     }
 
     private static List<Object> inputs(List<Operation> adds) {

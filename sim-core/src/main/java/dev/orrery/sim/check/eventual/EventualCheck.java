@@ -2,12 +2,16 @@ package dev.orrery.sim.check.eventual;
 
 import dev.orrery.sim.check.CheckResult;
 import dev.orrery.sim.check.HistoryCheck;
+import dev.orrery.sim.check.HistoryWatch;
 import dev.orrery.sim.check.certificate.Explanation;
 import dev.orrery.sim.check.certificate.ExplanationText;
 import dev.orrery.sim.check.eventual.EventualProperty.Finding;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Checks each object of a history for a property that is weaker than linearizability. */
 public final class EventualCheck implements HistoryCheck {
@@ -57,6 +61,11 @@ public final class EventualCheck implements HistoryCheck {
     }
 
     @Override
+    public @Nullable HistoryWatch watch() {
+        return property.watch();
+    }
+
+    @Override
     public CheckResult check(History history) {
         long count = 0;
         String undecided = "";
@@ -76,8 +85,19 @@ public final class EventualCheck implements HistoryCheck {
         String reason = property.notExercised(count);
         return count == 0
                 ? CheckResult.inconclusive(name(), "no operation was acknowledged, so there is nothing to check")
-                : CheckResult.pass(name(), property.evidence(count))
+                : CheckResult.pass(name(), property.evidence(count) + withoutFinalRead(history))
                         .notExercisedIf(reason != null, String.valueOf(reason));
+    }
+
+    /** Returns a clause about the clients whose final reads all failed; empty if there are none. */
+    private static String withoutFinalRead(History history) {
+        Map<String, Boolean> hasRead = new TreeMap<>();
+        history.operations().stream()
+                .filter(operation -> history.isFinal(operation.index()))
+                .forEach(read ->
+                        hasRead.merge(read.client(), read.outcome() == Operation.Outcome.OK, Boolean::logicalOr));
+        hasRead.values().removeIf(Boolean::booleanValue);
+        return hasRead.isEmpty() ? "" : "; no final read by " + String.join(" or ", hasRead.keySet()) + " succeeded";
     }
 
     private CheckResult violation(History history, ObjectHistory object, Finding.Broken broken) {

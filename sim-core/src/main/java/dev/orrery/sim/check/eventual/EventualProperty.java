@@ -1,5 +1,6 @@
 package dev.orrery.sim.check.eventual;
 
+import dev.orrery.sim.check.HistoryWatch;
 import dev.orrery.sim.check.certificate.Anomaly;
 import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.sim.history.Operation;
@@ -21,6 +22,11 @@ interface EventualProperty {
 
     /** The evidence for a pass, given the sum of {@link Finding.Kept#count} over all objects. */
     String evidence(long count);
+
+    /** Creates a watch for the violations that show before the end of a run; null if there are none. */
+    default @Nullable HistoryWatch watch() {
+        return null;
+    }
 
     /** Returns why a history with this positive count has not tested the property, or null if it has. */
     default @Nullable String notExercised(long count) {

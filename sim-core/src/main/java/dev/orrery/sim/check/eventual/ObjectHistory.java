@@ -8,19 +8,23 @@ import dev.orrery.sim.history.Operation.Outcome;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
  * The operations on one object.
  *
+ * @param hasMarks whether the recording marks any of its operations as final
  * @param name the object in words, such as {@code key 3}; empty if the history has only one
  * @param operations those that may have taken effect, in the order of invocation
  * @param failed those that took no effect
  */
-record ObjectHistory(History history, String name, List<Interval> operations, List<Operation> failed) {
+record ObjectHistory(
+        History history, boolean hasMarks, String name, List<Interval> operations, List<Operation> failed) {
 
     /**
      * The reads that must show all acknowledged changes.
@@ -38,23 +42,31 @@ record ObjectHistory(History history, String name, List<Interval> operations, Li
     /** The objects of a history, in the order of their first operations. */
     static List<ObjectHistory> of(History history) {
         Map<Optional<Object>, ObjectHistory> objects = new LinkedHashMap<>();
+        Set<Optional<Object>> marked = new LinkedHashSet<>();
+        history.operations().stream()
+                .filter(operation -> history.isFinal(operation.index()))
+                .forEach(operation -> marked.add(Optional.ofNullable(operation.key())));
         for (Operation operation : history.operations()) {
             if (operation.outcome() == Outcome.FAIL) {
-                object(objects, history, operation).failed().add(operation);
+                object(objects, marked, history, operation).failed().add(operation);
             }
         }
         for (Interval interval : Interval.of(history)) {
-            object(objects, history, interval.operation()).operations().add(interval);
+            object(objects, marked, history, interval.operation()).operations().add(interval);
         }
         return List.copyOf(objects.values());
     }
 
     private static ObjectHistory object(
-            Map<Optional<Object>, ObjectHistory> objects, History history, Operation operation) {
+            Map<Optional<Object>, ObjectHistory> objects,
+            Set<Optional<Object>> marked,
+            History history,
+            Operation operation) {
         return objects.computeIfAbsent(
                 Optional.ofNullable(operation.key()),
                 key -> new ObjectHistory(
                         history,
+                        marked.contains(key),
                         key.map(known -> "key " + ControlCharacters.escape(known.toString()))
                                 .orElse(""),
                         new ArrayList<>(),
@@ -76,6 +88,10 @@ record ObjectHistory(History history, String name, List<Interval> operations, Li
                 .toList();
         if (!marked.isEmpty()) {
             return new FinalReads(marked, true, true);
+        }
+        if (hasMarks) {
+            // They have all failed, and no earlier read had to show every change.
+            return new FinalReads(List.of(), true, true);
         }
         List<Interval> last = reads.stream()
                 .max(Comparator.comparingInt(Interval::invoked))

@@ -1,9 +1,12 @@
 package dev.orrery.sim.check.eventual;
 
+import dev.orrery.sim.check.ConflictWatch;
 import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.check.HistoryWatch;
 import dev.orrery.sim.check.certificate.Anomaly;
 import dev.orrery.sim.check.certificate.OperationText;
 import dev.orrery.sim.check.eventual.EventualProperty.Finding;
+import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Interval;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
@@ -15,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +36,17 @@ final class OrderedLogs implements EventualProperty {
     @Override
     public String evidence(long count) {
         return Counted.of(count, "polled message") + ", all in order, with none skipped or lost";
+    }
+
+    @Override
+    public HistoryWatch watch() {
+        Map<List<Object>, Object> values = new LinkedHashMap<>();
+        return new ConflictWatch(operation -> !operation.f().equals("assign")
+                && Stream.concat(LogMessage.sent(operation).stream(), LogMessage.polled(operation).stream())
+                        .anyMatch(message -> message.offset() != null
+                                && !values.computeIfAbsent(
+                                                List.of(message.log(), message.offset()), first -> message.value())
+                                        .equals(message.value())));
     }
 
     @Override
@@ -61,6 +76,13 @@ final class OrderedLogs implements EventualProperty {
             if (broken != null) {
                 return broken;
             }
+        }
+        // This comes second, because a run that stops at a conflict has not finished polling.
+        for (Log log : logs.values()) {
+            Finding.Broken lost = log.lost();
+            if (lost != null) {
+                return lost;
+            }
             polled += log.polled.size();
         }
         Finding.Broken disordered = new ClientOrder(object, logs).broken();
@@ -81,10 +103,12 @@ final class OrderedLogs implements EventualProperty {
      */
     private static @Nullable Finding unseen(ObjectHistory object, Map<String, Log> logs) {
         Map<Integer, Interval> lastPolls = new TreeMap<>();
-        object.answered(operation -> operation.f().equals("poll"))
+        object.answered(operation -> operation.f().equals("poll")
+                        && (!object.hasMarks() || object.history().isFinal(operation.index())))
                 .forEach(poll -> lastPolls.put(poll.operation().process(), poll));
         Map<Integer, Interval> sends = new TreeMap<>();
         object.operations().forEach(interval -> sends.put(interval.operation().index(), interval));
+        String whyUnseen = whyUnseen(object.history());
         Finding open = null;
         for (Log log : logs.values()) {
             List<LogMessage> unseen = log.unseen();
@@ -107,10 +131,21 @@ final class OrderedLogs implements EventualProperty {
                             List.of(message.operation(), poll.operation()));
                 }
                 open = new Finding.Undecided(OperationText.value(message.value()) + " in log " + log.key
-                        + " was acknowledged but never polled: at the end, poll until no messages are left");
+                        + " was acknowledged but never polled: " + whyUnseen);
             }
         }
         return open;
+    }
+
+    private static String whyUnseen(History history) {
+        return history.operations().stream()
+                .filter(operation -> history.isFinal(operation.index()) && operation.outcome() != Outcome.OK)
+                .findFirst()
+                .map(last -> "the final " + OperationText.nameAndClient(last)
+                        + (last.error() == null
+                                ? " had not completed when the run ended"
+                                : " failed with " + last.error()))
+                .orElse("at the end, poll until no messages are left");
     }
 
     /** Whether a client had assigned itself this log before a poll, or no log at all. */
@@ -140,7 +175,7 @@ final class OrderedLogs implements EventualProperty {
             this.key = key;
         }
 
-        /** Looks for messages that were never sent, are at two offsets, or are missing among those polled. */
+        /** Looks for messages that were never sent, share an offset, or are at two offsets. */
         Finding.@Nullable Broken broken(List<Operation> failed) {
             Map<Object, Integer> sends = new LinkedHashMap<>();
             sent.forEach(message -> sends.merge(message.value(), 1, Integer::sum));
@@ -180,7 +215,7 @@ final class OrderedLogs implements EventualProperty {
                     }
                 }
             }
-            return lost();
+            return null;
         }
 
         private Finding.Broken foreign(LogMessage message, List<Operation> failed) {

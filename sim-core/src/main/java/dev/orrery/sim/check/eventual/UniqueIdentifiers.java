@@ -1,16 +1,21 @@
 package dev.orrery.sim.check.eventual;
 
+import dev.orrery.sim.check.ConflictWatch;
 import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.check.HistoryWatch;
 import dev.orrery.sim.check.certificate.Anomaly;
 import dev.orrery.sim.check.certificate.OperationText;
 import dev.orrery.sim.check.eventual.EventualProperty.Finding;
 import dev.orrery.sim.history.Interval;
 import dev.orrery.sim.history.Operation;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Uniqueness of generated identifiers of any type. */
@@ -53,6 +58,12 @@ final class UniqueIdentifiers implements EventualProperty {
                         + ", for " + OperationText.nameAndClient(first.get(0)) + " and "
                         + OperationText.nameAndClient(first.get(1)) + others,
                 first);
+    }
+
+    @Override
+    public HistoryWatch watch() {
+        Set<List<@Nullable Object>> issued = new LinkedHashSet<>();
+        return new ConflictWatch(operation -> !issued.add(Arrays.asList(operation.key(), operation.output())));
     }
 
     @Override

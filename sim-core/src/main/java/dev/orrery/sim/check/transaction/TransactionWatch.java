@@ -8,9 +8,11 @@ import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,9 @@ final class TransactionWatch implements HistoryWatch {
     private final Map<Object, LongestRead> lists = new LinkedHashMap<>();
     /** The pairs in which an operation has succeeded, by name and number. */
     private final Map<Object, Boolean> pairs = new LinkedHashMap<>();
+
+    /** The keys and values of writes that their own transaction has overwritten. */
+    private final Set<List<?>> intermediate = new LinkedHashSet<>();
 
     private History history = new History();
     private @Nullable Long total;
@@ -92,7 +97,7 @@ final class TransactionWatch implements HistoryWatch {
     }
 
     private boolean admits(Operation operation, List<?> steps) {
-        boolean admits = true;
+        boolean admits = !readsIntermediateValue(steps);
         for (int i = 0; i < steps.size(); i++) {
             if (steps.get(i) instanceof List<?> step
                     && "r".equals(step.get(0))
@@ -104,6 +109,24 @@ final class TransactionWatch implements HistoryWatch {
             }
         }
         return admits;
+    }
+
+    private boolean readsIntermediateValue(List<?> steps) {
+        boolean reads = false;
+        Map<@Nullable Object, List<?>> written = new LinkedHashMap<>();
+        List<List<?>> overwritten = new ArrayList<>();
+        for (Object each : steps) {
+            if (each instanceof List<?> step && step.size() == 3) {
+                List<?> keyAndValue = step.subList(1, 3);
+                reads |= "r".equals(step.get(0)) && !intermediate.isEmpty() && intermediate.contains(keyAndValue);
+                List<?> earlier = "w".equals(step.get(0)) ? written.put(step.get(1), keyAndValue) : null;
+                if (earlier != null) {
+                    overwritten.add(earlier);
+                }
+            }
+        }
+        intermediate.addAll(overwritten);
+        return reads;
     }
 
     /** Returns whether a read found what the previous one in the same transaction had found, and what it has appended since. */

@@ -1,8 +1,10 @@
 package dev.orrery.sim.workload.shared;
 
 import dev.orrery.sim.check.CheckResult;
+import dev.orrery.sim.check.ConflictWatch;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.HistoryCheck;
+import dev.orrery.sim.check.HistoryWatch;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
@@ -14,6 +16,11 @@ final class EchoCheck implements HistoryCheck {
     @Override
     public String name() {
         return "echo";
+    }
+
+    @Override
+    public HistoryWatch watch() {
+        return new ConflictWatch(operation -> !Objects.equals(operation.input(), operation.output()));
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.workload.FinalReads;
 import dev.orrery.sim.workload.OperationMix;
+import dev.orrery.sim.workload.RotatingKeys;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
 import dev.orrery.sim.workload.WorkloadProvider;
@@ -15,7 +16,6 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +45,7 @@ public final class Kafka implements WorkloadProvider {
 
     @Override
     public List<Option<?>> options() {
-        return List.of(SharedObject.QUIET);
+        return List.of(SharedObject.QUIET, RotatingKeys.WRITES_PER_KEY);
     }
 
     @Override
@@ -69,9 +69,7 @@ public final class Kafka implements WorkloadProvider {
 
     @Override
     public Workload workload(WorkloadConfig config) {
-        List<String> logs = IntStream.range(0, config.keys().count())
-                .mapToObj(String::valueOf)
-                .toList();
+        RotatingKeys keys = new RotatingKeys(config);
         FinalReads last = FinalReads.of(config.durationNanos(), config.options().get(SharedObject.QUIET));
         return new Workload() {
             @Override
@@ -85,9 +83,11 @@ public final class Kafka implements WorkloadProvider {
                                 null,
                                 List.of(List.of(
                                         f,
-                                        logs.get(config.keys().sample(random.next())),
+                                        String.valueOf(
+                                                keys.use(config.keys().sample(random.next()), /* isWrite= */ true)),
                                         client + ordinal * config.clients())));
                     case ASSIGN -> {
+                        List<String> logs = names(keys.current());
                         List<String> some = logs.stream()
                                 .filter(log -> random.below(2) == 0)
                                 .toList();
@@ -106,11 +106,15 @@ public final class Kafka implements WorkloadProvider {
             @Override
             public @Nullable Invocation finalRead(@Nullable Invocation previous, @Nullable Object answer) {
                 if (previous == null) {
-                    return new Invocation(ASSIGN, null, logs);
+                    return new Invocation(ASSIGN, null, names(keys.all()));
                 }
                 return previous.f().equals(ASSIGN) || !isEmpty(answer) ? poll() : null;
             }
         };
+    }
+
+    private static List<String> names(List<Long> logs) {
+        return logs.stream().map(String::valueOf).toList();
     }
 
     private static Invocation poll() {

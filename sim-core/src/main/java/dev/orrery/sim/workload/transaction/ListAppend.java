@@ -2,6 +2,7 @@ package dev.orrery.sim.workload.transaction;
 
 import dev.orrery.sim.system.Invocation;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.workload.RotatingKeys;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
 import java.util.List;
@@ -14,7 +15,7 @@ public final class ListAppend extends RandomTransactions {
             32,
             1,
             100_000,
-            "Approximate list length at which a new key replaces a list, which keeps reads small.");
+            "Approximate list length at which a new key replaces a list, which keeps reads small. writes-per-key overrides it.");
 
     @Override
     public String name() {
@@ -39,8 +40,9 @@ public final class ListAppend extends RandomTransactions {
 
     @Override
     public Workload workload(WorkloadConfig config) {
-        return (client, ordinal, random) ->
-                transaction(config, "append", firstKey(config, ordinal), client, ordinal, random);
+        RotatingKeys keys = new RotatingKeys(config);
+        return (client, ordinal, random) -> transaction(
+                config, keys, "append", keys.rotates() ? 0 : firstKey(config, ordinal), client, ordinal, random);
     }
 
     /** Returns the first of the keys in use, which all clients replace at about the same time. */

@@ -7,6 +7,7 @@ import dev.orrery.sim.system.Invocation;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.time.DurationRange;
+import dev.orrery.sim.workload.RotatingKeys;
 import dev.orrery.sim.workload.WorkloadConfig;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,7 +38,7 @@ abstract class RandomTransactions extends TransactionWorkload {
 
     @Override
     public List<Option<?>> options() {
-        return List.of(MAX_STEPS, READS, RANGES, PAUSE, ROLLBACKS);
+        return List.of(MAX_STEPS, READS, RANGES, PAUSE, ROLLBACKS, RotatingKeys.WRITES_PER_KEY);
     }
 
     @Override
@@ -59,16 +60,23 @@ abstract class RandomTransactions extends TransactionWorkload {
      * @param firstKey the number of the first key
      */
     static Invocation transaction(
-            WorkloadConfig config, String write, long firstKey, int client, long ordinal, RandomStream random) {
+            WorkloadConfig config,
+            RotatingKeys keys,
+            String write,
+            long firstKey,
+            int client,
+            long ordinal,
+            RandomStream random) {
         long maxSteps = config.options().get(MAX_STEPS);
         long count = 1 + random.below(maxSteps);
         List<Object> steps = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            Long key = firstKey + config.keys().sample(random.next());
+            int initial = config.keys().sample(random.next());
             boolean reads = random.below(100) < config.options().get(READS);
+            Long key = firstKey + keys.use(initial, !reads);
             Long fresh = 1 + (client + ordinal * config.clients()) * maxSteps + i;
             if (reads && happens(config.options().get(RANGES), random)) {
-                long other = firstKey + config.keys().sample(random.next());
+                long other = firstKey + keys.use(config.keys().sample(random.next()), /* isWrite= */ false);
                 steps.add(step(KeyRange.READ, List.of(Math.min(key, other), Math.max(key, other)), null));
             } else {
                 steps.add(reads ? step("r", key, null) : step(write, key, fresh));

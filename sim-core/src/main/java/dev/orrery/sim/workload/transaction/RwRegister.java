@@ -1,6 +1,7 @@
 package dev.orrery.sim.workload.transaction;
 
 import dev.orrery.sim.system.Invocation;
+import dev.orrery.sim.workload.RotatingKeys;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class RwRegister extends RandomTransactions {
 
     @Override
     public Workload workload(WorkloadConfig config) {
-        return (client, ordinal, random) -> transaction(config, "w", 0, client, ordinal, random);
+        RotatingKeys keys = new RotatingKeys(config);
+        return (client, ordinal, random) -> transaction(config, keys, "w", 0, client, ordinal, random);
     }
 }

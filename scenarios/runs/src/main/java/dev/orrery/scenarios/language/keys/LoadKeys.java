@@ -54,7 +54,12 @@ final class LoadKeys {
 
     private static final Choice<Arrival> ARRIVALS = new Choice<Arrival>("arrival")
             .word("constant", Arrival.CONSTANT, "Evenly.")
-            .word("poisson", Arrival.POISSON, "As a Poisson process, with exponentially distributed gaps.");
+            .word("poisson", Arrival.POISSON, "As a Poisson process, with exponentially distributed gaps.")
+            .word(
+                    "stagger",
+                    Arrival.STAGGER,
+                    "As in Jepsen. Gaps are exponentially distributed, a busy client builds no backlog, latency is measured from the"
+                            + " actual start of a request, and the load ends with the last stage.");
 
     static final Key<WorkloadSpec, Integer> CLIENTS = Key.<WorkloadSpec, Integer>of(
                     "clients",
