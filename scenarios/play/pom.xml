@@ -26,6 +26,13 @@
       <groupId>dev.orrery</groupId>
       <artifactId>scenarios</artifactId>
       <version>${project.version}</version>
+      <!-- A browser cannot run real servers. -->
+      <exclusions>
+        <exclusion>
+          <groupId>dev.orrery</groupId>
+          <artifactId>real</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- Compiles Java's class files to WebAssembly. -->
     <dependency>
@@ -135,6 +142,12 @@
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>dev.orrery</groupId>
+              <artifactId>real</artifactId>
+            </exclusion>
+          </exclusions>
         </dependency>
         <!-- Runs the tests that figures are saved as. -->
         <dependency>
