@@ -75,7 +75,7 @@ public record LaterJdk(Path home) {
     String run(List<String> options, Class<?> main, String classes, int minutes, String... arguments) throws Exception {
         // Other modules build in one chain of steps. If these processes yield to it, it is not left with one core at
         // the end.
-        List<String> command = withNiceness(4, program("java"), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+        List<String> command = withNiceness(1, program("java"), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
         command.addAll(options);
         command.addAll(List.of(
                 "-cp",

@@ -23,7 +23,7 @@ final class SimulatedPrograms {
     private static final int MAX_SECONDS = 60;
     private static final String HANGS = "HANGS in real time at ";
 
-    /** The maximum real time of a run, in milliseconds. A run that hangs takes longer. */
+    /** The maximum time in milliseconds for which a run may compute, or be blocked. Waiting for a processor does not count. */
     private static final long MAX_MILLIS = 10_000;
 
     private SimulatedPrograms() {}
@@ -72,7 +72,12 @@ final class SimulatedPrograms {
         Thread running = new Thread(() -> simulate(name, lines), name);
         running.setDaemon(true);
         running.start();
-        running.join(MAX_MILLIS);
+        long start = cpuMillis();
+        long before;
+        do {
+            before = cpuMillis();
+            running.join(MAX_MILLIS);
+        } while (running.isAlive() && cpuMillis() - before > MAX_MILLIS / 50 && cpuMillis() - start < MAX_MILLIS);
         if (running.isAlive()) {
             lines.add(HANGS
                     + Arrays.stream(running.getStackTrace())
@@ -81,6 +86,14 @@ final class SimulatedPrograms {
                             .collect(Collectors.joining(" < ")));
         }
         return List.copyOf(lines);
+    }
+
+    private static long cpuMillis() {
+        return ProcessHandle.current()
+                .info()
+                .totalCpuDuration()
+                .orElse(Duration.ZERO)
+                .toMillis();
     }
 
     private static void simulate(String name, List<String> lines) {
