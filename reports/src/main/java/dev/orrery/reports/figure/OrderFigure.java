@@ -65,7 +65,9 @@ public final class OrderFigure {
             drawing.text("tick middle", x(until), bottom + 16, Format.time(until));
         }
         return new Figure(
-                "The longest legal order, and the operation that does not fit into it",
+                explanation.attempts().isEmpty()
+                        ? "The operations that show the violation"
+                        : "The longest legal order, and the operation that does not fit into it",
                 Figure.WIDTH,
                 bottom + 24,
                 List.of(),
@@ -97,7 +99,7 @@ public final class OrderFigure {
                 .filter(refusal -> refusal.operation() == explanation.illegalOperation())
                 .map(Explanation.Refusal::why)
                 .findFirst()
-                .orElse("does not fit");
+                .orElse("shows the violation");
     }
 
     /** Draws the points of the longest legal order, connected by a line. */

@@ -14,6 +14,13 @@ final class OrderExplanation {
     private OrderExplanation() {}
 
     static void write(Markup page, History history, String check, Explanation explanation) {
+        if (!check.equals("linearizable") && explanation.attempts().isEmpty()) {
+            page.open("h3").text("The operations that violate ").element("code", check);
+            page.close().line();
+            Section.note(page, "Each bar lasts from the invocation of an operation to its completion.");
+            Section.figure(page, OrderFigure.of(history, explanation));
+            return;
+        }
         page.open("h3").text("Why no order explains the results: ").element("code", check);
         page.close().line();
         Section.note(

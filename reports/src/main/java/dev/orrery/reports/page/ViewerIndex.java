@@ -30,6 +30,9 @@ final class ViewerIndex {
         index.put("nodes", result.system().nodes());
         index.put("clients", result.system().clients());
         index.put("actors", Lane.actors(result));
+        if (List.of("script", "wasm").contains(result.system().name())) {
+            index.put("isMaelstrom", true);
+        }
         index.put("ranks", ranks(result));
         index.put(
                 "roles",

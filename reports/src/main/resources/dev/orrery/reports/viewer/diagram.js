@@ -27,9 +27,10 @@ class Diagram {
   }
 
   column(node) {
-    if (!this.columnOf.has(node)) { // A node that joined during the run.
+    if (!this.columnOf.has(node)) { // A service, or a node that joined during the run.
       const column = { name: node, nodes: [node] };
-      this.columns.push(column);
+      const firstClient = this.columns.findIndex(one => this.index.clients.includes(one.nodes[0]));
+      this.columns.splice(firstClient < 0 ? this.columns.length : firstClient, 0, column);
       this.columnOf.set(node, column);
       this.resize();
     }
@@ -63,6 +64,10 @@ class Diagram {
 
   draw() {
     const { pen, colours } = this;
+    // A new column moves the others, so add it before anything is drawn.
+    for (const event of this.view.rows.flatMap(row => row.step.events)) {
+      if (event.k === "send" || event.k === "recv") [event.n, event.to ?? event.from].forEach(node => this.column(node));
+    }
     pen.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
     pen.fillStyle = colours.card;
     pen.fillRect(0, 0, this.width, this.height);

@@ -7,6 +7,8 @@ class Filter {
     const all = Object.values(index.messages).reduce((sum, sent) => sum + sent, 0);
     this.frequent = new Set(Object.keys(index.messages).filter(type => index.messages[type] > all * Filter.ROUTINE));
     this.clients = new Set(index.clients);
+    // Maelstrom nodes do their work with clients and services, so only their gossip can be routine.
+    this.gossipers = index.isMaelstrom ? new Set(index.nodes) : null;
     this.set({});
   }
 
@@ -74,6 +76,7 @@ class Filter {
   // The type of a message is unknown until the block of its sending is unpacked; it is taken for a frequent one until then.
   isFrequent(send, exists) {
     this.isGuess ||= !send && exists;
+    if (send && this.gossipers && !(this.gossipers.has(send.n) && this.gossipers.has(send.to))) return false;
     return !send || (this.frequent.has(send.type) && caption(send) === send.type);
   }
 }

@@ -148,7 +148,13 @@ class StepDiagram extends Diagram {
     const { colours } = this;
     /** @type {{text: string, colour?: string, weight?: number, pill?: boolean, rank?: string}[]} */
     const found = column.many ? [{ text: step.node, weight: 600 }] : [];
+    if (this.index.isMaelstrom && !this.index.clients.includes(step.node)) {
+      // The lines themselves would cover the arrows, so only the details show them.
+      const lines = step.events.filter(event => event.k === "note").length;
+      if (lines > 0) found.push({ text: `≡${lines}`, colour: colours.muted });
+    }
     for (const event of step.events) {
+      if (this.index.isMaelstrom && (event.k === "note" || event.k === "timer.fire")) continue;
       switch (event.k) {
         case "timer.fire":
           if (!step.events.some(other => other.k.startsWith("op."))) found.push({ text: event.timer + " timer", colour: colours.muted });
