@@ -1,9 +1,11 @@
-"""The protocol for the nodes in this folder. Each request is handled on a thread of its own, so that a handler can wait for answers."""
-import itertools, json, queue, sys, threading
+"""The protocol for the nodes in this folder. Each request is handled on a separate thread, so that a handler can wait for responses."""
+import itertools, json, queue, sys, threading, traceback
+from concurrent.futures import ThreadPoolExecutor
 
 changes = sys.argv[1:]  # The arguments, each of which turns on one correction of the tutorial.
 name, names = None, []
 lock = threading.Lock()
+_threads = ThreadPoolExecutor(max_workers=10_000)
 _handlers, _waiting, _ids, _writing = {}, {}, itertools.count(1), threading.Lock()
 
 
@@ -38,13 +40,19 @@ def insist(dest, **body):
 
 
 def in_background(function, *arguments, **named):
-    threading.Thread(target=function, args=arguments, kwargs=named, daemon=True).start()
+    def call():
+        try:
+            function(*arguments, **named)
+        except Exception:
+            traceback.print_exc()
+
+    _threads.submit(call)
 
 
 def _answer(src, body):
     fields = _handlers[body["type"]](body, src) or {}
     if "msg_id" in body:
-        send(src, type=body["type"] + "_ok", in_reply_to=body["msg_id"], **fields)
+        send(src, **{"type": body["type"] + "_ok", "in_reply_to": body["msg_id"], **fields})
 
 
 @handler

@@ -23,6 +23,10 @@
       <groupId>dev.orrery</groupId>
       <artifactId>sim-core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.orrery</groupId>
+      <artifactId>native</artifactId>
+    </dependency>
     <!-- Messages are lines of JSON. -->
     <dependency>
       <groupId>tools.jackson.core</groupId>

@@ -58,7 +58,7 @@ final class ArchitectureTest {
             .whereLayer("real")
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("native")
-            .mayOnlyBeAccessedByLayers("programs", "real", "bench")
+            .mayOnlyBeAccessedByLayers("programs", "real", "bench", "maelstrom")
             .whereLayer("studies")
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("scenarios")

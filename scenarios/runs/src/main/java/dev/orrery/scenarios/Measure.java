@@ -96,6 +96,11 @@ public enum Measure {
             Unit.COUNT,
             0,
             "The number of messages between servers per completed operation. This cost is not visible to clients."),
+    MAELSTROM_MESSAGES(
+            "msgs-per-op",
+            Unit.COUNT,
+            0,
+            "Maelstrom's count for servers: all messages that involve no client, including those to and from services, per invoked operation."),
     OWNERSHIP_BALANCE(
             "balance.ownership",
             Unit.RATIO,

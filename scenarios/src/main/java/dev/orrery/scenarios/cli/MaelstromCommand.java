@@ -2,10 +2,10 @@ package dev.orrery.scenarios.cli;
 
 import dev.orrery.scenarios.cli.maelstrom.MaelstromOptions;
 import dev.orrery.scenarios.cli.maelstrom.MaelstromScenario;
+import dev.orrery.scenarios.cli.options.ScenarioSource;
 import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.RunFolder.NewFile;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,9 +27,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Tests a server in any language, with Maelstrom's options.",
             "",
-            "Your program reads and writes messages as JSON lines, as it does under Maelstrom. It can be a script"
-                    + " (for example in Python), a native executable, or a WebAssembly module. For Go, build with"
-                    + " 'GOOS=wasip1 GOARCH=wasm go build -o node.wasm .'. The seed reproduces a run, and all other"
+            "Your program reads and writes messages as JSON lines, as it does under Maelstrom. On Linux it can be a native"
+                    + " executable, for example from 'go build', or a script. Elsewhere, compile it to WebAssembly. The seed reproduces a run, and all other"
                     + " commands accept the scenario that this command writes."
         },
         mixinStandardHelpOptions = true,
@@ -41,14 +40,14 @@ import picocli.CommandLine.Spec;
             " 1:a check failed, a threshold was missed, or the program violated the protocol",
             " 2:the command line or the program is invalid",
             " 3:inconclusive: no check failed, but one had no verdict",
-            " 4:not deterministic: the second run of a script differs"
+            " 4:not deterministic: with --paranoid, the second run differs"
         },
         footer = {
             "%nExamples:%n",
-            "  orrery maelstrom -w echo --bin node.wasm --time-limit 10",
-            "  orrery maelstrom -w broadcast --bin node.wasm --node-count 5 --time-limit 20 --rate 10 --nemesis partition",
+            "  orrery maelstrom -w echo --bin ~/go/bin/maelstrom-echo --time-limit 10",
+            "  orrery maelstrom -w broadcast --bin node --node-count 5 --time-limit 20 --rate 10 --nemesis partition",
             "  orrery maelstrom -w broadcast --bin node.py --nemesis partition --seeds 200",
-            "  orrery maelstrom -w broadcast --bin node.wasm --latency 100 --threshold 'messages/op < 30'"
+            "  orrery maelstrom -w broadcast --bin node.wasm --latency 100 --threshold 'msgs-per-op < 30'"
         })
 final class MaelstromCommand implements Callable<Integer> {
     @Spec
@@ -65,6 +64,20 @@ final class MaelstromCommand implements Callable<Integer> {
             paramLabel = "SEEDS",
             description = "Run many seeds, such as 200, as 'orrery sweep' does.")
     private @Nullable String seeds;
+
+    @Option(
+            names = "--trace",
+            description =
+                    "Record all messages and log lines. This is the default for a run that fails or has at most 1,000 requests.")
+    private boolean trace;
+
+    @Option(names = "--resume", description = "With --seeds, resume an interrupted sweep.")
+    private boolean resume;
+
+    @Option(
+            names = "--paranoid",
+            description = "Run twice and compare all events, to check that the seed reproduces your program's run.")
+    private boolean paranoid;
 
     @Option(
             names = "--out",
@@ -87,35 +100,30 @@ final class MaelstromCommand implements Callable<Integer> {
     @Override
     public Integer call() throws FolderException {
         MaelstromScenario scenario = new MaelstromScenario(test);
-        if (seeds != null && (seed != null || open)) {
+        if (seeds != null && (seed != null || open || paranoid)) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--seeds runs many seeds, but " + (open ? "--open" : "--seed")
+                    "--seeds runs many seeds, but " + (open ? "--open" : paranoid ? "--paranoid" : "--seed")
                             + " is for a single run; remove one of them");
+        }
+        if (resume && seeds == null) {
+            throw new ParameterException(
+                    spec.commandLine(), "--resume continues a sweep; add the same --seeds as before");
         }
         Path file = out.resolve(scenario.name() + ".yaml");
         NewFile.write(file, scenario.text());
-        String[] arguments = command(scenario, file).toArray(String[]::new);
-        PrintWriter printed = spec.commandLine().getOut();
-        int exitCode = Orrery.commandLine(arguments)
-                .setOut(printed)
-                .setErr(spec.commandLine().getErr())
-                .execute(arguments);
-        if (test.isScript()
-                && seeds == null
-                && !json
-                && !quiet
-                && (exitCode == ExitCode.OK || exitCode == ExitCode.FAILED)) {
-            printed.println(
-                    "  replayed    the program is a real process, so it was run twice, and both runs had the same"
-                            + " events");
-            printed.flush();
-        }
-        return exitCode;
+        String[] arguments = command(file).toArray(String[]::new);
+        return ScenarioSource.withText(
+                file,
+                scenario.text(),
+                () -> Orrery.commandLine(arguments)
+                        .setOut(spec.commandLine().getOut())
+                        .setErr(spec.commandLine().getErr())
+                        .execute(arguments));
     }
 
     /** Returns the command line that runs the scenario. */
-    private List<String> command(MaelstromScenario scenario, Path file) {
+    private List<String> command(Path file) {
         List<String> command = new ArrayList<>(List.of(seeds == null ? "run" : "sweep", file.toString()));
         command.addAll(List.of("--out", out.toString()));
         if (json) {
@@ -126,15 +134,18 @@ final class MaelstromCommand implements Callable<Integer> {
         }
         if (seeds != null) {
             command.addAll(List.of("--seeds", seeds));
+            if (resume) {
+                command.add("--resume");
+            }
             return command;
         }
-        command.add(test.isScript() ? "--paranoid" : "--trace");
+        if (paranoid) {
+            command.add("--paranoid");
+        } else if (trace || test.isShort()) {
+            command.add("--trace");
+        }
         if (seed != null) {
             command.addAll(List.of("--seed", seed));
-        }
-        if (scenario.isMeasured() && !quiet) {
-            // For the note with messages and latencies.
-            command.add("--verbose");
         }
         if (open) {
             command.add("--open");

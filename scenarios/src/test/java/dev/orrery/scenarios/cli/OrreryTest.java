@@ -73,7 +73,7 @@ final class OrreryTest {
         assertEquals(
                 usageError(
                         "unknown GROUP 'engin', did you mean 'engine'?"
-                                + " (engine, raft, lock, application, sweep, process, report, explore, check, hashing)",
+                                + " (engine, raft, lock, application, sweep, process, report, explore, check, hashing, real)",
                         "orrery bench --help"),
                 orrery("bench", "engin"));
         assertEquals(

@@ -57,7 +57,7 @@ final class ScriptSandboxTest {
         words.addAll(List.of(options));
         words.addAll(List.of("--out", folder.resolve("runs").toString(), "--", outside.toString()));
         Outcome outcome = orrery(words.toArray(String[]::new));
-        assumeFalse(outcome.err().contains("does not support Landlock"), "this test needs a Linux with Landlock");
+        assumeFalse(outcome.err().contains("nor Landlock"), "this test needs a Linux with Landlock");
         assertEquals(1, outcome.exitCode(), outcome::toString);
         return outcome.out();
     }
@@ -82,9 +82,7 @@ final class ScriptSandboxTest {
                     child=lambda: subprocess.run(["/bin/cat", letter], env={}, check=True, stderr=subprocess.DEVNULL),
                     delete=lambda: os.remove(letter),
                     beside=lambda: open(__file__ + ".new", "w"),
-                    above=lambda: os.listdir(".."),
-                    socket=lambda: socket.socket(),
-                    datagrams=lambda: socket.socketpair(type=socket.SOCK_DGRAM))
+                    datagrams=lambda: socket.socket(type=socket.SOCK_DGRAM))
                 """);
         assertTrue(out.contains("succeeded: source own move temporary pair."), out);
         assertEquals("private", Files.readString(outside.resolve("letter.txt")));

@@ -128,7 +128,11 @@ final class CompiledClasses extends ClassLoader {
         String cache = System.getenv("XDG_CACHE_HOME");
         Path base = cache != null && Path.of(cache).isAbsolute()
                 ? Path.of(cache)
-                : Path.of(System.getProperty("user.home", ""), ".cache");
+                : Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home", "")), ".cache");
+        if (!base.isAbsolute()) {
+            // The user has no home directory, as in some containers.
+            return null;
+        }
         try {
             // Two checksums of 32 bits tell the programs of one user apart. SHA-256 would take a twentieth of a short
             // run.

@@ -9,16 +9,23 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A file that can run with a preloaded library: a script, or a native program that loads the system's C library.
+ * A script or a native program for Linux.
  *
  * @param interpreter the words after the {@code #!} of its first line; none for a native program
+ * @param isGo whether it is a native program that was written in Go
  */
-record Executable(Path file, List<String> interpreter) {
-    /** The length of the beginning of a file, in which a native program names its loader and its compiler. */
+record Executable(Path file, List<String> interpreter, boolean isGo) {
+    /** The length of the start of a file, in which a native program identifies its processor and its linker. */
     private static final int HEAD_BYTES = 8192;
 
-    /** The name of the note with which the linker of Go marks a program. */
+    /** The name of the note with which Go's linker marks a program. */
     private static final String GO = "\4\0\0\0Go\0\0";
+
+    /** The offset of the processor's number in an ELF header. */
+    private static final int MACHINE = 18;
+
+    private static final byte X86_64 = 62;
+    private static final byte ARM64 = (byte) 183;
 
     /**
      * Examines a file.
@@ -33,20 +40,17 @@ record Executable(Path file, List<String> interpreter) {
             throw new ProgramException("cannot read the program: " + file);
         }
         String text = new String(head, StandardCharsets.UTF_8);
-        List<String> interpreter = List.of();
-        if (!text.startsWith("\177ELF")) {
-            interpreter = interpreter(file, text.split("\n", 2)[0]);
-        } else if (text.contains(GO)) {
-            throw new ProgramException("a Go program must be compiled to WebAssembly: " + file + "; run '"
-                    + WasmProgram.BUILD_GO + "' in its source directory, and then use node.wasm");
-        } else if (!text.contains("/ld-linux")) {
-            throw new ProgramException("the program does not load the system's C library: " + file
-                    + "; link it dynamically with glibc, or " + WasmProgram.BUILD);
+        boolean isNative = text.startsWith("\177ELF");
+        String processor = System.getProperty("os.arch", "");
+        if (isNative && (head.length <= MACHINE || head[MACHINE] != (processor.equals("aarch64") ? ARM64 : X86_64))) {
+            throw new ProgramException("the program was not built for this processor (" + processor + "): " + file
+                    + "; build it on this machine, or " + WasmProgram.BUILD);
         }
+        List<String> interpreter = isNative ? List.of() : interpreter(file, text.split("\n", 2)[0]);
         if (!Files.isExecutable(file)) {
             throw new ProgramException("the program is not executable; run 'chmod +x " + file + "'");
         }
-        return new Executable(file, interpreter);
+        return new Executable(file, interpreter, isNative && text.contains(GO));
     }
 
     private static List<String> interpreter(Path file, String firstLine) {

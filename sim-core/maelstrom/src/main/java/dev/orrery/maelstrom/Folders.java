@@ -5,28 +5,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** The folders that programs need on the machine's disk. */
 final class Folders {
-    private static final SecureRandom NAMES = new SecureRandom();
-
     private Folders() {}
-
-    /**
-     * Creates a folder that only this user can read. Its name always has the same length: a program's addresses depend on the lengths of its
-     * paths.
-     */
-    static Path createIn(Path parent, String prefix) throws IOException {
-        return Files.createDirectory(
-                parent.resolve(prefix + "-" + HexFormat.of().toHexDigits(NAMES.nextLong())),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-    }
 
     /** Deletes a folder with its content, as far as that is possible. */
     static void delete(Path folder) {

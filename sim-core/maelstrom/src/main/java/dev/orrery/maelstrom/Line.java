@@ -1,6 +1,7 @@
 package dev.orrery.maelstrom;
 
 import dev.orrery.sim.node.SelfDescribingMessage;
+import java.util.List;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -12,6 +13,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param contents the whole line
  */
 record Line(String kind, String contents) implements SelfDescribingMessage {
+    private static final List<String> FIELDS = List.of("src", "dest", "body", "id");
+
     /**
      * Parses a line that a program has written.
      *
@@ -31,7 +34,24 @@ record Line(String kind, String contents) implements SelfDescribingMessage {
                     "wrote a line that is not a message; it needs the fields \"src\" and \"dest\", and"
                             + " an object \"body\"");
         }
+        for (String field : line.propertyNames()) {
+            if (!FIELDS.contains(field)) {
+                throw new ProgramException("wrote a message with the unknown field \"" + field
+                        + "\"; Maelstrom allows only \"src\", \"dest\", \"body\" and \"id\" outside the body");
+            }
+        }
         return line;
+    }
+
+    /** Returns the type in a body; a question mark if it has none. */
+    static String type(JsonNode body) {
+        return body.path("type").isString() ? body.get("type").asString() : "?";
+    }
+
+    /** Returns the ID of the request that a body responds to; -1 if it has no such integer. */
+    static long inReplyTo(JsonNode body) {
+        JsonNode id = body.path("in_reply_to");
+        return id.isIntegralNumber() ? id.asLong(-1) : -1;
     }
 
     static Line of(String from, String to, ObjectNode body) {

@@ -37,7 +37,7 @@ final class LogReader {
                         List.of(f, step.get(1), List.of(body.path("offset").asLong(), step.get(2))));
             }
             case Kafka.POLL -> {
-                read(body).forEach((log, offset) -> next.put(log, offset + 1));
+                read(body).forEach((log, offset) -> next.merge(log, offset + 1, Math::max));
                 Map<String, List<Object>> found = new TreeMap<>();
                 body.path("msgs").properties().forEach(log -> found.put(log.getKey(), messages(log.getValue())));
                 yield List.of(List.of(f, found));

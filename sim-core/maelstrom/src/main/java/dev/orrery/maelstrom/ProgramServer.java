@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A server whose program reads and writes lines. The program runs until it waits for a message or a time. That is one event of the simulation, in
@@ -33,6 +35,15 @@ abstract class ProgramServer implements Process {
     /** The time within which a program must answer its first messages. */
     private static final long INIT_NANOS = 5_000_000_000L;
 
+    /** Real processes never start at the same instant, and some programs seed their random numbers from the clock. */
+    private static final long MAX_START_NANOS = 20_000_000;
+
+    /** The longest time until a program reads a new message. Unlike a random latency, this keeps messages in order, as Maelstrom does. */
+    private static final long MAX_READ_NANOS = 200_000;
+
+    /** More than a real process could handle. Computation takes no time here, so nothing else would slow a message storm down. */
+    private static final int MAX_MESSAGES_PER_SECOND = 50_000;
+
     private static final int MAX_SHOWN_CHARACTERS = 300;
 
     private static final Pattern CLIENT = Pattern.compile("c[1-9][0-9]{0,5}");
@@ -42,34 +53,41 @@ abstract class ProgramServer implements Process {
 
     private final Host host;
     private final Timer wake;
+    private final Timer read;
+    private boolean isAboutToRead;
+    private boolean isCrashing;
+    private long countedSecond;
+    private int messagesThisSecond;
     private final Timer initialized;
     private final List<NodeId> peers;
-    private final Requests requests;
+    private final Surroundings surroundings;
 
     /** The first messages that the program has not answered yet. */
     private final ArrayDeque<Line> greeting;
 
     /** The requests of clients that have arrived before that. */
-    private final List<String> early = new ArrayList<>();
+    private final List<Line> early = new ArrayList<>();
 
     private final ArrayDeque<String> lastLines = new ArrayDeque<>();
 
     ProgramServer(Host host, Surroundings surroundings) {
         this.host = host;
-        peers = surroundings.peers();
-        requests = surroundings.requests();
-        greeting = new ArrayDeque<>(surroundings.greeting());
+        peers = surroundings.peers;
+        this.surroundings = surroundings;
+        greeting = new ArrayDeque<>(surroundings.greeting(host.self()));
         wake = host.timer("wake", this::run);
+        read = host.timer("read", this::read);
         initialized = host.timer("init-timeout", () -> {
             String type = greeting.element().kind();
             throw failure("did not respond to \"" + type + "\" within 5s; respond with \"" + type
-                    + "_ok\", end the line, and flush stdout");
+                    + "_ok\" and \"in_reply_to\", end the line, and flush stdout");
         });
     }
 
     /** Returns the clause for a program that has ended. */
     static String ended(int status) {
-        return "exited with status " + status + "; a server must read messages until its input ends";
+        return "exited with status " + status
+                + (status == 0 ? "; a server must read messages until its input ends" : "");
     }
 
     /** Adds a line to the standard input. */
@@ -88,19 +106,51 @@ abstract class ProgramServer implements Process {
     @Override
     public final void start() {
         initialized.set(INIT_NANOS);
-        give(greeting.element().contents());
-        // Not at once: all other servers must be there, in case it sends them something.
-        wake.set(0);
+        surroundings.starting.add(host.self());
+        deliver(greeting.element());
+        wake.set(host.random().below(MAX_START_NANOS));
+    }
+
+    private void deliver(Line line) {
+        give(surroundings.numbered(line));
     }
 
     @Override
-    public final void receive(NodeId from, Message message) {
-        String line = ((Line) message).contents();
+    public void dispose() {
+        surroundings.starting.remove(host.self());
+    }
+
+    @Override
+    public void receive(NodeId from, Message message) {
+        Line line = (Line) message;
+        if (surroundings.isServer(from)) {
+            count(line);
+        }
         if (!greeting.isEmpty() && CLIENT.matcher(from.name()).matches()) {
             early.add(line);
             return;
         }
-        give(line);
+        deliver(line);
+        if (!isAboutToRead) {
+            isAboutToRead = true;
+            read.set(host.random().below(MAX_READ_NANOS));
+        }
+    }
+
+    private void count(Line line) {
+        long second = host.clock().monotonic() / 1_000_000_000;
+        messagesThisSecond = second == countedSecond ? messagesThisSecond + 1 : 1;
+        countedSecond = second;
+        if (messagesThisSecond > MAX_MESSAGES_PER_SECOND) {
+            throw failure(
+                    "received more than " + MAX_MESSAGES_PER_SECOND
+                            + " messages from servers in one second; look for a message that is forwarded forever, such as",
+                    line.contents());
+        }
+    }
+
+    private void read() {
+        isAboutToRead = false;
         if (awaitsInput()) {
             run();
         }
@@ -131,10 +181,18 @@ abstract class ProgramServer implements Process {
 
     /** Keeps a line of the standard error for the message of a failure, without making it a part of the run. */
     final void remember(String line) {
+        // Go prints the cause of a crash first, and then the stacks of all goroutines.
+        if (line.startsWith("panic: ") || line.startsWith("fatal error: ")) {
+            lastLines.clear();
+            isCrashing = true;
+        }
         if (lastLines.size() == LAST_LINES) {
+            if (isCrashing) {
+                return;
+            }
             lastLines.remove();
         }
-        lastLines.add(shortened(line));
+        lastLines.add(shortened(line).replace("\t", "    "));
     }
 
     /** Returns whether one of the last lines of the standard error has a match. */
@@ -159,19 +217,31 @@ abstract class ProgramServer implements Process {
         } catch (ProgramException wrong) {
             throw failure(String.valueOf(wrong.getMessage()), text);
         }
+        String from = line.get("src").asString();
         String to = line.get("dest").asString();
         JsonNode body = line.get("body");
-        String type = body.path("type").asString("?");
+        // A proxy may keep the client as the source.
+        if (!from.equals(STARTER) && node(from).index() == Integer.MAX_VALUE) {
+            throw failure(
+                    "wrote a message from \"" + shortened(from)
+                            + "\", which does not exist; \"src\" must be the \"node_id\" from \"init\"",
+                    text);
+        }
         if (to.equals(STARTER)) {
-            greeted(type, text);
+            greeted(body, text);
             return;
         }
-        String objection = CLIENT.matcher(to).matches() ? requests.objection(to, body) : null;
-        if (objection != null) {
-            throw failure(objection, text);
+        if (CLIENT.matcher(to).matches()) {
+            if (!surroundings.requests.isResponse(to, body)) {
+                ignore(to, text);
+                return;
+            }
+            requireValid(surroundings.requests.problem(to, body), text);
         }
         try {
-            host.send(node(to), new Line(type, text));
+            // The receiver gets a new ID.
+            boolean hasId = ((ObjectNode) line).remove("id") != null;
+            host.send(node(to), new Line(Line.type(body), hasId ? JsonTrees.write(line) : text.strip()));
         } catch (IllegalArgumentException unknown) {
             throw failure(
                     "wrote a message to \"" + to + "\", which does not exist; \"dest\" must be a client or one of "
@@ -180,24 +250,36 @@ abstract class ProgramServer implements Process {
         }
     }
 
-    /** Handles the answer to one of the first messages. A program may handle its input in any order, so it gets the next only now. */
-    private void greeted(String type, String text) {
-        Line asked = greeting.poll();
-        if (asked == null) {
+    private void ignore(String client, String text) {
+        print("orrery: " + client + " ignores a message whose \"in_reply_to\" is not the \"msg_id\" of a request: "
+                + text);
+    }
+
+    private void requireValid(@Nullable String problem, String text) {
+        if (problem != null) {
+            throw failure(problem, text);
+        }
+    }
+
+    /** Handles the response to one of the first messages. A program may handle its input in any order, so it gets the next message only now. */
+    private void greeted(JsonNode body, String text) {
+        if (greeting.isEmpty()) {
             return;
         }
-        if (!type.equals(asked.kind() + "_ok")) {
-            throw failure(
-                    "responded to \"" + asked.kind() + "\" with \"" + type + "\"; the type must be \"" + asked.kind()
-                            + "_ok\"",
-                    text);
+        JsonNode asked = greeting.element().body();
+        if (Line.inReplyTo(body) != asked.path("msg_id").asLong()) {
+            ignore(STARTER, text);
+            return;
         }
+        requireValid(Responses.problem(asked, body, Responses.Result.MESSAGES), text);
+        greeting.remove();
         if (greeting.isEmpty()) {
             initialized.cancel();
-            early.forEach(this::give);
+            surroundings.starting.remove(host.self());
+            early.forEach(this::deliver);
             early.clear();
         } else {
-            give(greeting.element().contents());
+            deliver(greeting.element());
         }
     }
 

@@ -19,8 +19,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /** A system whose servers are all the same program, which speaks the protocol. */
 abstract class ProgramSystem implements SystemProvider {
@@ -118,7 +116,7 @@ abstract class ProgramSystem implements SystemProvider {
 
     @Override
     public final List<Check> checks() {
-        return List.of();
+        return List.of(OperationsSucceed.CHECK);
     }
 
     @Override
@@ -166,17 +164,21 @@ abstract class ProgramSystem implements SystemProvider {
                 TimestampService::new));
         List<NodeId> peers = new ArrayList<>(servers);
         services.keySet().forEach(name -> peers.add(new NodeId(peers.size(), name)));
-        Requests requests = new Requests();
+        Surroundings surroundings = new Surroundings(servers, peers, topology);
         return new Cluster() {
             @Override
             public Process server(Host host) {
-                return program.create(
-                        host, new Surroundings(peers, greeting(host.self(), servers, topology), requests));
+                return program.create(host, surroundings);
             }
 
             @Override
             public Client client(Host host) {
-                return new ProtocolClient(host, servers, requests);
+                return new ProtocolClient(host, serverOf(host.self().name()), surroundings);
+            }
+
+            @Override
+            public NodeId serverOf(String client) {
+                return servers.get((Integer.parseInt(client.substring(1)) - 1) % servers.size());
             }
 
             @Override
@@ -184,26 +186,5 @@ abstract class ProgramSystem implements SystemProvider {
                 return services;
             }
         };
-    }
-
-    /** Returns the messages with which a server begins: its name and those of all, and its neighbours. */
-    private static List<Line> greeting(NodeId server, List<NodeId> servers, Topology topology) {
-        ObjectNode init = Line.body("init").put("msg_id", 1).put("node_id", server.name());
-        servers.forEach(each -> init.withArray("node_ids").add(each.name()));
-        List<Line> greeting = new ArrayList<>(List.of(line(server, init)));
-        if (topology != Topology.NONE) {
-            ObjectNode told = Line.body("topology").put("msg_id", 2);
-            ObjectNode all = told.putObject("topology");
-            for (int i = 0; i < servers.size(); i++) {
-                ArrayNode neighbours = all.putArray(servers.get(i).name());
-                topology.neighbours(i, servers).forEach(each -> neighbours.add(each.name()));
-            }
-            greeting.add(line(server, told));
-        }
-        return greeting;
-    }
-
-    private static Line line(NodeId server, ObjectNode body) {
-        return Line.of(ProgramServer.STARTER, server.name(), body);
     }
 }

@@ -4,6 +4,7 @@ import dev.orrery.sim.history.CompareAndSet;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.Timer;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Completion;
 import dev.orrery.sim.system.Invocation;
@@ -11,6 +12,7 @@ import dev.orrery.sim.workload.shared.Kafka;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -20,6 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class ProtocolClient implements Client {
     private static final int KEY_DOES_NOT_EXIST = 20;
     private static final int PRECONDITION_FAILED = 22;
+    private static final long START_POLL_NANOS = 1_000_000;
 
     /** The errors after which the request certainly has no effect. */
     private static final Map<Integer, String> WITHOUT_EFFECT = new TreeMap<>(Map.ofEntries(
@@ -35,7 +38,9 @@ final class ProtocolClient implements Client {
 
     private final Host host;
     private final NodeId server;
-    private final Requests requests;
+    private final Surroundings surroundings;
+    private final Timer timeout;
+    private boolean isClusterReady;
 
     private final LogReader logs = new LogReader();
     private @Nullable Open open;
@@ -53,7 +58,7 @@ final class ProtocolClient implements Client {
             Completion completion,
             @Nullable JsonNode polled) {
         boolean isRead() {
-            return invocation.f().equals("read");
+            return invocation.f().equals("read") || invocation.f().equals(Kafka.ASSIGN);
         }
 
         /** Ends an operation without an answer. A read had no effect in any case. */
@@ -66,26 +71,41 @@ final class ProtocolClient implements Client {
         }
     }
 
-    ProtocolClient(Host host, List<NodeId> servers, Requests requests) {
+    ProtocolClient(Host host, NodeId server, Surroundings surroundings) {
         this.host = host;
-        this.requests = requests;
-        server = servers.get((Integer.parseInt(host.self().name().substring(1)) - 1) % servers.size());
+        this.server = server;
+        this.surroundings = surroundings;
+        timeout = host.timer("timeout", this::giveUp);
     }
 
     @Override
     public void invoke(Invocation invocation, long timeoutNanos, Completion completion) {
+        isClusterReady |= surroundings.starting.isEmpty();
+        if (!isClusterReady) {
+            host.after("await-servers", START_POLL_NANOS, () -> invoke(invocation, timeoutNanos, completion));
+            return;
+        }
         open = new Open(invocation, completion, null);
         send(
                 isOnLogs(invocation) && invocation.value() != null
                         ? logs.request(invocation.f(), invocation.value())
                         : request(invocation));
-        host.after("timeout", timeoutNanos, () -> {
-            Open late = open;
-            if (late != null && late.completion() == completion) {
-                open = null;
-                late.end("no answer before the timeout");
-            }
-        });
+        timeout.set(timeoutNanos);
+    }
+
+    private void giveUp() {
+        Open late = Objects.requireNonNull(open);
+        open = null;
+        String ignored = surroundings.requests.ignoredBy(host.self().name());
+        if (late.polled() != null) {
+            // Other clients may start after these messages, so the history must show them.
+            succeed(late, late.polled());
+        } else if (ignored == null) {
+            late.end("no response before the timeout");
+        } else {
+            late.end("\"" + ignored
+                    + "\" was ignored, because its \"in_reply_to\" is not the \"msg_id\" of the request");
+        }
     }
 
     private static boolean isOnLogs(Invocation invocation) {
@@ -93,8 +113,8 @@ final class ProtocolClient implements Client {
     }
 
     private void send(ObjectNode body) {
-        number = requests.add(host.self().name(), body.get("type").asString());
-        host.send(server, Line.of(host.self().name(), server.name(), body.put("msg_id", number)));
+        number = surroundings.requests.add(host.self().name(), body);
+        host.send(server, Line.of(host.self().name(), server.name(), body));
     }
 
     private static ObjectNode request(Invocation invocation) {
@@ -126,32 +146,45 @@ final class ProtocolClient implements Client {
     public void receive(NodeId from, Message message) {
         JsonNode body = ((Line) message).body();
         Open answered = open;
-        if (answered == null || body.path("in_reply_to").asLong(-1) != number) {
+        if (answered == null || Line.inReplyTo(body) != number) {
             return;
         }
         Invocation invocation = answered.invocation();
-        ObjectNode commit =
-                invocation.f().equals(Kafka.POLL) && answered.polled() == null ? LogReader.commit(body) : null;
+        boolean isError = Line.type(body).equals("error");
+        ObjectNode commit = invocation.f().equals(Kafka.POLL) && answered.polled() == null && !isError
+                ? LogReader.commit(body)
+                : null;
         if (commit != null) {
             open = new Open(invocation, answered.completion(), body);
             send(commit);
             return;
         }
         open = null;
-        boolean isError = body.path("type").asString("").equals("error");
-        if (isError && answered.polled() == null) {
-            error(answered, body.path("code").asInt(0), body.path("text").asString(""));
-        } else if (isOnLogs(invocation) && invocation.value() != null) {
-            JsonNode result = answered.polled() == null ? body : answered.polled();
-            answered.completion().ok(logs.result(invocation.f(), invocation.value(), result));
+        timeout.cancel();
+        int code = body.path("code").isIntegralNumber() ? body.get("code").asInt(0) : 0;
+        JsonNode polled = answered.polled();
+        if (isError && (polled == null || WITHOUT_EFFECT.containsKey(code))) {
+            error(
+                    answered,
+                    code,
+                    body.path("text").asString("") + (polled == null ? "" : " (in response to commit_offsets)"));
         } else {
-            answered.completion().ok(answer(invocation.f(), body));
+            succeed(answered, polled == null ? body : polled);
         }
+    }
+
+    private void succeed(Open answered, JsonNode body) {
+        Invocation invocation = answered.invocation();
+        answered.completion()
+                .ok(
+                        isOnLogs(invocation) && invocation.value() != null
+                                ? logs.result(invocation.f(), invocation.value(), body)
+                                : answer(invocation.f(), body));
     }
 
     private static void error(Open answered, int code, String text) {
         String name = WITHOUT_EFFECT.get(code);
-        if (answered.isRead() && code == KEY_DOES_NOT_EXIST) {
+        if (answered.isRead() && answered.invocation().key() != null && code == KEY_DOES_NOT_EXIST) {
             answered.completion().ok(null);
         } else if (answered.invocation().f().equals("cas")
                 && (code == KEY_DOES_NOT_EXIST || code == PRECONDITION_FAILED)) {
@@ -184,7 +217,7 @@ final class ProtocolClient implements Client {
         if (json.isNull() || json.isMissingNode()) {
             return null;
         }
-        return json.canConvertToExactIntegral() && json.canConvertToLong()
+        return json.isIntegralNumber() && json.canConvertToLong()
                 ? (Object) json.asLong()
                 : json.isString() ? json.asString() : JsonTrees.write(json);
     }

@@ -2,6 +2,7 @@ package dev.orrery.maelstrom;
 
 import static java.util.function.Predicate.not;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -10,12 +11,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The files and folders that a script needs to read: its own, and installed software. They never include a whole home or temporary folder. */
 final class ReadablePaths {
-    private static final String SYSTEM =
-            "/bin:/etc:/gnu/store:/lib:/lib64:/nix/store:/opt:/proc:/sbin:/snap:/sys:/usr:/var/lib/gems:/dev/random:/dev/urandom:/dev/zero";
+    private static final String SYSTEM = "/bin:/gnu/store:/lib:/lib64:/nix/store:/opt:/sbin:/snap:/usr:/var/lib/gems";
+
+    /** The entries of {@code /etc} that belong to the dynamic loader and to language runtimes. The others describe the real machine. */
+    private static final Pattern CONFIGURATION =
+            Pattern.compile("alternatives|crypto-policies|ld[.-].*|(dotnet|erlang|java|mono|perl|php|python|ruby).*");
 
     /** The variables that name folders of libraries. */
     private static final List<String> LIBRARIES = List.of(
@@ -50,10 +55,17 @@ final class ReadablePaths {
         return Stream.of(paths.split(":", -1)).filter(path -> !path.isEmpty()).map(Path::of);
     }
 
-    /** Returns the paths for a program. */
-    List<Path> of(Executable program) {
+    /**
+     * Returns the paths for a program, each after its parents and after the target of its link.
+     *
+     * @param allowed further paths that the user has specified
+     */
+    List<Path> of(Executable program, List<Path> allowed) {
         List<String> interpreter = program.interpreter();
         List<Path> paths = new ArrayList<>(split(SYSTEM).toList());
+        Stream.of(Objects.requireNonNullElse(new File("/etc").list(), new String[0]))
+                .filter(CONFIGURATION.asMatchPredicate())
+                .forEach(name -> paths.add(Path.of("/etc", name)));
         LIBRARIES.stream().flatMap(this::variable).forEach(paths::add);
         USER_PACKAGES.stream().map(home::resolve).forEach(paths::add);
         variable("PATH").flatMap(ReadablePaths::installation).forEach(paths::add);
@@ -69,12 +81,24 @@ final class ReadablePaths {
                 .flatMap(file -> Stream.concat(Stream.of(file), installation(parent(file))))
                 .forEach(paths::add);
         paths.addAll(project(real(program.file())));
-        return paths.stream()
-                .filter(Files::exists)
-                .map(ReadablePaths::real)
-                .filter(path -> !isShared(path))
+        paths.add(program.file());
+        paths.removeIf(path -> Files.notExists(path) || isShared(real(path)));
+        // The node has its own /tmp, so only the entries of the real one can be added.
+        allowed.stream()
+                .flatMap(path -> isShared(real(path)) ? entries(path) : Stream.of(path))
+                .forEach(paths::add);
+        return Stream.concat(
+                        paths.stream().map(ReadablePaths::real).sorted(),
+                        paths.stream()
+                                .map(path -> path.toAbsolutePath().normalize())
+                                .sorted())
                 .distinct()
                 .toList();
+    }
+
+    private static Stream<Path> entries(Path directory) {
+        return Stream.of(Objects.requireNonNullElse(directory.toFile().list(), new String[0]))
+                .map(directory::resolve);
     }
 
     /** Returns the absolute paths in a variable. A relative one begins in the working directory of the server. */
@@ -102,20 +126,18 @@ final class ReadablePaths {
         String name = String.valueOf(script.getFileName());
         if (isShared(folder) && name.contains(".")) {
             String extension = name.substring(name.lastIndexOf('.'));
-            try (Stream<Path> files = Files.list(folder)) {
-                files.filter(file -> file.toString().endsWith(extension))
-                        .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
-                        .forEach(paths::add);
-            } catch (IOException unlisted) {
-                // The script could not list this folder either.
-            }
+            entries(folder)
+                    .filter(file -> file.toString().endsWith(extension))
+                    .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
+                    .forEach(paths::add);
         }
         return paths;
     }
 
-    /** Returns whether a folder holds the user's files or those of the other servers. */
+    /** Returns whether a directory holds unrelated files, or has the same name as a directory of the node. */
     private boolean isShared(Path folder) {
         return home.startsWith(folder)
+                || List.of("/tmp", "/data").contains(folder.toString())
                 || real(Path.of(System.getProperty("java.io.tmpdir"))).startsWith(folder);
     }
 

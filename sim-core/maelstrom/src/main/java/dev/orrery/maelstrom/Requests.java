@@ -1,64 +1,68 @@
 package dev.orrery.maelstrom;
 
-import java.util.ArrayList;
-import java.util.List;
+import dev.orrery.maelstrom.Responses.Result;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
-/** The requests of all clients of a run, against which the answers of servers are checked. */
+/** The latest requests of all clients of a run. Servers check their responses against them, so that an error can show the program's log. */
 final class Requests {
-    /** By client, the types of its requests; that with the {@code msg_id} 1 is the first. */
-    private final Map<String, List<String>> types = new TreeMap<>();
+    private final Map<String, ObjectNode> latest = new TreeMap<>();
+    private final Map<String, String> ignored = new TreeMap<>();
 
-    /** Records a request, and returns its {@code msg_id}. */
-    long add(String client, String type) {
-        List<String> sent = types.computeIfAbsent(client, first -> new ArrayList<>());
-        sent.add(type);
-        return sent.size();
+    /** Null until an operation has shown which workload this is. */
+    private @Nullable Result read;
+
+    Requests(boolean isBroadcast) {
+        read = isBroadcast ? Result.MESSAGES : null;
     }
 
-    /** Returns the mistake in a message to a client, as a clause; null if it is a proper answer. */
+    /** Gives a request its {@code msg_id}, records it, and returns that ID. */
+    long add(String client, ObjectNode request) {
+        long id = latestId(client) + 1;
+        latest.put(client, request.put("msg_id", id));
+        ignored.remove(client);
+        if (request.has("message")) {
+            read = Result.MESSAGES;
+        } else if (request.has("element")) {
+            read = Result.ELEMENTS;
+        } else if (request.has("delta")) {
+            read = Result.COUNT;
+        }
+        return id;
+    }
+
+    private long latestId(String client) {
+        return latest.containsKey(client) ? latest.get(client).path("msg_id").asLong() : 0;
+    }
+
+    /** Returns whether a message refers to any request of a client. If it does not, the client ignores it, and reports that after its timeout. */
+    boolean isResponse(String client, JsonNode body) {
+        long id = Line.inReplyTo(body);
+        if (id >= 1 && id <= latestId(client)) {
+            return true;
+        }
+        ignored.put(client, Line.type(body));
+        return false;
+    }
+
+    /** Returns the type of a message that a client has ignored since its latest request; null if there was none. */
     @Nullable
-    String objection(String client, JsonNode body) {
-        List<String> sent = types.getOrDefault(client, List.of());
-        JsonNode id = body.path("in_reply_to");
-        if (!id.isNumber() || id.asDouble() < 1 || id.asDouble() > sent.size()) {
-            return "responded to a request that " + client
-                    + " did not send; \"in_reply_to\" must be the \"msg_id\" of the request";
-        }
-        return objectionToAnswer(sent.get((int) id.asDouble() - 1), body);
+    String ignoredBy(String client) {
+        return ignored.get(client);
     }
 
-    private static @Nullable String objectionToAnswer(String request, JsonNode body) {
-        String type = body.path("type").asString("");
-        if (type.equals("error")) {
-            return lack(body, "code", JsonNode::isIntegralNumber, "a number such as 11");
+    /** Returns what is wrong with a response, as a clause; null if it is valid or comes too late. */
+    @Nullable
+    String problem(String client, JsonNode body) {
+        ObjectNode request = latest.get(client);
+        if (request == null || Line.inReplyTo(body) != latestId(client)) {
+            return null;
         }
-        if (!type.equals(request + "_ok")) {
-            return "responded to \"" + request + "\" with \"" + type + "\"; the type must be \"" + request
-                    + "_ok\" or \"error\"";
-        }
-        return switch (request) {
-            case "generate" -> lack(body, "id", id -> !id.isMissingNode() && !id.isNull(), "the identifier");
-            case "read" ->
-                body.has("messages") || body.has("value")
-                        ? null
-                        : "omitted the result from a response; it needs \"value\", or \"messages\" for" + " broadcast";
-            case "txn" -> lack(body, "txn", JsonNode::isArray, "the list of steps");
-            case "send" -> lack(body, "offset", JsonNode::isIntegralNumber, "an integer");
-            case "poll" -> lack(body, "msgs", JsonNode::isObject, "an object with a list for each key");
-            case "list_committed_offsets" ->
-                lack(body, "offsets", JsonNode::isObject, "an object with a number for each key");
-            default -> null;
-        };
-    }
-
-    private static @Nullable String lack(JsonNode body, String field, Predicate<JsonNode> isProper, String expected) {
-        return isProper.test(body.path(field))
-                ? null
-                : "omitted the result from a response; \"" + field + "\" must be " + expected;
+        Result guess =
+                body.has("messages") ? Result.MESSAGES : body.path("value").isNumber() ? Result.COUNT : Result.ELEMENTS;
+        return Responses.problem(request, body, read == null ? guess : read);
     }
 }

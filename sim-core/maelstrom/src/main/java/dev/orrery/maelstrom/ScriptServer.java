@@ -1,116 +1,118 @@
 package dev.orrery.maelstrom;
 
 import dev.orrery.sim.node.Host;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.orrery.sim.node.Message;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.supervisor.InteractiveProgram;
+import dev.orrery.supervisor.NativeProcess;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
+import java.util.regex.Pattern;
 
-/** A server whose program is a {@link ScriptProcess}. */
-final class ScriptServer extends ProgramServer {
-    /** The number of bytes that are written to the standard input at once: fewer than fit into a pipe. */
-    private static final int MAX_GIVEN = 32_768;
+/** A server whose program is a script or a native executable, which runs under the supervisor. */
+final class ScriptServer extends ProgramServer implements InteractiveProgram.Terminal {
+    /** The words with which interpreters report a file that they cannot see. */
+    private static final Pattern MISSING_FILE = Pattern.compile(
+            "(?i)No such file|not found|permission ?denied|EACCES|ENOENT|AccessDenied|No module named|Cannot find module"
+                    + "|LoadError|Unable to access|Could not find or load|error while loading");
 
-    private final Sandbox sandbox;
-    private final Path folder;
-    private final long seed;
-    private final ByteArrayOutputStream input = new ByteArrayOutputStream();
+    /** A program that has to be stopped this many times in a row is in a polling loop. */
+    private static final int MAX_BUSY_TURNS = 10;
+
+    private final NativeProcess process;
+    private final boolean isGo;
     private final Lines output = new Lines(this::send);
     private final Lines log = new Lines(this::print);
-    private @Nullable ScriptProcess running;
-    private boolean awaitsInput;
+    private boolean isStarted;
+    private int busyTurns;
+    private long writtenBytes;
 
-    /**
-     * Creates a process.
-     *
-     * @param folder the working directory, which belongs to this node
-     */
-    ScriptServer(Host host, Sandbox sandbox, Path folder, Surroundings surroundings) {
+    ScriptServer(Host host, InteractiveProgram program, boolean isGo, Surroundings surroundings) {
         super(host, surroundings);
-        this.sandbox = sandbox;
-        this.folder = folder;
-        seed = host.random().next();
+        this.isGo = isGo;
+        process = program.create(host, this);
     }
 
     @Override
     void give(String line) {
-        input.writeBytes((line + "\n").getBytes(StandardCharsets.UTF_8));
+        process.input((line + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
     boolean awaitsInput() {
-        return awaitsInput;
+        return isStarted;
     }
 
     @Override
     void run() {
-        String clocks = host().clock().monotonic() + " " + host().clock().wall();
-        try {
-            ScriptProcess process = running;
-            long until;
-            if (process == null) {
-                process = new ScriptProcess(sandbox, folder, seed, clocks);
-                running = process;
-                until = listen(process);
-            } else {
-                until = resume(process, clocks);
-            }
-            while (awaitsInput && input.size() > 0) {
-                until = resume(process, clocks);
-            }
-            runAt(until);
-        } catch (IOException broken) {
-            throw failure("cannot be run: " + broken.getMessage());
+        if (isStarted) {
+            process.deliverInput();
+        } else {
+            isStarted = true;
+            process.start();
         }
     }
 
-    private long resume(ScriptProcess process, String clocks) throws IOException {
-        if (awaitsInput && input.size() > 0) {
-            byte[] bytes = input.toByteArray();
-            int count = Math.min(bytes.length, MAX_GIVEN);
-            input.reset();
-            input.write(bytes, count, bytes.length - count);
-            process.give(bytes, count);
+    @Override
+    public void receive(NodeId from, Message message) {
+        if (message instanceof Line) {
+            super.receive(from, message);
+        } else {
+            // A segment of a connection over the loopback interface.
+            process.receive(from, message);
         }
-        process.resume(clocks);
-        return listen(process);
     }
 
-    /** Waits until the program waits, and returns the time of the monotonic clock until which it does. */
-    private long listen(ScriptProcess process) throws IOException {
-        String told = process.listen();
-        if (told.equals(ScriptProcess.ENDLESS) || told.equals(ScriptProcess.STUCK)) {
-            // How far the program has come depends on the machine.
-            new Lines(this::remember).write(process.log());
-            throw failure(
-                    told.equals(ScriptProcess.ENDLESS)
-                            ? ENDLESS
-                            : "was blocked for " + ScriptProcess.STUCK_AFTER.toSeconds()
-                                    + "s of real time on something that cannot be simulated, such as another"
-                                    + " process; a program that does not use the system's C library, such as a Go"
-                                    + " program, must be compiled to WebAssembly");
+    @Override
+    public boolean isNonBlocking() {
+        return isGo;
+    }
+
+    @Override
+    public void output(byte[] bytes) {
+        write(output, bytes);
+    }
+
+    @Override
+    public void log(byte[] bytes) {
+        write(log, bytes);
+    }
+
+    private void write(Lines file, byte[] bytes) {
+        writtenBytes += bytes.length;
+        if (writtenBytes > MAX_WRITTEN_BYTES) {
+            throw failure(ENDLESS);
         }
-        log.write(process.log());
-        output.write(process.output());
-        if (told.equals(ScriptProcess.ENDED)) {
-            log.flush();
-            String ending = ended(process.exitStatus());
-            throw failure(hasPrinted(Sandbox.REFUSAL) ? ending + "; " + Sandbox.CURE : ending);
+        file.write(bytes);
+    }
+
+    @Override
+    public void stopped(boolean isBusy) {
+        busyTurns = isBusy ? busyTurns + 1 : 0;
+        writtenBytes = isBusy ? writtenBytes : 0;
+        if (busyTurns == MAX_BUSY_TURNS) {
+            throw failure(ENDLESS);
         }
-        awaitsInput = told.charAt(0) == '1';
-        return Long.parseLong(told.substring(2));
+    }
+
+    @Override
+    public RuntimeException exited(int status) {
+        log.flush();
+        return failure(ended(status)
+                + (hasPrinted(MISSING_FILE)
+                        ? ". It sees only its own directory and installed software: allow another directory with"
+                                + " --readable DIR, or with the option 'readable' in a scenario"
+                        : ""));
+    }
+
+    @Override
+    public RuntimeException failed(String reason) {
+        log.flush();
+        return failure(reason.contains("infinite loop") ? ENDLESS : "cannot continue: " + reason);
     }
 
     @Override
     public void dispose() {
-        try {
-            if (running != null) {
-                running.close();
-            }
-        } catch (IOException left) {
-            throw new UncheckedIOException(left);
-        }
+        super.dispose();
+        process.dispose();
     }
 }

@@ -20,10 +20,8 @@ import java.util.stream.IntStream;
 record WasmProgram(CompiledClasses classes) {
     private static final String SYSTEM = "wasi_snapshot_preview1";
 
-    static final String BUILD_GO = "GOOS=wasip1 GOARCH=wasm go build -o node.wasm .";
-
     static final String BUILD =
-            "compile it for WASI preview 1: Go with '" + BUILD_GO + "', Rust with 'cargo build --release"
+            "compile it for WASI preview 1: Go with 'GOOS=wasip1 GOARCH=wasm go build -o node.wasm .', Rust with 'cargo build --release"
                     + " --target wasm32-wasip1', C with 'clang --target=wasm32-wasi -O2 -o node.wasm node.c'.";
 
     private static final byte[] MAGIC = {0, 'a', 's', 'm'};

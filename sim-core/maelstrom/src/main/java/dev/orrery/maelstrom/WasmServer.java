@@ -141,6 +141,7 @@ final class WasmServer extends ProgramServer {
 
     @Override
     public void dispose() {
+        super.dispose();
         program.kill();
     }
 

@@ -33,7 +33,7 @@ final class ReadablePathsTest {
     /** Returns the readable paths in the home, in whose PATH a tilde stands for it. */
     private List<String> readable(Path script, String path) {
         return new ReadablePaths(Map.of("HOME", home.toString(), "PATH", path.replace("~", home.toString())))
-                .of(new Executable(script, List.of("/usr/bin/env", "python3"))).stream()
+                .of(new Executable(script, List.of("/usr/bin/env", "python3"), false), List.of()).stream()
                         .filter(each -> each.startsWith(home) || home.startsWith(each))
                         .map(each -> home.relativize(each).toString())
                         .sorted()
@@ -67,6 +67,7 @@ final class ReadablePathsTest {
                         "python/bin/python3",
                         "python/lib",
                         "venv/bin",
+                        "venv/bin/python3",
                         "venv/pyvenv.cfg"),
                 readable(script, "~/venv/bin"));
     }

@@ -82,8 +82,8 @@ record ReportFigures(
             notices.add("most operations did not succeed: " + reason);
         }
         notices.addAll(capacity.notices());
-        if (scenario.workload().provider() instanceof Broadcast) {
-            spread(stage, measured).ifPresent(notices::add);
+        if (scenario.system().program().isPresent() || scenario.workload().provider() instanceof Broadcast) {
+            cost(stage, measured).ifPresent(notices::add);
         }
         List<LatencyFigures> latency = LatencyFigures.of(measured);
         return new ReportFigures(
@@ -101,16 +101,16 @@ record ReportFigures(
                 notices);
     }
 
-    /** Returns the figures by which broadcasts are compared; empty if none was acknowledged and read. */
-    private static Optional<String> spread(RunSetup stage, List<Operation> measured) {
+    /** Returns the metrics by which the Fly.io challenges judge a solution; empty if there was no operation. */
+    private static Optional<String> cost(RunSetup stage, List<Operation> measured) {
         long[] stable = StableLatencies.of(measured, add -> true).sorted().toArray();
-        return ThresholdCheck.messagesPerOperation(
-                        stage.messagesAmongServers(), stage.simulation().history())
-                .filter(messages -> stable.length > 0)
-                .map(messages ->
-                        Measure.MESSAGES.word() + " " + Measure.MESSAGES.unit().text(messages) + ", stable-latency p50 "
-                                + Durations.format(stable[(stable.length - 1) / 2]) + ", max "
-                                + Durations.format(stable[stable.length - 1]));
+        Measure measure = Measure.MAELSTROM_MESSAGES;
+        return stage.messagesPerOperation(measure)
+                .map(messages -> measure.word() + " " + measure.unit().text(messages)
+                        + (stable.length == 0
+                                ? ""
+                                : ", stable-latency p50 " + Durations.brief(stable[(stable.length - 1) / 2]) + ", max "
+                                        + Durations.brief(stable[stable.length - 1])));
     }
 
     /** Returns the most frequent reason why operations were not answered, if most of them were not; otherwise null. */

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.run;
 
+import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.run.RunOptions.Reseeding;
@@ -17,6 +18,8 @@ import dev.orrery.sim.check.Witness;
 import dev.orrery.sim.engine.RunEnd;
 import dev.orrery.sim.fault.FaultInjector;
 import dev.orrery.sim.fault.Heal;
+import dev.orrery.sim.history.History;
+import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
@@ -27,10 +30,12 @@ import dev.orrery.sim.trace.Trace;
 import dev.orrery.sim.workload.Clients;
 import dev.orrery.sim.workload.RetryLog;
 import dev.orrery.sim.workload.Workload;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -251,10 +256,19 @@ final class RunSetup {
         return simulation;
     }
 
-    /** Returns the number of messages between the initial servers. */
-    long messagesAmongServers() {
-        return simulation.messagesAmong(
-                scenario.system().servers().stream().map(NodeId::name).toList());
+    /** Returns the value of one of the two metrics that count messages per operation. */
+    Optional<BigDecimal> messagesPerOperation(Measure measure) {
+        History history = simulation.history();
+        List<String> nodes = new ArrayList<>();
+        scenario.system().servers().forEach(server -> nodes.add(server.name()));
+        boolean isMaelstroms = measure == Measure.MAELSTROM_MESSAGES;
+        if (isMaelstroms) {
+            nodes.addAll(cluster.services().keySet());
+        }
+        return ThresholdCheck.ratio(
+                simulation.messagesAmong(nodes),
+                1,
+                isMaelstroms ? history.size() : history.count(Operation.Outcome.OK));
     }
 
     Cluster cluster() {

@@ -170,7 +170,8 @@ public final class Runs {
 
     private RunResult result(RunEnd end, long began) {
         Simulation simulation = stage.simulation();
-        Verdicts verdicts = new Verdicts(simulation, end == RunEnd.INTERRUPTED, stage.witness(), options.progress());
+        Verdicts verdicts = new Verdicts(
+                simulation, stage.cluster(), end == RunEnd.INTERRUPTED, stage.witness(), options.progress());
         tellPlaces(simulation.history(), stage.witness());
         simulation.history().setProvenance(provenance());
         List<String> notices = new ArrayList<>(stage.reports().notices());
@@ -205,7 +206,7 @@ public final class Runs {
                     simulation.history(),
                     gone,
                     stage.notes(),
-                    stage::messagesAmongServers,
+                    stage::messagesPerOperation,
                     balance,
                     lock,
                     scenario.warmUp(),

@@ -16,7 +16,7 @@ import java.math.RoundingMode;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
-import java.util.function.LongSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -25,13 +25,14 @@ import org.jspecify.annotations.Nullable;
 /** Measures a run and compares the figures with the scenario's thresholds. */
 final class ThresholdCheck {
     private static final long SECOND = 1_000_000_000;
+    private static final BigDecimal ALMOST_ALL = new BigDecimal("99.99");
     private static final int DECIMALS = 2;
     private static final long UNKNOWN = -1;
 
     private final History history;
     private final GoneClients gone;
     private final NoteCounter events;
-    private final LongSupplier messages;
+    private final Function<Measure, Optional<BigDecimal>> messages;
     private final @Nullable LoadBalance balance;
     private final @Nullable LockUsage lock;
     private final long warmUp;
@@ -52,7 +53,7 @@ final class ThresholdCheck {
             History history,
             GoneClients gone,
             NoteCounter events,
-            LongSupplier messages,
+            Function<Measure, Optional<BigDecimal>> messages,
             @Nullable LoadBalance balance,
             @Nullable LockUsage lock,
             long warmUp,
@@ -146,14 +147,18 @@ final class ThresholdCheck {
                 case EVENT -> Optional.of(BigDecimal.valueOf(events.count(threshold.name(), from, until)));
                 case ANSWERED ->
                     ratio(
-                            operations()
-                                    .filter(operation -> operation.outcome() == Outcome.OK)
-                                    .count(),
-                            100,
-                            operations()
-                                    .filter(operation -> operation.outcome() != Outcome.OPEN)
-                                    .count());
-                case MESSAGES -> messagesPerOperation(messages.getAsLong(), history);
+                                    operations()
+                                            .filter(operation -> operation.outcome() == Outcome.OK)
+                                            .count(),
+                                    100,
+                                    operations()
+                                            .filter(operation -> operation.outcome() != Outcome.OPEN)
+                                            .count())
+                            // One failure in a long run must not be rounded away.
+                            .map(percent -> operations().anyMatch(operation -> operation.error() != null)
+                                    ? percent.min(ALMOST_ALL)
+                                    : percent);
+                case MESSAGES, MAELSTROM_MESSAGES -> messages.apply(threshold.measure());
                 case OWNERSHIP_BALANCE, KEY_BALANCE, REQUEST_BALANCE, MOVED_KEYS ->
                     Optional.ofNullable(balance).flatMap(threshold.measure()::of);
                 case TAKEOVER -> ofLock().filter(longest -> hasTakeover() || !threshold.holds(longest));
@@ -267,17 +272,7 @@ final class ThresholdCheck {
         }
     }
 
-    /** Returns the messages between servers for each completed operation of the whole run. */
-    static Optional<BigDecimal> messagesPerOperation(long messages, History history) {
-        return ratio(
-                messages,
-                1,
-                history.operations().stream()
-                        .filter(operation -> operation.outcome() == Outcome.OK)
-                        .count());
-    }
-
-    private static Optional<BigDecimal> ratio(long part, long scale, long whole) {
+    static Optional<BigDecimal> ratio(long part, long scale, long whole) {
         return whole == 0
                 ? Optional.empty()
                 : Optional.of(BigDecimal.valueOf(part)

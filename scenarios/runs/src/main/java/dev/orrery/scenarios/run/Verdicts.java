@@ -13,18 +13,26 @@ import dev.orrery.sim.check.HistoryCheck;
 import dev.orrery.sim.check.Invariant;
 import dev.orrery.sim.check.Witness;
 import dev.orrery.sim.history.Operation;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.system.Cluster;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates the checks of a finished run, one after the other. */
 final class Verdicts {
+    private static final Pattern BY_CLIENT = Pattern.compile("#[0-9]+ by (c[1-9][0-9]{0,5})\\b");
+
     private final Simulation simulation;
+    private final Cluster cluster;
     private final Witness witness;
     private final Progress progress;
     private boolean interrupted;
 
-    Verdicts(Simulation simulation, boolean interrupted, Witness witness, Progress progress) {
+    Verdicts(Simulation simulation, Cluster cluster, boolean interrupted, Witness witness, Progress progress) {
         this.simulation = simulation;
+        this.cluster = cluster;
         this.interrupted = interrupted;
         this.witness = witness;
         this.progress = progress;
@@ -69,25 +77,41 @@ final class Verdicts {
             return unknown(name, "not checked, because the run was interrupted");
         }
         Long event = found.event() == CheckResult.NO_EVENT ? null : found.event();
+        String message = withServers(found.message());
         CheckVerdict verdict = new CheckVerdict(
                 name,
                 Verdict.of(found.outcome()),
-                found.message(),
+                message,
                 event,
                 at(found),
                 found.operations(),
                 found.certificate(),
                 found.notExercised());
         if (verdict.verdict() == Verdict.FAIL) {
-            simulation.traceViolation(name, found.message(), found.operations());
+            simulation.traceViolation(name, message, found.operations());
         }
         return verdict;
+    }
+
+    /** Adds to each operation in a message the server that has handled it, if its client has only one. */
+    private String withServers(String message) {
+        StringBuilder text = new StringBuilder();
+        int copied = 0;
+        for (Matcher operation = BY_CLIENT.matcher(message); operation.find(); copied = operation.end()) {
+            NodeId server = cluster.serverOf(operation.group(1));
+            text.append(message, copied, operation.end()).append(server == null ? "" : " on " + server.name());
+        }
+        return text + message.substring(copied);
     }
 
     /** Returns the verdict on a run that an exception has ended. */
     CheckVerdict of(String name, SimulationException broken) {
         Throwable thrown = broken.getCause();
         String message = thrown == null ? broken.what() : broken.what() + ":\n" + BrokenInvariant.describe(thrown);
+        if (thrown != null && thrown.toString().equals(thrown.getMessage())) {
+            // The exception describes a mistake outside Java, in its own words.
+            message = thrown.toString();
+        }
         simulation.traceViolation(name, message, List.of());
         return new CheckVerdict(name, Verdict.FAIL, message, simulation.digest().events(), simulation.now(), List.of());
     }

@@ -30,6 +30,7 @@ import picocli.CommandLine.Spec;
 public final class MaelstromOptions {
     private static final int DEFAULT_SERVERS = 5;
     private static final int MAX_SERVERS = 1000;
+    private static final int MAX_TRACED_REQUESTS = 1000;
 
     private static final Pattern THRESHOLD = Pattern.compile("\\s*([^<>\\s]+)\\s*([<>].*)");
 
@@ -179,21 +180,21 @@ public final class MaelstromOptions {
             names = "--max-writes-per-key",
             paramLabel = "N",
             defaultValue = "16",
-            description = "The number of appends after which txn-list-append switches to a new key. Default:"
-                    + " ${DEFAULT-VALUE}.")
+            description =
+                    "The number of writes after which clients switch to a new key. Default:" + " ${DEFAULT-VALUE}.")
     int maxWrites = 16;
 
     @SuppressWarnings("UnusedVariable") // A line for Maelstrom must work.
     @Option(
             names = {"--log-stderr", "--log-net-send", "--log-net-recv"},
-            description = "Accepted for compatibility with Maelstrom. The HTML report always shows all messages and the"
-                    + " servers' standard error.")
+            description =
+                    "Accepted for compatibility with Maelstrom. With a trace, the HTML report shows all messages and the servers' standard error.")
     private boolean[] logs = {};
 
     @Option(
             names = "--threshold",
             paramLabel = "LIMIT",
-            description = "A limit on a metric, such as 'messages/op < 30' or 'stable-latency.p50 < 400ms'. Can be"
+            description = "A limit on a metric, such as 'msgs-per-op < 30' or 'stable-latency.p50 < 400ms'. Can be"
                     + " repeated.")
     private List<String> thresholds = List.of();
 
@@ -242,6 +243,16 @@ public final class MaelstromOptions {
         if (arguments().stream().anyMatch(argument -> argument.isEmpty() || argument.contains(" "))) {
             throw wrong("a program argument must not be empty or contain a space; pass each argument separately");
         }
+        // The page of challenge 6c has such a dash.
+        arguments().stream()
+                .filter(argument -> argument.matches("[\u2013\u2014]-?[a-z].*"))
+                .forEach(
+                        argument -> spec.commandLine()
+                                .getErr()
+                                .println(
+                                        "warning: '" + argument
+                                                + "' starts with a typographic dash, so it is passed to your program; to use it as an option, type two hyphens"));
+        spec.commandLine().getErr().flush();
         if (!Files.isRegularFile(program)) {
             throw wrong("--bin specifies " + program + ", which "
                     + (Files.exists(program) ? "is not a file" : "does not exist"));
@@ -276,14 +287,17 @@ public final class MaelstromOptions {
     /** Returns the limits of each measure. */
     Map<String, List<String>> limits() {
         Map<String, List<String>> limits = new LinkedHashMap<>();
-        if (availability != null) {
-            limits.put("answered", new ArrayList<>(List.of(">= " + percentage(availability))));
+        // Maelstrom requires a response to each echo.
+        boolean isEcho = workload() == MaelstromWorkload.ECHO;
+        if (availability != null || isEcho) {
+            String required = percentage(Objects.requireNonNullElse(availability, "total"));
+            limits.put("answered", new ArrayList<>(List.of(">= " + (isEcho ? "100%" : required))));
         }
         for (String threshold : thresholds) {
             Matcher parts = THRESHOLD.matcher(threshold);
             if (!parts.matches()) {
                 throw wrong("--threshold '" + threshold
-                        + "' is not a metric with a limit; put it in quotes, such as 'messages/op < 30'");
+                        + "' is not a metric with a limit; put it in quotes, such as 'msgs-per-op < 30'");
             }
             limits.computeIfAbsent(parts.group(1), first -> new ArrayList<>()).add(parts.group(2));
         }
@@ -300,13 +314,18 @@ public final class MaelstromOptions {
     }
 
     /** Returns whether the program runs as a real process: a script, or a native program for Linux. */
-    public boolean isScript() {
+    private boolean isScript() {
         try (InputStream in = Files.newInputStream(program)) {
             String start = new String(in.readNBytes(4), StandardCharsets.US_ASCII);
             return start.startsWith("#!") || start.equals("\177ELF");
         } catch (IOException missing) {
             return false;
         }
+    }
+
+    /** Returns whether a trace of the run is probably small. */
+    public boolean isShort() {
+        return rate.doubleValue() * timeLimit <= MAX_TRACED_REQUESTS;
     }
 
     List<String> servers() {

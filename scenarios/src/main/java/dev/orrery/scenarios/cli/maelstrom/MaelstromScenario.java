@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.cli.maelstrom;
 
 import dev.orrery.scenarios.cli.options.ScenarioArgument;
+import dev.orrery.sim.time.Durations;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.file.Path;
@@ -14,6 +15,10 @@ public final class MaelstromScenario {
     /** The time without faults and load before the last reads. Half as much follows for their answers. */
     private static final int QUIET_SECONDS = 10;
 
+    /** The latency between servers if Maelstrom adds no delay. */
+    private static final String LOCAL_LATENCY = "50us";
+
+    private static final long TIMEOUT_MILLIS = 5000;
     private static final int MAX_PARTITIONS = 1000;
     private static final int SECONDS_OF_AN_HOUR = 3600;
 
@@ -42,11 +47,6 @@ public final class MaelstromScenario {
         return "maelstrom-" + kind.text();
     }
 
-    /** Returns whether the challenges judge the workload by its messages and latencies. */
-    public boolean isMeasured() {
-        return kind == MaelstromWorkload.BROADCAST;
-    }
-
     /** Returns the text of the scenario. */
     public String text() {
         List<String> servers = options.servers();
@@ -73,15 +73,23 @@ public final class MaelstromScenario {
         if (kind == MaelstromWorkload.TXN_LIST_APPEND || kind == MaelstromWorkload.TXN_RW_REGISTER) {
             lines.add("    isolation: " + quoted(options.isolation));
         }
-        lines.add("duration: " + (options.timeLimit + (kind.endsWithRead() ? QUIET_SECONDS * 3L / 2 : 0)) + "s");
+        long timeoutMillis =
+                kind == MaelstromWorkload.LIN_KV ? Math.max(1000, 10 * options.latency.longValue()) : TIMEOUT_MILLIS;
+        // After the load, the last requests have time to complete.
+        long restMillis = kind.endsWithRead() ? QUIET_SECONDS * 1500L : Math.max(timeoutMillis, TIMEOUT_MILLIS);
+        lines.add("duration: " + Durations.format((options.timeLimit * 1000L + restMillis) * 1_000_000));
+        String latency = options.latency.signum() == 0 ? LOCAL_LATENCY : options.latencies.text(options.latency);
         lines.add("network:");
-        lines.add("  latency: " + options.latencies.text(options.latency));
-        lines.add("  distances: [{between: [clients, servers], latency: 0ms}]");
-        lines.add("workload: {" + kind.keys(options.keys, options.maxSteps, options.maxWrites, QUIET_SECONDS)
-                + ", clients: "
-                + options.clients(servers.size()) + ", zone: clients, rate: " + rate() + ", arrival: poisson, timeout: "
-                + (kind == MaelstromWorkload.LIN_KV ? Math.max(1000, 10 * options.latency.longValue()) + "ms" : "5s")
-                + "}");
+        lines.add("  latency: " + latency);
+        lines.add("  distances:");
+        lines.add("    - {between: [clients, servers], latency: 0ms}");
+        if (servers.size() > 1) {
+            lines.add("    - {between: [servers, servers], latency: " + latency + "}");
+        }
+        lines.add("workload: {" + kind.keys(options.keys, options.maxSteps, options.maxWrites, QUIET_SECONDS) + ",");
+        lines.add("  clients: " + options.clients(servers.size()) + ", zone: clients, stages: [{rate: " + rate()
+                + ", for: " + options.timeLimit + "s}], arrival: stagger, timeout: "
+                + Durations.format(timeoutMillis * 1_000_000) + "}");
         addList(lines, "thresholds:", thresholds());
         addList(
                 lines,

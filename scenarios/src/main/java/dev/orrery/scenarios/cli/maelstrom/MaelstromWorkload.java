@@ -10,10 +10,11 @@ enum MaelstromWorkload {
     G_SET("name: g-set, options: {quiet: %4$ds}"),
     G_COUNTER("name: g-counter, options: {quiet: %4$ds}"),
     PN_COUNTER("name: pn-counter, options: {quiet: %4$ds}"),
-    KAFKA("name: kafka, options: {quiet: %4$ds}, keys: {count: %1$d}"),
-    LIN_KV("name: register, mix: {read: 1, write: 1, cas: 1, delete: 0}, keys: {count: %1$d}"),
-    TXN_LIST_APPEND("name: list-append, options: {max-steps: %2$d, appends-per-key: %3$d}, keys: {count: %1$d}"),
-    TXN_RW_REGISTER("name: rw-register, options: {max-steps: %2$d}, keys: {count: %1$d}");
+    KAFKA("name: kafka, options: {quiet: %4$ds, writes-per-key: %3$d}, keys: {count: %1$d}"),
+    LIN_KV(
+            "name: register, options: {writes-per-key: %3$d}, mix: {read: 1, write: 1, cas: 1, delete: 0}, keys: {count: %1$d}"),
+    TXN_LIST_APPEND("name: list-append, options: {max-steps: %2$d, writes-per-key: %3$d}, keys: {count: %1$d}"),
+    TXN_RW_REGISTER("name: rw-register, options: {max-steps: %2$d, writes-per-key: %3$d}, keys: {count: %1$d}");
 
     private final String lines;
 

@@ -2,15 +2,19 @@ package dev.orrery.scenarios.cli.options;
 
 import dev.orrery.scenarios.cli.output.Suggestions;
 import dev.orrery.scenarios.library.Library;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
@@ -19,7 +23,20 @@ public final class ScenarioSource {
     /** The argument that means standard input. */
     public static final String STANDARD_INPUT = "-";
 
+    /** The texts that this thread has just written, by file. Another process may have replaced those files already. */
+    private static final ThreadLocal<Map<String, String>> WRITTEN = ThreadLocal.withInitial(Map::of);
+
     private ScenarioSource() {}
+
+    /** Runs a command for which a file has the given text, and returns its exit code. */
+    public static int withText(Path file, String text, IntSupplier command) {
+        WRITTEN.set(Map.of(file.toString(), text));
+        try {
+            return command.getAsInt();
+        } finally {
+            WRITTEN.remove();
+        }
+    }
 
     /** Returns the name of a source in error messages. */
     public static String name(String word) {
@@ -35,6 +52,10 @@ public final class ScenarioSource {
     public static InputStream open(CommandLine command, String word) throws IOException {
         if (word.equals(STANDARD_INPUT)) {
             return System.in;
+        }
+        String written = WRITTEN.get().get(word);
+        if (written != null) {
+            return new ByteArrayInputStream(written.getBytes(StandardCharsets.UTF_8));
         }
         if (isFile(word)) {
             return Files.newInputStream(Path.of(word));

@@ -46,7 +46,13 @@ public final class RunOutput {
         }
         if (output.verbose()) {
             output.print(RunSummary.reasonsNotExercised(result, output.symbols()));
-            result.notices().forEach(notice -> output.printField("note", notice));
+        }
+        // The notices of a program have its messages per operation, and its most common error.
+        if (output.verbose()
+                || (!output.quiet() && subject.scenario().system().program().isPresent())) {
+            result.notices().stream()
+                    .filter(notice -> output.verbose() || !notice.startsWith("thresholds"))
+                    .forEach(notice -> output.printField("note", notice));
         }
         output.print(RunSummary.warnings(result, output.symbols()));
         output.print(List.of(RunSummary.verdict(result, output.symbols())));

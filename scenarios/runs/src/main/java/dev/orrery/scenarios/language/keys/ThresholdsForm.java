@@ -175,7 +175,7 @@ final class ThresholdsForm implements Form<List<Threshold>> {
                     + "' is not a limit: write a comparison and a limit in quotes, such as"
                     + " \"" + measure.unit().example() + "\"");
         }
-        if ((measure == Measure.MESSAGES || measure.isBalance())
+        if ((measure == Measure.MESSAGES || measure == Measure.MAELSTROM_MESSAGES || measure.isBalance())
                 && !restricted.part().equals(Part.WHOLE)) {
             throw new IllegalArgumentException(name + " is measured for the whole run: write only a limit, such as \""
                     + (measure.isBalance() ? measure.unit().example() : "< 30") + "\"");
