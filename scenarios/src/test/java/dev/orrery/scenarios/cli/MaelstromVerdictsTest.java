@@ -85,6 +85,13 @@ final class MaelstromVerdictsTest {
     }
 
     @Test
+    void nodeThatUsesTheProcessorsRandomInstructionIsNotDeterministic() throws IOException {
+        assumeTrue(Files.readString(Path.of("/proc/cpuinfo")).contains(" rdrand"), "this test needs x86's rdrand");
+        Outcome outcome = maelstrom("echo --paranoid", "rdrand");
+        assertEquals(4, outcome.exitCode(), outcome::toString);
+    }
+
+    @Test
     void runStopsAtTheFirstWrongEcho() {
         assertTrue(maelstrom("echo", "command").out().contains("operations  1 ok"));
     }
@@ -123,10 +130,10 @@ final class MaelstromVerdictsTest {
                 .contains("\"12\""));
     }
 
-    /** Docker's default profile rejects these three calls, whose numbers are those of x86-64. */
+    /** Docker's default profile rejects the three system calls in this filter. */
     @Test
     void nodeRunsWithAWarningUnderDockersRestrictions() throws IOException, InterruptedException {
-        assumeTrue(System.getProperty("os.arch").equals("amd64"));
+        assumeTrue(System.getProperty("os.arch").equals("amd64"), "the filter has x86-64 call numbers");
         String restricted = """
                 import ctypes, os, struct, sys
                 rules = struct.pack("HBBI", 0x20, 0, 0, 0)

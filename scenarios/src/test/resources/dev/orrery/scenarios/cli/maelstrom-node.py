@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """A single node for several workloads. It is correct, unless its argument is one of the mistakes below."""
-import json, os, random, select, sys, time
+import ctypes, json, mmap, os, random, select, sys, time
 
 mode = sys.argv[1]
 identifiers = random.Random(time.time_ns() // 1000)
@@ -45,6 +45,10 @@ def respond(asked):
 
 started = time.monotonic()
 print("started in", os.getcwd(), file=sys.stderr)
+if mode == "rdrand":
+    code = mmap.mmap(-1, 4096, flags=mmap.MAP_PRIVATE, prot=7)
+    code.write(bytes.fromhex("480fc7f0c3"))  # rdrand rax; ret
+    print(ctypes.CFUNCTYPE(ctypes.c_long)(ctypes.addressof(ctypes.c_char.from_buffer(code)))(), file=sys.stderr)
 if mode == "panic":
     sys.exit("panic: the cause" + 100 * "\na stack frame")
 while True:

@@ -243,7 +243,7 @@ public final class MaelstromOptions {
         if (arguments().stream().anyMatch(argument -> argument.isEmpty() || argument.contains(" "))) {
             throw wrong("a program argument must not be empty or contain a space; pass each argument separately");
         }
-        // The page of challenge 6c has such a dash.
+        // Web pages often turn two hyphens into such a dash.
         arguments().stream()
                 .filter(argument -> argument.matches("[\u2013\u2014]-?[a-z].*"))
                 .forEach(
