@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -319,13 +320,30 @@ public final class RunFolder implements AutoCloseable {
                 notices.add(link + " is not a link, and was not changed");
                 return;
             }
-            Path fresh = link.resolveSibling(
-                    "." + LATEST + "." + ProcessHandle.current().pid() + ".part");
-            Files.deleteIfExists(fresh);
-            Files.createSymbolicLink(fresh, absolute(parent).relativize(absolute(path)));
+            Path fresh = createPart(
+                    link,
+                    part -> Files.createSymbolicLink(part, absolute(parent).relativize(absolute(path))));
             Files.move(fresh, link, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException | UnsupportedOperationException failed) {
             notices.add(link + " does not point here, because this file system does not support links");
+        }
+    }
+
+    /** An action that creates a file, and fails if the file exists. */
+    private interface Creation<T> {
+        T create(Path file) throws IOException;
+    }
+
+    /** Creates a temporary file next to a target. Threads share a process ID, and so can containers, so the first free name is used. */
+    private static <T> T createPart(Path target, Creation<T> creation) throws IOException {
+        String prefix =
+                "." + target.getFileName() + "." + ProcessHandle.current().pid() + "-";
+        for (int number = 0; ; number++) {
+            try {
+                return creation.create(target.resolveSibling(prefix + number + ".part"));
+            } catch (FileAlreadyExistsException takenByAnother) {
+                // The next number may be free.
+            }
         }
     }
 
@@ -349,6 +367,7 @@ public final class RunFolder implements AutoCloseable {
         private final OutputStream out;
         private final Path part;
         private final Path target;
+        private boolean isKept;
 
         private NewFile(OutputStream out, Path part, Path target) {
             this.out = out;
@@ -367,10 +386,10 @@ public final class RunFolder implements AutoCloseable {
 
         /** Creates a temporary file; errors name the path {@code shown}. */
         private static NewFile begin(Path target, Path shown) throws FolderException {
-            Path part = target.resolveSibling(
-                    "." + target.getFileName() + "." + ProcessHandle.current().pid() + ".part");
             try {
-                return new NewFile(Files.newOutputStream(part), part, target);
+                return createPart(
+                        target,
+                        part -> new NewFile(Files.newOutputStream(part, StandardOpenOption.CREATE_NEW), part, target));
             } catch (IOException failed) {
                 throw FolderException.of("write", shown, failed);
             }
@@ -406,13 +425,17 @@ public final class RunFolder implements AutoCloseable {
         public void keep() throws IOException {
             out.close();
             Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+            isKept = true;
         }
 
         /** Deletes the temporary file, unless {@link #keep} has moved it. */
         @Override
         public void close() throws IOException {
             try (out) {
-                Files.deleteIfExists(part);
+                // After the move, another writer may use the temporary name.
+                if (!isKept) {
+                    Files.deleteIfExists(part);
+                }
             }
         }
     }

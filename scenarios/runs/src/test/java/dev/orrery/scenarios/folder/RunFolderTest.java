@@ -43,6 +43,30 @@ final class RunFolderTest {
     }
 
     @Test
+    void twoWritersOfOneFileDoNotShareATemporaryFile() throws Exception {
+        Path file = base.resolve("scenario.yaml");
+        try (RunFolder.NewFile slow = RunFolder.NewFile.begin(file)) {
+            slow.out().write('a');
+            RunFolder.NewFile.write(file, "bb");
+            slow.keep();
+        }
+        assertEquals("a", Files.readString(file));
+    }
+
+    @Test
+    void closingAFinishedFileDoesNotDisturbTheNextWriter() throws Exception {
+        Path file = base.resolve("scenario.yaml");
+        RunFolder.NewFile first = RunFolder.NewFile.begin(file);
+        first.keep();
+        try (RunFolder.NewFile second = RunFolder.NewFile.begin(file)) {
+            first.close();
+            second.out().write('b');
+            second.keep();
+        }
+        assertEquals("b", Files.readString(file));
+    }
+
+    @Test
     void partlyWrittenFileIsRemovedAfterAnError() throws Exception {
         RunFolder folder = RunFolder.begin(base, "notebook", SEED);
         FolderException refused = assertThrows(
