@@ -142,7 +142,8 @@ public record ProductConfiguration(List<String> values, List<String> notes) {
                 if (!hasSigns && words.matches()) {
                     add(settings, words, number);
                 } else {
-                    notes.add(name + ":" + number + ": " + Problem.quoted(line) + " cannot be parsed");
+                    // The line is not quoted, because it may contain a password.
+                    notes.add(name + ":" + number + ": this line cannot be parsed, so it is ignored");
                 }
             }
         }
@@ -238,6 +239,9 @@ public record ProductConfiguration(List<String> values, List<String> notes) {
                 product = product.multiply(factor(factor, settings));
             }
             sum = sum.add(product);
+        }
+        if (sum.abs().compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
+            throw new IllegalArgumentException("the resulting duration is too long");
         }
         return Durations.format(sum.longValueExact());
     }

@@ -55,7 +55,7 @@ final class ProductConfigurationTest {
         assertEquals(List.of("system.like=etcd-3.5", "system.options.election-timeout=3s..6s"), configuration.values());
         assertEquals(
                 List.of(
-                        "file:3: '?' cannot be parsed",
+                        "file:3: this line cannot be parsed, so it is ignored",
                         "file:2: 'fast' is not an integer, so heartbeat keeps the default of etcd-3.5",
                         "file: not simulated: name, data-dir"),
                 configuration.notes());
@@ -71,9 +71,25 @@ final class ProductConfigurationTest {
     @Test
     void lineWithoutItsColonIsNotTakenForASetting() {
         assertEquals(
-                List.of("file:3: 'snapshot-count 5000' cannot be parsed"),
+                List.of("file:3: this line cannot be parsed, so it is ignored"),
                 read("pre-vote: true\nelection-timeout: 3000\nsnapshot-count 5000\n")
                         .notes());
+    }
+
+    @Test
+    void passwordOnItsOwnLineIsNotPrinted() {
+        assertEquals(
+                List.of("file:4: this line cannot be parsed, so it is ignored", "file: not simulated: password"),
+                read("ttl: 30\nloop_wait: 10\npassword: >-\n  not a real password\n")
+                        .notes());
+    }
+
+    @Test
+    void durationThatOverflowsKeepsItsDefault() {
+        assertEquals(
+                List.of(
+                        "file:1: the resulting duration is too long, so election-timeout keeps the default of zookeeper-3.9"),
+                read("tickTime=999999999\nsyncLimit=999999999\n").notes());
     }
 
     @Test
