@@ -34,6 +34,8 @@ import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.sim.time.Durations;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -146,6 +148,7 @@ final class AssessCommand implements Callable<Integer> {
                         "'" + cluster
                                 + "' has settings that apply after the assessment ends, or that depend on"
                                 + " its own faults; remove them"));
+        requireWritable(directory(argument));
         CommandOutput output = outputOptions.of(spec.commandLine(), json);
         Map<Variant, Situation> situations = new LinkedHashMap<>();
         List<Variant> variants = new ArrayList<>(List.of(usual));
@@ -185,6 +188,22 @@ final class AssessCommand implements Callable<Integer> {
                     comparison.verdict(),
                     output);
             return ExitCode.of(comparison.verdict());
+        }
+    }
+
+    private Path directory(ScenarioArgument argument) {
+        return out.resolve(argument.folder()).resolve("assess").resolve(seeds.toString());
+    }
+
+    /** Checks the output directory before the runs, which can take minutes. */
+    private static void requireWritable(Path directory) throws FolderException {
+        try {
+            if (!Files.isDirectory(directory)) {
+                Files.createDirectories(directory);
+            }
+            NewFile.begin(directory.resolve(FILE)).close();
+        } catch (IOException failed) {
+            throw FolderException.of("write to the directory", directory, failed);
         }
     }
 
@@ -246,7 +265,7 @@ final class AssessCommand implements Callable<Integer> {
         words.addAll(List.of("--seeds", seeds.toString()));
         String reproduce = Reproduction.anywhere(words);
         String document = summary.json(name, reproduce);
-        Path folder = out.resolve(argument.folder()).resolve("assess").resolve(seeds.toString());
+        Path folder = directory(argument);
         Path page = folder.resolve(RunFolder.REPORT);
         NewFile.write(folder.resolve(FILE), document);
         NewFile.write(

@@ -67,6 +67,16 @@ final class AssessCommandTest {
     }
 
     @Test
+    void outputDirectoryIsCheckedBeforeAnyRun() throws IOException {
+        Path file = Files.createFile(folder.resolve("file"));
+        Outcome outcome =
+                orrery("assess", "etcd-cluster", "--out", file.resolve("runs").toString());
+        assertEquals(2, outcome.exitCode(), outcome::toString);
+        assertTrue(outcome.err().contains("cannot write to the directory " + file), outcome::toString);
+        assertEquals("", outcome.out());
+    }
+
+    @Test
     void anotherSystemReplacesAProductAndTabsSeparateKeys() throws IOException {
         Path cluster = Files.writeString(folder.resolve("c.yaml"), """
                 name:\tmine
