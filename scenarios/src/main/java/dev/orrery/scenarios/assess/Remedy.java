@@ -1,10 +1,9 @@
 package dev.orrery.scenarios.assess;
 
+import dev.orrery.scenarios.config.ProductConfiguration;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlReader;
-import dev.orrery.scenarios.language.keys.ProductConfiguration;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -33,14 +32,13 @@ public record Remedy(String setting, List<String> values) {
         Stream<Remedy> general = situation.helps().stream()
                 .filter(value -> product.isEmpty() || !value.startsWith("system."))
                 .map(value -> new Remedy("", List.of(value.split(SEPARATOR, -1))));
-        return Stream.concat(Situation.texts(settings.find(product)).stream().map(Remedy::of), general)
+        return Stream.concat(
+                        Situation.texts(settings.find(product)).stream().map(setting -> of(product, setting)), general)
                 .toList();
     }
 
-    private static Remedy of(String setting) {
-        byte[] file = setting.replace(", ", "\n").getBytes(StandardCharsets.UTF_8);
-        List<String> values = ProductConfiguration.read(FILE, file).values();
-        return new Remedy(setting, values.subList(1, values.size()));
+    private static Remedy of(String product, String setting) {
+        return new Remedy(setting, ProductConfiguration.valuesOf(product, setting.replace(", ", "\n")));
     }
 
     /** Returns the values as they follow the first {@code --set} of a command. */

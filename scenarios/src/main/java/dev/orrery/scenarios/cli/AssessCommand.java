@@ -136,7 +136,7 @@ final class AssessCommand implements Callable<Integer> {
                     "assess cannot read standard input, because its runs could not be reproduced; specify a file");
         }
         ScenarioText file = ScenarioText.read(spec.commandLine(), cluster);
-        Overrides overrides = override.values(spec.commandLine());
+        Overrides overrides = override.values(spec.commandLine(), file.text());
         ScenarioArgument argument = file.parse(spec.commandLine(), null, overrides);
         if (argument == null) {
             return ExitCode.USAGE;
@@ -187,6 +187,7 @@ final class AssessCommand implements Callable<Integer> {
                     new Assessment(findings, breaches, helps, seeds.count()),
                     comparison.verdict(),
                     output);
+            override.warnOfUnusedFiles(spec.commandLine());
             return ExitCode.of(comparison.verdict());
         }
     }

@@ -2,6 +2,7 @@ package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.scenarios.cli.options.OutputOptions;
+import dev.orrery.scenarios.cli.options.OverrideOption;
 import dev.orrery.scenarios.cli.options.RunArgument;
 import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.CommandOutput;
@@ -12,7 +13,6 @@ import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.folder.StoredComparison;
-import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.replay.Replay;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
@@ -105,7 +105,7 @@ final class DiffCommand implements Callable<Integer> {
                     && Files.isRegularFile(folder.resolve(RunFolder.TRACE))) {
                 return ComparedRun.read(folder);
             }
-            RunArgument argument = RunArgument.read(spec.commandLine(), word, null, Overrides.NONE);
+            RunArgument argument = RunArgument.read(spec.commandLine(), word, null, new OverrideOption());
             return argument == null ? null : rerun(label, argument);
         } catch (IOException | RunFolderException | JacksonException failed) {
             throw new ParameterException(

@@ -155,7 +155,7 @@ final class ExplainCommand implements Callable<Integer> {
         if (points < 2 || tries < 1) {
             throw new ParameterException(spec.commandLine(), "--points must be at least 2, and --tries at least 1");
         }
-        RunArgument named = RunArgument.read(spec.commandLine(), word, seed, override.values(spec.commandLine()));
+        RunArgument named = RunArgument.read(spec.commandLine(), word, seed, override);
         if (named == null) {
             return ExitCode.USAGE;
         }

@@ -4,6 +4,7 @@ import dev.orrery.reports.export.Window;
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.HistoryArgument;
+import dev.orrery.scenarios.cli.options.OverrideOption;
 import dev.orrery.scenarios.cli.options.RunArgument;
 import dev.orrery.scenarios.cli.options.ScenarioSource;
 import dev.orrery.scenarios.cli.options.UnreadableFileException;
@@ -21,7 +22,6 @@ import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.history.HistoryKeys;
 import dev.orrery.scenarios.history.format.HistoryFormat;
 import dev.orrery.scenarios.history.format.UnwritableHistoryException;
-import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.random.Seed;
@@ -151,7 +151,7 @@ final class ExportCommand implements Callable<Integer> {
                     argument.name() + " is a history, but " + to + " is a run format; the history formats are "
                             + String.join(", ", HistoryFormat.writable()));
         }
-        RunArgument run = RunArgument.read(spec.commandLine(), argument.word(), seed, Overrides.NONE);
+        RunArgument run = RunArgument.read(spec.commandLine(), argument.word(), seed, new OverrideOption());
         if (run == null) {
             return ExitCode.USAGE;
         }

@@ -4,7 +4,7 @@ import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.OverrideOption;
 import dev.orrery.scenarios.cli.options.RunArgument;
-import dev.orrery.scenarios.cli.options.ScenarioText;
+import dev.orrery.scenarios.cli.options.ScenarioArgument;
 import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.Browser;
 import dev.orrery.scenarios.cli.output.PlayPage;
@@ -148,11 +148,10 @@ final class PlayCommand implements Callable<Integer> {
     /** Returns the text of the scenario with its seed; null if it is invalid, which has been reported. */
     private @Nullable String text(String word) throws FolderException {
         if (Files.isDirectory(Path.of(word))) {
-            RunArgument run = RunArgument.read(spec.commandLine(), word, seed, override.values(spec.commandLine()));
+            RunArgument run = RunArgument.read(spec.commandLine(), word, seed, override);
             return run == null ? null : planOf(Path.of(word), run);
         }
-        var argument = ScenarioText.read(spec.commandLine(), word)
-                .parse(spec.commandLine(), null, override.values(spec.commandLine()));
+        var argument = ScenarioArgument.read(spec.commandLine(), word, override);
         if (argument == null) {
             return null;
         }

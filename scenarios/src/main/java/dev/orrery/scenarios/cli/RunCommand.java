@@ -146,10 +146,11 @@ final class RunCommand implements Callable<Integer> {
     @Override
     public Integer call() throws FolderException {
         ScenarioText text = ScenarioText.read(spec.commandLine(), scenario);
-        Overrides overrides = override.values(spec.commandLine());
+        Overrides overrides = override.values(spec.commandLine(), text.text());
         ScenarioArgument argument = text.parse(
                 spec.commandLine(), systems.size() == 1 ? systems.get(0) : null, overrides, found -> study = found);
         if (study != null) {
+            override.warnOfUnusedFiles(spec.commandLine());
             return runStudy(study, overrides);
         }
         if (argument == null) {
@@ -157,6 +158,7 @@ final class RunCommand implements Callable<Integer> {
         }
         Seed root = seedOr(argument.subject().scenario().seed());
         if (scheduler.isExhaustive() && systems.size() < 2) {
+            override.warnOfUnusedFiles(spec.commandLine());
             return search(argument, root);
         }
         // Errors in the command line are reported before anything is printed, run or replaced.
@@ -164,10 +166,12 @@ final class RunCommand implements Callable<Integer> {
         exhaustive.requireUnused();
         SingleRun run = new SingleRun(
                 outputOptions.of(spec.commandLine(), json), out, trace, keepGoing, paranoid, blind, charts);
-        return systems.size() > 1
+        int exitCode = systems.size() > 1
                 ? new SystemComparisonRun(spec.commandLine(), run, scheduler, systems, text, overrides)
                         .run(argument, root)
                 : run(run, argument, root);
+        override.warnOfUnusedFiles(spec.commandLine());
+        return exitCode;
     }
 
     private int runStudy(StudySpec study, Overrides overrides) throws FolderException {

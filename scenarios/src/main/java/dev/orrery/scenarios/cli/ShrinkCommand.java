@@ -111,7 +111,7 @@ final class ShrinkCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws FolderException {
-        RunArgument named = RunArgument.read(spec.commandLine(), word, seed, override.values(spec.commandLine()));
+        RunArgument named = RunArgument.read(spec.commandLine(), word, seed, override);
         if (named == null) {
             return ExitCode.USAGE;
         }

@@ -4,6 +4,7 @@ import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.OutputOptions;
 import dev.orrery.scenarios.cli.options.OverrideOption;
 import dev.orrery.scenarios.cli.options.ScenarioArgument;
+import dev.orrery.scenarios.cli.options.ScenarioText;
 import dev.orrery.scenarios.cli.options.SchedulerOptions;
 import dev.orrery.scenarios.cli.options.Shard;
 import dev.orrery.scenarios.cli.options.SweepEngineOptions;
@@ -192,9 +193,10 @@ final class SweepCommand implements Callable<Integer> {
     @Override
     public Integer call() throws FolderException {
         checkOptions();
-        Overrides values = override.values(spec.commandLine());
-        ScenarioArgument named = ScenarioArgument.read(
-                spec.commandLine(), scenario(), hunt ? values.and(new Overrides(List.of("hunt=true"))) : values);
+        ScenarioText text = ScenarioText.read(spec.commandLine(), scenario());
+        Overrides values = override.values(spec.commandLine(), text.text());
+        ScenarioArgument named =
+                text.parse(spec.commandLine(), null, hunt ? values.and(new Overrides(List.of("hunt=true"))) : values);
         if (named == null) {
             return ExitCode.USAGE;
         }
@@ -231,6 +233,7 @@ final class SweepCommand implements Callable<Integer> {
         boolean kept = folder.keep(summary);
         Pace pace = new Pace(part.done() - before, System.nanoTime() - startedAt, jobs);
         output.end(summary, pace, coverage);
+        override.warnOfUnusedFiles(spec.commandLine());
         Function<Seed, Reproduction> reproduction = argument.subject().inputs().isEmpty()
                 ? seed -> argument.reproduction(RunFolder.path(out, argument.folder(), seed), seed, List.of())
                 : argument.reproductions(out, List.of());

@@ -6,11 +6,14 @@ import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.language.InputNotes;
+import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.Problem;
 import dev.orrery.scenarios.language.ProblemReport;
 import dev.orrery.scenarios.language.SourceText;
+import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -104,10 +107,13 @@ final class ValidateCommand implements Callable<Integer> {
 
     private ScenarioReader.Reading read(String file) {
         try (InputStream in = ScenarioSource.open(spec.commandLine(), file)) {
+            byte[] bytes = in.readNBytes(YamlReader.MAX_BYTES + 1);
+            Overrides values = override.values(spec.commandLine(), YamlReader.decode(bytes));
+            override.warnOfUnusedFiles(spec.commandLine());
             return ScenarioReader.read(
                     ScenarioSource.name(file),
-                    in,
-                    override.values(spec.commandLine()),
+                    new ByteArrayInputStream(bytes),
+                    values,
                     Catalog.onClassPath(),
                     ScenarioSource.directory(file));
         } catch (IOException broken) {

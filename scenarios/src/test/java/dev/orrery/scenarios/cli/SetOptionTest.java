@@ -74,6 +74,18 @@ final class SetOptionTest {
     }
 
     @Test
+    void configurationOfAnotherProductLeavesAWarningAfterTheVerdict() throws IOException {
+        Path scenario = Files.writeString(
+                folder.resolve("etcd.yaml"),
+                "name: etcd\nsystem: {like: etcd-3.5, nodes: 3}\nduration: 1s\nworkload: {name: register}\n");
+        Path configuration = Files.writeString(folder.resolve("patroni.yml"), "ttl: 30\n");
+        Outcome outcome =
+                orrery("run", scenario.toString(), "--config", configuration.toString(), "--out", folder.toString());
+        assertTrue(outcome.out().startsWith("etcd  raft-kv"), outcome::toString);
+        assertTrue(outcome.err().strip().endsWith("so the defaults of etcd-3.5 were used instead"), outcome::toString);
+    }
+
+    @Test
     void otherNumberOfServersKeepsTheirZones() throws IOException {
         Files.writeString(folder.resolve("zones.yaml"), """
                 name: zones

@@ -1,13 +1,24 @@
 package dev.orrery.scenarios.cli.options;
 
+import dev.orrery.scenarios.config.ConfigurationException;
+import dev.orrery.scenarios.config.ProductConfiguration;
+import dev.orrery.scenarios.config.Source;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.language.Overrides;
-import dev.orrery.scenarios.language.keys.ProductConfiguration;
+import dev.orrery.scenarios.language.YamlNode.Mapping;
+import dev.orrery.scenarios.language.YamlNode.Scalar;
+import dev.orrery.scenarios.language.YamlReader;
+import dev.orrery.scenarios.language.keys.Profile;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -26,31 +37,79 @@ public final class OverrideOption {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "Read the product and its options from its configuration file, such as etcd.conf.yml,"
-                    + " consul.hcl, cassandra.yaml, sentinel.conf or patroni.yml, or from its start command."
-                    + " Settings that are not simulated are listed. Can be repeated.")
+            description = "Read the settings of the scenario's product from its configuration file, such as"
+                    + " etcd.conf.yml, sentinel.conf or patroni.yml, or from a Kubernetes manifest, Helm values, a"
+                    + " Compose file or a start command. Prints what it took. Can be repeated.")
     private List<Path> configurations = List.of();
 
+    private ProductConfiguration configuration = ProductConfiguration.NONE;
+
     /**
-     * Returns the values: those of configuration files, and then those that were set.
+     * Returns the values from configuration files, followed by the values that were set. Prints the notes and warnings about the files.
      *
+     * @param scenario the text of the scenario, which may specify the product
      * @throws ParameterException if an argument is not a key and a value, or a file cannot be read
      */
-    public Overrides values(CommandLine command) {
-        Set<String> all = new LinkedHashSet<>();
-        for (Path file : configurations) {
-            try {
-                ProductConfiguration configuration =
-                        ProductConfiguration.read(file.toString(), Files.readAllBytes(file));
-                all.addAll(configuration.values());
-                configuration.notes().forEach(command.getErr()::println);
-            } catch (IOException unreadable) {
-                throw new ParameterException(
-                        command, FolderException.of("read", file, unreadable).getMessage(), unreadable);
-            }
+    public Overrides values(CommandLine command, String scenario) {
+        Overrides set = values(command, arguments);
+        if (configurations.isEmpty()) {
+            return set;
         }
+        try {
+            List<Source> sources =
+                    configurations.stream().map(file -> source(command, file)).toList();
+            configuration = product(scenario, set)
+                    .map(product -> ProductConfiguration.read(product, sources))
+                    .orElse(ProductConfiguration.NONE);
+        } catch (ConfigurationException invalid) {
+            throw new ParameterException(command, String.valueOf(invalid.getMessage()), invalid);
+        }
+        configuration.notes().forEach(command.getErr()::println);
+        configuration.warnings().forEach(warning -> command.getErr().println("warning: " + warning));
+        Set<String> all = new LinkedHashSet<>(configuration.values());
+        all.removeAll(arguments);
         all.addAll(arguments);
         return values(command, List.copyOf(all));
+    }
+
+    /** Returns what {@link #values} read from the configuration files, with its notes and warnings. */
+    public ProductConfiguration configuration() {
+        return configuration;
+    }
+
+    /** Warns about each file from which nothing was taken. Call this next to the verdict, which may otherwise seem to be about the file. */
+    public void warnOfUnusedFiles(CommandLine command) {
+        command.getOut().flush();
+        configuration.unused().forEach(warning -> command.getErr().println("warning: " + warning));
+        command.getErr().flush();
+    }
+
+    boolean isEmpty() {
+        return arguments.isEmpty() && configurations.isEmpty();
+    }
+
+    private static Source source(CommandLine command, Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            // One byte more than the maximum, so that a larger file is reported.
+            return Source.of(file.toString(), in.readNBytes(YamlReader.MAX_BYTES + 1));
+        } catch (IOException unreadable) {
+            throw new ParameterException(
+                    command, FolderException.of("read", file, unreadable).getMessage(), unreadable);
+        }
+    }
+
+    /** Returns the value of {@code system.like}, or "" if it is omitted; empty if the scenario is invalid, which its reader reports. */
+    private static Optional<String> product(String scenario, Overrides set) {
+        try (InputStream in = new ByteArrayInputStream(scenario.getBytes(StandardCharsets.UTF_8))) {
+            if (!(YamlReader.read("", in, set).root() instanceof Mapping root)) {
+                return Optional.empty();
+            }
+            return root.find("system") instanceof Mapping system && system.find("like") instanceof Scalar like
+                    ? Profile.system(like.text()).map(known -> like.text())
+                    : Optional.of("");
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
     }
 
     static Overrides values(CommandLine command, List<String> arguments) {

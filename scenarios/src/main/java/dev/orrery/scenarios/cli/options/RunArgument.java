@@ -41,7 +41,7 @@ public record RunArgument(
      * @throws ParameterException if there is no such run or scenario, the seed is missing, or values of a run are to be changed
      */
     public static @Nullable RunArgument read(
-            CommandLine command, String word, @Nullable Seed seed, Overrides overrides) {
+            CommandLine command, String word, @Nullable Seed seed, OverrideOption overrides) {
         Path folder = folder(word);
         if (folder != null && !overrides.isEmpty()) {
             throw new ParameterException(
@@ -53,7 +53,7 @@ public record RunArgument(
     }
 
     private static @Nullable RunArgument ofScenario(
-            CommandLine command, String word, @Nullable Seed chosen, Overrides overrides) {
+            CommandLine command, String word, @Nullable Seed chosen, OverrideOption overrides) {
         ScenarioArgument argument = ScenarioArgument.read(command, word, overrides);
         if (argument == null) {
             return null;

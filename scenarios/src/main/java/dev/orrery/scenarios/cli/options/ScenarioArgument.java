@@ -46,6 +46,14 @@ public record ScenarioArgument(String word, List<String> options, Subject subjec
         return ScenarioText.read(command, word).parse(command, null, overrides);
     }
 
+    /** Reads a scenario, as {@link #read(CommandLine, String, Overrides)} does, with the values of the command line. */
+    public static @Nullable ScenarioArgument read(CommandLine command, String word, OverrideOption option) {
+        ScenarioText text = ScenarioText.read(command, word);
+        Overrides values = option.values(command, text.text());
+        option.warnOfUnusedFiles(command);
+        return text.parse(command, null, values);
+    }
+
     /**
      * Returns the name of the folder of its runs: the name of the scenario, with its folder if it is bundled. A variant with
      * other values has a subfolder.

@@ -1,0 +1,226 @@
+package dev.orrery.scenarios.config;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** The settings that a file has for a product, including those in Kubernetes manifests, Compose files, Helm values and embedded files. */
+final class Deployment {
+    private static final Pattern YAML = Pattern.compile("---.*|%YAML.*|- .*|[\"']?[\\w.-]+[\"']?\\s*:(\\s.*)?");
+    private static final Pattern BRACES = Pattern.compile(
+            "(?m)^[ \\t]*+(\\[?[ \\t]*+\\{|(const |let |var )?[\\w.-]++( \"[\\w.-]*+\")?[ \\t]*+[=:]?[ \\t]*+\\{|\\w++[ \\t]*+=[ \\t]*+\\[|\"\\w++\"[ \\t]*+:)");
+    private static final Pattern REPLICA_SET =
+            Pattern.compile("(?m)^(?![ \\t]*(#|//)).*?rs\\.(initiate|reconfig)\\(\\s*(?=\\{)");
+    private static final Pattern EMBEDDED =
+            Pattern.compile("(?i).*(config|configuration|conf|cfg|content|\\.(ya?ml|json|hcl|properties|sh|js|env))");
+
+    private static final int MAX_CALLS = 20;
+
+    private final Product product;
+    private final List<Setting> settings = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+    private final Servers servers;
+    private boolean isNamed;
+    private int scopes;
+
+    /** @throws ConfigurationException if the file has a syntax error */
+    Deployment(Source source, Product product) {
+        this.product = product;
+        servers = new Servers(product, source.file());
+        read(source, source.file());
+        if (servers.isSharded()) {
+            warnings.add(source.file() + ": shards are not simulated, so the servers are not counted; set system.nodes to the size of one shard");
+        }
+    }
+
+    List<Setting> settings() {
+        return settings;
+    }
+
+    List<String> warnings() {
+        return warnings;
+    }
+
+    /** Returns the numbers of pods or services, as settings. */
+    List<Setting> counts() {
+        return servers.counts();
+    }
+
+    /** Returns whether an image or a resource of the file has the product's name. */
+    boolean isNamed() {
+        return isNamed || !counts().isEmpty();
+    }
+
+    private void read(Source source, String name) {
+        int scope = ++scopes;
+        String text = source.text();
+        String first = text.lines()
+                .map(String::strip)
+                .filter(line -> !line.matches("|(#|//).*"))
+                .findFirst()
+                .orElse("");
+        boolean isYaml = name.matches("(?i).*\\.ya?ml(\\.\\w+)?")
+                ? !first.matches("[\\w.-]+\\s*=.*")
+                : YAML.matcher(first).matches()
+                        && !name.matches(".*(Procfile|\\.(properties|cfg|json|hcl|js))")
+                        && !first.endsWith(",");
+        if (isYaml && !first.startsWith("{")) {
+            YamlSyntax.parse(source).forEach(document -> document(source, document));
+        } else if (source.isTemplate()) {
+            throw source.error(0, "");
+        } else if (name.matches("(?i).*\\.(json|hcl)")
+                || (BRACES.matcher(text).find()
+                        && !name.endsWith(".sh")
+                        && !text.startsWith("#!")
+                        && !REPLICA_SET.matcher(text).find())) {
+            document(source, BraceSyntax.parse(source));
+        } else if (!replicaSet(source)) {
+            settings.addAll(LineSyntax.parse(source, scope));
+        }
+    }
+
+    /** Reads the arguments of {@code rs.initiate} in a script. Returns whether there is such a call. */
+    private boolean replicaSet(Source source) {
+        if (!product.isServer("mongodb") || !source.text().contains("rs.")) {
+            return false;
+        }
+        // The call is often inside a quoted shell argument.
+        Source script = new Source(source.file(), source.text().replace("\\\"", "\""), source.firstLine(), source.keepsLines());
+        List<MatchResult> calls = REPLICA_SET.matcher(script.text()).results().limit(MAX_CALLS).toList();
+        calls.forEach(call -> children(source, BraceSyntax.object(script, call.end()), "", ++scopes));
+        if (!calls.isEmpty() && script.text().contains("rs.add")) {
+            warnings.add(source.file() + ":" + source.firstLine() + ": members that the script adds with rs.add are not counted; specify the output of rs.conf() instead");
+        }
+        return !calls.isEmpty();
+    }
+
+    private void document(Source source, Tree root) {
+        String kind = root.get("kind").value();
+        List<Tree> pods = root.get("spec")
+                .all()
+                .filter(node -> !node.get("containers").children().isEmpty())
+                .limit(1)
+                .toList();
+        if (kind.endsWith("List") || root.children().stream().anyMatch(Tree::isElement)) {
+            (kind.isEmpty() ? root : root.get("items")).children().forEach(item -> document(source, item));
+        } else if (kind.matches("ConfigMap|Secret")) {
+            children(source, root.get(kind.equals("Secret") ? "stringData" : "data"), "", ++scopes);
+        } else if (!pods.isEmpty()) {
+            Tree pod = pods.get(0);
+            pod.get("initContainers")
+                    .children()
+                    .forEach(each -> container(source, each.get("name").value(), each));
+            for (Tree each : pod.get("containers").children()) {
+                String name = each.get("name").value();
+                List<Setting> own = container(source, name, each);
+                if (!kind.matches("(Cron)?Job|DaemonSet")) {
+                    servers.add(name, each, root.get("spec").get("replicas"), own);
+                }
+            }
+        } else if (root.get("services").children().stream().anyMatch(Deployment::isService)) {
+            for (Tree each : root.get("services").children()) {
+                Tree scale =
+                        each.get("scale").value().isEmpty() ? each.get("deploy").get("replicas") : each.get("scale");
+                servers.add(each.name(), each, scale, container(source, each.name(), each));
+            }
+            children(source, root.get("configs"), "", ++scopes);
+        } else if (kind.equals("KafkaNodePool")) {
+            servers.addPool(root.get("spec"));
+        } else if (!kind.isEmpty()
+                && product.isServer(kind + " " + root.get("apiVersion").value())) {
+            isNamed = true;
+            children(source, root.get("spec"), "", ++scopes);
+        } else {
+            isNamed |= product.isServer(root.get("image").value() + " "
+                    + root.get("image").get("repository").value());
+            if (root.value().isEmpty()) {
+                children(source, root, "", ++scopes);
+            } else {
+                settings.addAll(LineSyntax.parse(source, ++scopes));
+            }
+        }
+    }
+
+    private static boolean isService(Tree service) {
+        return service.children().stream()
+                .anyMatch(key -> key.name().matches("image|build|environment|command|extends"));
+    }
+
+    /** Reads a container or a Compose service, and returns its settings. */
+    private List<Setting> container(Source source, String name, Tree container) {
+        int start = settings.size();
+        if (!product.isOther(name) && !product.isOther(Servers.image(container))) {
+            children(source, container, "container.", ++scopes);
+            for (Tree key : container.children()) {
+                if (key.name().matches("env_file|envFrom|extends")) {
+                    warnings.add(source.file() + ":" + key.line() + ": " + key.name()
+                            + " is not followed; if it has settings of " + product.name()
+                            + ", add its file with --config");
+                }
+            }
+        }
+        return List.copyOf(settings.subList(start, settings.size()));
+    }
+
+    private void children(Source source, Tree parent, String prefix, int scope) {
+        for (Tree child : parent.children()) {
+            if (product.isOther(child.name()) && !child.children().isEmpty()) {
+                settings.add(new Setting("", "", source.file(), child.line(), scope));
+            } else {
+                node(source, child, prefix, scope);
+            }
+        }
+    }
+
+    private void node(Source source, Tree node, String prefix, int scope) {
+        String name = node.name();
+        boolean isList = !node.children().isEmpty() && node.children().get(0).isElement();
+        if (node.isElement() && !node.get("name").value().isEmpty() && prefix.matches("(?i).*(env|args)\\w*\\.")) {
+            Tree value = node.get("value");
+            String text = node.get("valueFrom").children().isEmpty() ? value.value() : Source.TEMPLATE;
+            scalar(
+                    source,
+                    new Tree(node.get("name").value(), text, value.line(), value.isBlock(), List.of()),
+                    prefix,
+                    scope);
+        } else if (node.isElement()
+                && prefix.matches("(?i).*env\\w*\\.")
+                && node.value().matches("(?s)\\w+=.*")) {
+            String[] parts = node.value().split("=", 2);
+            String text = parts[1].replaceFirst("(?s)^([\"'])(.*)\\1$", "$2");
+            scalar(source, new Tree(parts[0], text, node.line(), node.isBlock(), List.of()), prefix, scope);
+        } else if (name.matches("command|entrypoint|args|\\w*(Flags|Args)")
+                && node.children().stream()
+                        .allMatch(each -> each.isElement() && each.children().isEmpty())) {
+            if (node.all().noneMatch(each -> replicaSet(source.embedded(each)))) {
+                settings.addAll(
+                        isList
+                                ? LineSyntax.arguments(source, node.children(), scope)
+                                : LineSyntax.parse(source.embedded(node), scope));
+            }
+        } else if (node.children().isEmpty()) {
+            scalar(source, node, prefix, scope);
+        } else {
+            children(source, node, prefix + name + ".", scope);
+        }
+    }
+
+    private void scalar(Source source, Tree node, String prefix, int scope) {
+        String name = node.name();
+        String value = node.value();
+        if (value.isEmpty()) {
+            return;
+        }
+        try {
+            if (EMBEDDED.matcher(name).matches() && !product.isOther(name) && product.mayBeIn(value)) {
+                read(source.embedded(node), name);
+            } else if (!replicaSet(source.embedded(node))) {
+                String path = Setting.isVariable(name) ? name : prefix + name;
+                settings.addAll(LineSyntax.expanded(new Setting(path, value, source.file(), node.line(), scope)));
+            }
+        } catch (ConfigurationException invalid) {
+            warnings.add(invalid.getMessage() + " (this embedded file is ignored)");
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package dev.orrery.scenarios.config;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The result of reading a product's configuration files, such as {@code etcd.conf.yml}, a Kubernetes manifest or a start command.
+ *
+ * @param values the scenario's values, as for {@code --set}
+ * @param notes lines that list what was taken and what is not simulated, and count the rest
+ * @param warnings lines about settings that were not taken or that the product rejects, each with its location and a fix
+ * @param unused a warning for each file from which nothing was taken, to print next to the verdict
+ */
+public record ProductConfiguration(
+        List<String> values, List<String> notes, List<String> warnings, List<String> unused) {
+    /** The result without files. */
+    public static final ProductConfiguration NONE =
+            new ProductConfiguration(List.of(), List.of(), List.of(), List.of());
+
+    /** Copies the lists. */
+    public ProductConfiguration {
+        values = List.copyOf(values);
+        notes = List.copyOf(notes);
+        warnings = List.copyOf(warnings);
+        unused = List.copyOf(unused);
+    }
+
+    /** Returns the {@code --set} values for a few lines in a product's own syntax, such as {@code ttl: 20}. */
+    public static List<String> valuesOf(String product, String lines) {
+        return read(product, List.of(new Source(product, lines, 1, true))).values();
+    }
+
+    /**
+     * Reads files. A later file takes precedence.
+     *
+     * @param product the product that the scenario specifies; empty to choose it from the files
+     * @throws ConfigurationException if a file has a syntax error, or the product cannot be chosen
+     */
+    public static ProductConfiguration read(String product, List<Source> sources) {
+        List<Product> candidates = product.isEmpty()
+                ? recognized(sources)
+                : Product.ALL.stream()
+                        .filter(each -> each.name().equals(product))
+                        .toList();
+        String files = sources.stream().map(Source::file).collect(Collectors.joining(", "));
+        if (candidates.size() > 1) {
+            throw new ConfigurationException(files + ": found settings for " + names(candidates)
+                    + "; choose the product, for example with --set system.like="
+                    + candidates.get(0).name());
+        }
+        if (candidates.isEmpty()) {
+            String warning = files + ": found no simulated setting for " + names(Product.ALL)
+                    + "; set system.like to read the file for one product";
+            return new ProductConfiguration(
+                    List.of(), List.of(), List.of(warning), List.of(unused(files, "the scenario's settings")));
+        }
+        return read(candidates.get(0), product.isEmpty(), sources);
+    }
+
+    private static ProductConfiguration read(Product product, boolean isChosen, List<Source> sources) {
+        Report report = new Report();
+        List<String> values = new ArrayList<>();
+        if (isChosen) {
+            values.add("system.like=" + product.name());
+            report.note("the scenario has no system.like, so the configuration chose " + product.name());
+        }
+        List<ProductFile> files = new ArrayList<>();
+        for (Source source : sources) {
+            ProductFile file = ProductFile.of(source, product);
+            List<Product> others = file.isRecognized() ? List.of() : recognized(List.of(source));
+            if (others.isEmpty()) {
+                file.warnings().forEach(report::warn);
+                files.add(file);
+            } else {
+                report.warn(source.file() + " configures " + names(others) + ", but the scenario simulates "
+                        + product.name() + ", so the file is ignored; specify another file, or change system.like");
+                files.add(new ProductFile(source.file(), List.of(), List.of(), List.of(), false));
+            }
+        }
+        Reading reading = new Reading(product, files, report);
+        values.addAll(reading.options());
+        List<String> unused = new ArrayList<>();
+        for (ProductFile file : files) {
+            if (!reading.describe(file)) {
+                unused.add(unused(file.name(), "the defaults of " + product.name()));
+            }
+        }
+        return new ProductConfiguration(values, report.notes(), report.warnings(), unused);
+    }
+
+    /** Returns the warnings, followed by the warnings about unused files. */
+    public List<String> allWarnings() {
+        return Stream.concat(warnings.stream(), unused.stream()).toList();
+    }
+
+    private static List<Product> recognized(List<Source> sources) {
+        return Product.ALL.stream()
+                .filter(product -> sources.stream()
+                        .anyMatch(source -> ProductFile.of(source, product).isRecognized()))
+                .toList();
+    }
+
+    private static String unused(String file, String instead) {
+        return "nothing was taken from " + file + ", so " + instead + " were used instead";
+    }
+
+    private static String names(List<Product> products) {
+        return products.stream().map(Product::name).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,27 @@
+package dev.orrery.scenarios.config;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The messages about the files. A message may have a name that Orrery knows or a value that it took, but no other text from a file. */
+final class Report {
+    private final Set<String> notes = new LinkedHashSet<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
+
+    void note(String note) {
+        notes.add(note);
+    }
+
+    void warn(String warning) {
+        warnings.add(warning);
+    }
+
+    List<String> notes() {
+        return List.copyOf(notes);
+    }
+
+    List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+}

@@ -1,0 +1,249 @@
+# Maps each product's own configuration to scenario options.
+#
+# names          Matches the product's images, services and charts.
+# sections       Matches the path that may precede a key, in the product's files and in Helm values.
+# variables      Matches the prefix of the product's environment variables.
+# keys           The simulated settings. A key is an integer from `min` (default 1) to `max`, unless it is a `duration` or has `words`. The words yes and on
+#                mean true, and no and off mean false. `also` lists other names, `means` replaces a value, and the product raises a value below `floor`.
+#                `members` is also set from member lists, and from the number of pods or Compose services.
+# options        A rule for each option. A rule is a sum of products, a range of two sums, a word, a table that selects a rule by a value ("*" matches any
+#                value), or a list whose first applicable rule is used. A rule applies if the file has a key that it uses, and the other keys have a `default`.
+# warnings       Rules that yield a message: a problem, a semicolon and a fix. A table may also select by a comparison with <.
+# not-simulated  Settings that affect failovers or durability, each with a pattern for the values that need no mention.
+
+etcd-3.5:
+  names: etcd
+  sections: '(etcd\.)?(local\.)?(config\.|configuration\.|extraArgs\.)?'
+  variables: ETCD_
+  keys:
+    members: {also: [replicaCount, replicas, statefulset.replicaCount]}
+    heartbeat-interval: {default: 100, also: [heartbeatInterval]}
+    election-timeout: {default: 1000, also: [electionTimeout]}
+    snapshot-count: {means: {0: 100000}, also: [snapshotCount]}
+    pre-vote: {words: [true, false]}
+  options:
+    nodes: members
+    heartbeat: 1ms * heartbeat-interval
+    election-timeout: 1ms * election-timeout..2ms * election-timeout
+    snapshot-after: snapshot-count
+    pre-vote: pre-vote
+  warnings:
+    - election-timeout < 5 * heartbeat-interval: {true: "etcd does not start with an election-timeout below five heartbeat intervals; raise election-timeout or lower heartbeat-interval"}
+    - 50000 < election-timeout: {true: "etcd does not start with an election-timeout above 50000; lower it"}
+  not-simulated: {unsafe-no-fsync: "false", quota-backend-bytes: "0", initial-election-tick-advance: "true", force-new-cluster: "false", config-file: ""}
+
+consul-1.20:
+  names: consul
+  sections: '(consul\.)?(server\.)?(config\.)?'
+  variables: CONSUL_
+  keys:
+    members: {also: [bootstrap_expect, bootstrap-expect, bootstrapExpect, replicaCount, replicas, Replicas]}
+    raft_multiplier: {max: 10, means: {0: 5}, also: [performance.raft_multiplier, raftMultiplier]}
+    raft_snapshot_threshold: {means: {0: 16384}}
+    raft_trailing_logs: {means: {0: 10240}}
+    raft_prevote_disabled: {words: [true, false]}
+  options:
+    nodes: members
+    heartbeat: 100ms * raft_multiplier
+    election-timeout: 1s * raft_multiplier..3s * raft_multiplier
+    lease: 500ms * raft_multiplier
+    snapshot-after: raft_snapshot_threshold
+    snapshot-keep: raft_trailing_logs
+    pre-vote: {raft_prevote_disabled: {true: false, false: true}}
+  not-simulated:
+    {performance.rpc_hold_timeout: 7s, performance.leave_drain_time: 5s, leave_on_terminate: "false", autopilot.cleanup_dead_servers: "true", read_replica: "false", non_voting_server: "false"}
+
+zookeeper-3.9:
+  names: zookeeper|zk|zoo
+  sections: '((cp-)?zookeeper\.)?(config\.|conf\.)?'
+  variables: ZOO_CFG_|ZOO_|ZOOKEEPER_|ZK_
+  keys:
+    members: {also: [replicaCount, replicas]}
+    tickTime: {default: 2000, also: [tick_time]}
+    syncLimit: {default: 5, also: [sync_limit]}
+    snapCount: {floor: 2}
+  options:
+    nodes: members
+    heartbeat: 0.5ms * tickTime
+    election-timeout: 1ms * tickTime * syncLimit..1.1ms * tickTime * syncLimit
+    snapshot-after: snapCount
+  not-simulated: {initLimit: "10", forceSync: "true", peerType: participant, observers: "", group: "", weight: "1", leaderServes: "true", dynamicConfigFile: ""}
+
+cassandra-4.1:
+  names: cassandra
+  sections: '(cassandra\.)?(cluster\.|config\.)?(cassandraYaml\.|cassandra-yaml\.)?|datastax-java-driver\.'
+  variables: CASSANDRA_CFG_YAML_|CASSANDRA_
+  keys:
+    members: {also: [replicaCount, cluster_size]}
+    num_tokens: {also: [numTokens]}
+    hinted_handoff_enabled: {words: [true, false]}
+    auto_bootstrap: {words: [true, false]}
+    max_hint_window: {duration: true}
+    max_hint_window_in_ms: {min: 0}
+    write_request_timeout: {duration: true}
+    write_request_timeout_in_ms: {}
+    commitlog_sync: {words: [periodic, batch, group]}
+    consistency: {words: [one, local_one, two, three, quorum, local_quorum, each_quorum, all], also: [basic.request.consistency]}
+    advanced.timestamp-generator.class: {words: [ServerSideTimestampGenerator, AtomicTimestampGenerator, ThreadLocalTimestampGenerator]}
+  options:
+    nodes: members
+    vnodes: num_tokens
+    hints: hinted_handoff_enabled
+    bootstrap: auto_bootstrap
+    hint-window: [1ns * max_hint_window, 1ms * max_hint_window_in_ms]
+    replica-timeout: [1ns * write_request_timeout, 1ms * write_request_timeout_in_ms]
+    read-quorum: {consistency: {one: 1, local_one: 1, three: 3, all: 3, "*": 2}}
+    write-quorum: {consistency: {one: 1, local_one: 1, three: 3, all: 3, "*": 2}}
+    conflicts: {advanced.timestamp-generator.class: {ServerSideTimestampGenerator: server-clock, "*": client-clock}}
+    durable: {commitlog_sync: {periodic: false, "*": true}}
+  not-simulated:
+    commitlog_sync_period: 10000ms|10s
+    commitlog_sync_period_in_ms: "10000"
+    read_request_timeout: 5000ms|5s
+    read_request_timeout_in_ms: "5000"
+    phi_convict_threshold: "8"
+    disk_failure_policy: stop
+    commit_failure_policy: stop
+    allocate_tokens_for_local_replication_factor: ""
+
+postgres-patroni:
+  names: patroni|spilo|postgres|postgresql|timescaledb
+  sections: '(patroni\.)?(bootstrap\.dcs\.|dynamicConfiguration\.)?'
+  variables: PATRONI_
+  keys:
+    members: {also: [replicaCount, numberOfInstances]}
+    ttl: {default: 30, floor: 20}
+    loop_wait: {default: 10, floor: 1}
+    retry_timeout: {default: 10, floor: 3}
+    maximum_lag_on_failover: {means: {0: 1}}   # Patroni allows no lag at 0, but promotion-lag 0 is unlimited
+    synchronous_mode: {words: [true, false, quorum]}
+    synchronous_mode_strict: {words: [true, false]}
+    synchronous_commit: {default: true, words: [true, false, local, remote_write, remote_apply], also: [postgresql.parameters.synchronous_commit]}
+  options:
+    nodes: members
+    failover-after: 1s * ttl
+    renew-every: 1s * loop_wait
+    renew-timeout: 1s * retry_timeout
+    promotion-lag: maximum_lag_on_failover
+    confirm: {synchronous_commit: {local: alone, false: alone, "*": {synchronous_mode: {true: standby, quorum: one, false: alone}}}}
+    durable: {synchronous_commit: {false: false, "*": true}}
+    min-replicas: {synchronous_commit: {local: [], false: [], "*": {synchronous_mode: {false: [], "*": {synchronous_mode_strict: {true: 1, false: 0}}}}}}
+  warnings:
+    - ttl < loop_wait + 2 * retry_timeout: {true: "loop_wait + 2 * retry_timeout exceeds ttl, so Patroni and the simulation lower loop_wait, and then retry_timeout; raise ttl to keep them"}
+    - synchronous_mode:
+        false: []
+        "*":
+          synchronous_commit:
+            local: "with synchronous_commit local, no commit waits for a replica despite synchronous_mode; set synchronous_commit to on"
+            false: "with synchronous_commit off, no commit waits for a replica despite synchronous_mode; set synchronous_commit to on"
+  not-simulated:
+    failsafe_mode: "false"
+    synchronous_node_count: "1"
+    primary_start_timeout: "300"
+    master_start_timeout: "300"
+    pause: "false"
+    check_timeline: "false"
+    standby_cluster.host: ""
+    watchdog.mode: automatic|false
+    tags.nofailover: "false"
+    tags.nosync: "false"
+    tags.failover_priority: "1"
+    postgresql.parameters.fsync: "true"
+    postgresql.parameters.synchronous_standby_names: ""
+
+redis-sentinel:
+  names: redis|sentinel|valkey
+  sections: '(redis(-ha)?\.)?(redis\.|sentinel\.|master\.|replica\.|slave\.)?(config\.)?'
+  variables: REDIS_SENTINEL_|SENTINEL_|REDIS_
+  keys:
+    members: {also: [replicaCount, replicas]}
+    sentinels: {}
+    sentinel.enabled: {words: [true, false]}
+    quorum: {}
+    down-after-milliseconds: {also: [downAfterMilliseconds, DOWN_AFTER]}
+    min-replicas-to-write: {min: 0, also: [min-slaves-to-write]}
+    min-replicas-max-lag: {min: 0, default: 10, also: [min-slaves-max-lag]}
+    appendonly: {default: false, words: [true, false], also: [AOF_ENABLED]}
+    appendfsync: {default: everysec, words: [always, everysec, false]}
+    save: {duration: true}
+  options:
+    nodes: [{sentinel.enabled: {false: members + 1}}, members]   # without Sentinel, the chart counts only the replicas
+    monitors: sentinels
+    quorum: quorum
+    failover-after: 1ms * down-after-milliseconds
+    min-replicas: {min-replicas-max-lag: {0: 0, "*": min-replicas-to-write}}
+    max-lag: {min-replicas-max-lag: {0: [], "*": 1s * min-replicas-max-lag}}
+    storage: {appendonly: {true: log, false: [{save: {0: none, "*": snapshot}}, snapshot]}}
+    durable: {appendonly: {false: false, true: {appendfsync: {always: true, "*": false}}}}
+    save-every: {appendonly: {false: 1ns * save, true: {appendfsync: {everysec: 1s, false: 30s}}}}
+  warnings:
+    - sentinels < quorum: {true: "there are fewer Sentinels than the quorum, so they never fail over; add Sentinels, or lower the quorum"}
+    - sentinel.enabled: {false: "the chart runs no Sentinel, so the real cluster never fails over, but the simulated cluster does; enable Sentinel"}
+  not-simulated:
+    failover-timeout: "180000"
+    failoverTimeout: "180000"
+    replica-priority: "100"
+    slave-priority: "100"
+    master-reboot-down-after-period: "0"
+    no-appendfsync-on-rewrite: "false"
+    stop-writes-on-bgsave-error: "true"
+    cluster-enabled: "false"
+    include: ""
+
+mongodb-7:
+  names: mongo|mongod|mongodb
+  sections: '(mongodb\.)?(\w*([cC]fg|[cC]onf|[cC]onfig)\.|replSetInitiate\.|replSetReconfig\.|replicaSetConfigurationSettings\.configuration\.)?(settings\.)?'
+  variables: MONGODB_|MONGO_
+  keys:
+    members: {also: [replicaCount, replicas]}
+    electionTimeoutMillis: {}
+    w: {words: [majority, 1], also: [defaultWriteConcern.w, writeConcern.w]}
+    writeConcernMajorityJournalDefault: {words: [true, false]}
+  options:
+    nodes: members
+    confirm: {w: {majority: majority, 1: alone}}
+    durable: writeConcernMajorityJournalDefault
+    heartbeat: 0.2ms * electionTimeoutMillis   # as in the defaults; a simulated replica needs four heartbeats within the timeout
+    failover-after: 1ms * electionTimeoutMillis..1.15ms * electionTimeoutMillis
+  not-simulated:
+    members.arbiterOnly: "false"
+    members.priority: '1(\.0)?'
+    members.votes: "1"
+    members.secondaryDelaySecs: "0"
+    members.slaveDelay: "0"
+    arbiter.enabled: "false"
+    heartbeatIntervalMillis: "2000"
+    catchUpTimeoutMillis: "-1"
+    chainingAllowed: "true"
+    getLastErrorDefaults.w: "1"   # MongoDB ignores it since version 5
+
+kafka-3.9:
+  names: kafka
+  sections: '((cp-)?kafka\.)?(controller\.|broker\.)?(config\.|configurationOverrides\.|overrideConfiguration\.|extraConfigYaml\.)?|spring\.kafka\.producer\.|producer\.'
+  variables: KAFKA_CFG_|KAFKA_
+  keys:
+    members: {min: 0, also: [replicaCount, replicas]}
+    broker.session.timeout.ms: {default: 9000}
+    broker.heartbeat.interval.ms: {default: 2000}
+    min.insync.replicas: {}
+    replica.lag.time.max.ms: {}
+    unclean.leader.election.enable: {words: [true, false]}
+    acks: {words: [all, -1, 1]}
+  options:
+    nodes: members
+    failover-after: 1ms * broker.session.timeout.ms
+    renew-every: 1ms * broker.heartbeat.interval.ms
+    min-replicas: min.insync.replicas - 1
+    max-lag: 1ms * replica.lag.time.max.ms
+    confirm: {acks: {1: alone, "*": in-sync}}
+    promote: {unclean.leader.election.enable: {true: any, false: latest}}
+  warnings:
+    - broker.heartbeat.interval.ms < broker.session.timeout.ms: {false: "the broker's session expires between heartbeats; raise broker.session.timeout.ms above broker.heartbeat.interval.ms"}
+  not-simulated:
+    default.replication.factor: ""
+    controller.quorum.voters: ""
+    zookeeper.connect: ""
+    zookeeper.session.timeout.ms: ""
+    log.flush.interval.messages: ""
+    log.flush.interval.ms: ""
+    controlled.shutdown.enable: "true"

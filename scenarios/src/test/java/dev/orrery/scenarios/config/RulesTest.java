@@ -1,0 +1,119 @@
+package dev.orrery.scenarios.config;
+
+import static dev.orrery.scenarios.config.Configs.MONGODB;
+import static dev.orrery.scenarios.config.Configs.PATRONI;
+import static dev.orrery.scenarios.config.Configs.REDIS;
+import static dev.orrery.scenarios.config.Configs.values;
+import static dev.orrery.scenarios.config.Configs.warnings;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The scenario options that follow from each product's settings. */
+final class RulesTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            etcd-3.5         | heartbeat-interval: 200 # ms                     | heartbeat=200ms
+            etcd-3.5         | initial-cluster: a=http://a,a=http://a2,b=http://b | nodes=2
+            consul-1.20      | {"server":true,"bootstrap_expect":3}             | nodes=3
+            consul-1.20      | raft_multiplier = 1                              | heartbeat=100ms election-timeout=1s..3s lease=500ms
+            consul-1.20      | performance {~  raft_multiplier = 0~}            | heartbeat=500ms election-timeout=5s..15s lease=2.5s
+            zookeeper-3.9    | syncLimit=2                                      | election-timeout=4s..4.4s
+            zookeeper-3.9    | server.1=a:1:2~server.2=b:1:2~server.3=c:1:2~server.4=d:1:2~server.5=e:1:2 | nodes=5
+            zookeeper-3.9    | server.1=a:1:2~server.2=b:1:2~server.3=c:1:2:observer | nodes=2
+            zookeeper-3.9    | ZOO_SERVERS="server.1=a:1:2;2181 server.2=b:1:2;2181" | nodes=2
+            cassandra-4.1    | write_request_timeout_in_ms: 5000                | replica-timeout=5s
+            cassandra-4.1    | max_hint_window: 1d                              | hint-window=24h
+            cassandra-4.1    | max_hint_window_in_ms: 60000                     | hint-window=1m
+            cassandra-4.1    | consistency = LOCAL_QUORUM                       | read-quorum=2 write-quorum=2
+            cassandra-4.1    | datastax-java-driver {~basic.request { consistency = ALL }~} | read-quorum=3 write-quorum=3
+            cassandra-4.1    | advanced.timestamp-generator.class = ServerSideTimestampGenerator | conflicts=server-clock
+            postgres-patroni | ttl: 20~loop_wait: 10~retry_timeout: 5           | failover-after=20s renew-every=10s renew-timeout=5s
+            postgres-patroni | ttl: 10                                          | failover-after=20s
+            postgres-patroni | synchronous_mode: true                           | confirm=standby
+            postgres-patroni | synchronous_mode: quorum                         | confirm=one
+            postgres-patroni | synchronous_mode: on~synchronous_mode_strict: on | confirm=standby min-replicas=1
+            postgres-patroni | synchronous_mode: off~synchronous_mode_strict: on | confirm=alone
+            postgres-patroni | synchronous_commit = off                         | confirm=alone durable=false
+            postgres-patroni | maximum_lag_on_failover: 0                       | promotion-lag=1
+            redis-sentinel   | down-after-milliseconds 5000                     | failover-after=5s
+            redis-sentinel   | SENTINEL monitor m 192.0.2.1 6379 3              | quorum=3
+            redis-sentinel   | sentinel known-sentinel m a 1 x~sentinel known-sentinel m b 1 y | monitors=3
+            redis-sentinel   | min-slaves-to-write 1~min-slaves-max-lag 5       | min-replicas=1 max-lag=5s
+            redis-sentinel   | min-replicas-to-write 1~min-replicas-max-lag 0   | min-replicas=0
+            redis-sentinel   | appendonly yes                                   | storage=log durable=false save-every=1s
+            redis-sentinel   | appendonly yes~appendfsync always                | storage=log durable=true
+            redis-sentinel   | appendonly yes~appendfsync no                    | storage=log durable=false save-every=30s
+            redis-sentinel   | appendonly yes~appendonly no                     | storage=snapshot durable=false
+            redis-sentinel   | appendfsync always                               | ``
+            redis-sentinel   | save 3600 1~save 300 100 60 10000                | storage=snapshot save-every=5m
+            redis-sentinel   | save 60 1~save ""                                | storage=none save-every=0s
+            mongodb-7        | w: majority                                      | confirm=majority
+            mongodb-7        | "w" : 1,                                         | confirm=alone
+            mongodb-7        | URI=mongodb://a,b/db?replicaSet=r&w=1            | confirm=alone
+            mongodb-7        | electionTimeoutMillis: 5000                      | heartbeat=1s failover-after=5s..5.75s
+            kafka-3.9        | acks=1                                           | confirm=alone
+            kafka-3.9        | broker.heartbeat.interval.ms=1000                | renew-every=1s
+            kafka-3.9        | min.insync.replicas=2~replica.lag.time.max.ms=10000 | min-replicas=1 max-lag=10s
+            """)
+    void settingsBecomeOptions(String product, String lines, String options) {
+        assertEquals(options, values(product, lines.replace('~', '\n')));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            etcd-3.5         | election-timeout: 300           | a:1: etcd does not start with an election-timeout below five heartbeat intervals
+            etcd-3.5         | election-timeout: 5s            | a:1: election-timeout is ignored, because Orrery cannot use its value; write an integer
+            etcd-3.5         | election_timeout: 5000          | a:1: election-timeout is ignored here
+            etcd-3.5         | election-timeout: 5,000         | a:1: election-timeout is ignored, because
+            consul-1.20      | raft_multiplier = 11            | a:1: raft_multiplier is ignored, because Orrery cannot use its value; write an integer from 1 to 10
+            consul-1.20      | bootstrap_expect = 1            | a:1: the file describes fewer than two servers
+            zookeeper-3.9    | tickTime=999999999~syncLimit=999999999 | a:1: the resulting duration is longer than a year
+            postgres-patroni | ttl: 10~loop_wait: 2~retry_timeout: 3 | a:1: ttl is below the minimum, so the product and the simulation use 20
+            postgres-patroni | ttl: 20                         | a:1: loop_wait + 2 * retry_timeout exceeds ttl
+            postgres-patroni | scope: c~ttl: 60                | a:2: Patroni ignores ttl at the top level
+            redis-sentinel   | save 60                         | a:1: save is ignored, because
+            mongodb-7        | {members: [{host: a}, {host: b, arbiterOnly: true}]} | a:1: arbiters are not simulated
+            """)
+    void questionableSettingIsReportedWithItsLine(String product, String lines, String start) {
+        String warnings = warnings(product, lines.replace('~', '\n'));
+        assertTrue(warnings.startsWith(start), warnings);
+    }
+
+    @Test
+    void localCommitsDoNotWaitForTheSynchronousStandby() {
+        String file = """
+                bootstrap:
+                  dcs:
+                    synchronous_mode: true
+                    postgresql:
+                      parameters:
+                        synchronous_commit: local
+                """;
+        assertEquals("confirm=alone durable=true", values(PATRONI, file));
+        assertTrue(warnings(PATRONI, file).startsWith("a:3: with synchronous_commit local, no commit waits"));
+    }
+
+    @Test
+    void obsoleteWriteConcernOfAReplicaSetIsNotTaken() {
+        assertEquals("nodes=2 heartbeat=2s failover-after=10s..11.5s", values(MONGODB, """
+                {"_id": "r", "members": [{"host": "a:1", "votes": 1}, {"host": "b:1"}, {"host": "c:1", "votes": 0}],
+                 "settings": {"electionTimeoutMillis": 10000, "getLastErrorDefaults": {"w": 1, "wtimeout": 0}}}
+                """));
+    }
+
+    @Test
+    void firstPrimaryOfASentinelIsTaken() {
+        String file = """
+                sentinel monitor orders 192.0.2.1 6379 2
+                sentinel down-after-milliseconds orders 5000
+                sentinel monitor cache 192.0.2.9 6379 3
+                sentinel down-after-milliseconds cache 60000
+                """;
+        assertEquals("quorum=2 failover-after=5s", values(REDIS, file));
+        assertTrue(warnings(REDIS, file).startsWith("a:3: monitor is for another primary than the first in the file"));
+    }
+}
