@@ -113,10 +113,10 @@ final class Execution {
     }
 
     /** Ends all faults of the core and between its nodes. Other faults stay, and no new ones begin. */
-    void heal(List<NodeId> core, List<NodeId> clients) {
+    void heal(List<NodeId> core, List<NodeId> others) {
         context.heal();
         List<NodeId> healed = new ArrayList<>(core);
-        healed.addAll(clients);
+        healed.addAll(others);
         context.simulation.fault(new TracedFault(
                 "heal", "heal", "the core " + Resolved.names(core) + " is healed", healed, context.simulation.now()));
         Predicate<NodeId> isHealed = healed::contains;

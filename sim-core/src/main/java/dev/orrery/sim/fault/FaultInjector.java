@@ -89,6 +89,11 @@ public final class FaultInjector {
         context.roster.addService(node);
     }
 
+    /** Registers a service that faults can target by name, and that a partition separates from the servers that it isolates. */
+    public void fallibleService(NodeId node) {
+        context.roster.addFallibleService(node);
+    }
+
     /**
      * Sets the source of the current electorates, for systems whose membership changes. An electorate is a group of servers that decide by
      * majority. A nemesis spares a majority of each electorate, and the healed core contains such a majority. If there are no groups, all
@@ -163,7 +168,9 @@ public final class FaultInjector {
                     .filter(Objects::nonNull)
                     .forEach(core::add);
         }
-        execution.heal(core, context.roster.clients());
+        List<NodeId> others = new ArrayList<>(context.roster.clients());
+        others.addAll(context.roster.fallibleServices());
+        execution.heal(core, others);
         simulation.healed(core(), heal.convergeWithin());
     }
 

@@ -63,6 +63,6 @@ public record Links(Direction direction, Peers peers) {
     }
 
     private boolean isPeer(NodeId node, Roster roster) {
-        return peers == Peers.ALL || roster.isServer(node) == (peers == Peers.SERVERS);
+        return peers == Peers.ALL || roster.isAmongServers(node) == (peers == Peers.SERVERS);
     }
 }

@@ -158,10 +158,12 @@ public sealed interface NetworkFault extends Fault {
         public Behaviour behaviour() {
             return Behaviour.lasting("partition", this::describe, fault -> {
                 PartitionLinks cut = new PartitionLinks(
-                        fault.groups,
+                        shape == Shape.ISOLATE
+                                ? fault.groups
+                                : PartitionShapes.withServices(fault.groups, fault.context.roster),
                         fault.nodes,
                         direction,
-                        node -> fault.context.roster.isServer(node)
+                        node -> fault.context.roster.isAmongServers(node)
                                 || (shape == Shape.ZONE && fault.simulation.zone(node) != null));
                 return fault.impose(new LinkCondition.Cut(block), cut);
             });

@@ -33,6 +33,26 @@ final class PartitionShapes {
         };
     }
 
+    /**
+     * Adds the fallible services that are in no group to the last of the largest groups, if every server is in a group. Otherwise they stay with
+     * the remaining servers.
+     */
+    static List<List<NodeId>> withServices(List<List<NodeId>> groups, Roster roster) {
+        List<NodeId> named = groups.stream().flatMap(List::stream).toList();
+        if (roster.fallibleServices().isEmpty() || !named.containsAll(roster.servers())) {
+            return groups;
+        }
+        int largest = 0;
+        for (int i = 0; i < groups.size(); i++) {
+            largest = groups.get(i).size() >= groups.get(largest).size() ? i : largest;
+        }
+        List<NodeId> services = new ArrayList<>(roster.fallibleServices());
+        services.removeAll(named);
+        List<List<NodeId>> all = new ArrayList<>(groups);
+        all.set(largest, with(groups.get(largest), services));
+        return all;
+    }
+
     private static List<List<NodeId>> one(List<NodeId> group) {
         return group.isEmpty() ? List.of() : List.of(group);
     }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class Roster {
     private final Simulation simulation;
     private final List<NodeId> all = new ArrayList<>();
+    private final List<NodeId> fallibleServices = new ArrayList<>();
     /** The clients and the services. */
     private final BitSet notServers = new BitSet();
 
@@ -29,6 +30,21 @@ final class Roster {
 
     void addService(NodeId node) {
         notServers.set(node.index());
+    }
+
+    void addFallibleService(NodeId node) {
+        addService(node);
+        fallibleServices.add(node);
+    }
+
+    /** Returns the services that faults can target by name. */
+    List<NodeId> fallibleServices() {
+        return fallibleServices;
+    }
+
+    /** Returns whether a node shares the servers' network, so that faults between servers affect it. */
+    boolean isAmongServers(NodeId node) {
+        return isServer(node) || fallibleServices.contains(node);
     }
 
     /** Returns the servers, in the order in which they were added. */
@@ -73,7 +89,10 @@ final class Roster {
                 return simulation.isRemoved(node) ? null : node;
             }
         }
-        return null;
+        return fallibleServices.stream()
+                .filter(service -> service.name().equals(name))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Returns the first of the names n1, n2, … that no node ever had. */
@@ -87,6 +106,6 @@ final class Roster {
 
     /** Returns whether a node has this name, or had it before it was removed. */
     boolean isTaken(String name) {
-        return all.stream().anyMatch(node -> node.name().equals(name));
+        return named(name) != null || all.stream().anyMatch(node -> node.name().equals(name));
     }
 }

@@ -41,8 +41,8 @@ public interface Cluster {
     }
 
     /**
-     * Returns the services that the servers use, by node name. Their node indices follow the initial servers' indices, and faults never
-     * target them. By default there are none.
+     * Returns the services that the servers use, by node name. Their node indices follow the initial servers' indices, and faults target
+     * only the {@link SystemProvider#fallibleServices}. By default there are none.
      */
     default Map<String, ProcessFactory> services() {
         return Collections.emptyMap();

@@ -188,6 +188,17 @@ public interface SystemProvider {
     }
 
     /**
+     * Returns the names of the {@link Cluster#services} that can fail, such as a lock service. Faults can target them by name, and a partition
+     * separates them from the servers that it isolates. By default there are none.
+     *
+     * @param servers initial number of servers, at least 1
+     * @param options values for {@link #options}
+     */
+    default List<String> fallibleServices(int servers, Options options) {
+        return List.of();
+    }
+
+    /**
      * Creates a cluster for one run.
      *
      * @param servers names of the initial servers, in order; at least one

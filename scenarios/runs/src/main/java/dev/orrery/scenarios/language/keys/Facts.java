@@ -26,6 +26,9 @@ final class Facts {
     /** The names of the servers added by the faults read so far. */
     static final Fact<Collection<String>> ADDED_SERVERS = new Fact<>("added servers");
 
+    /** The names of the services that faults can target. */
+    static final Fact<Collection<String>> SERVICES = new Fact<>("services");
+
     /** The zones of the servers. */
     static final Fact<Collection<String>> ZONES = new Fact<>("zones");
 

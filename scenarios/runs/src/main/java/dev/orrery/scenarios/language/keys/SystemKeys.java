@@ -358,6 +358,15 @@ final class SystemKeys {
         if (objection != null) {
             scope.problem(ProblemCode.WRONG_OPTION, OptionsForm.place(values.at(OPTIONS), objection), objection);
         }
+        List<String> services = provider.fallibleServices(nodes.size(), options);
+        scope.provide(Facts.SERVICES, services);
+        nodes.stream()
+                .map(Node::name)
+                .filter(services::contains)
+                .forEach(taken -> scope.problem(
+                        ProblemCode.NOT_A_NAME,
+                        values.at(NODES),
+                        "the system adds a node named '" + taken + "' itself: remove or rename this server"));
         String doubt = provider.doubt(options);
         if (doubt != null) {
             scope.problem(ProblemCode.ODD_OPTIONS, OptionsForm.place(values.at(OPTIONS), doubt), doubt);

@@ -98,6 +98,7 @@ final class Vocabularies {
                 .flatMap(servers -> scope.known(Facts.CLIENTS).map(clients -> {
                     Set<String> names = new LinkedHashSet<>(servers);
                     scope.known(Facts.ADDED_SERVERS).ifPresent(names::addAll);
+                    scope.known(Facts.SERVICES).ifPresent(names::addAll);
                     for (int client = 1; client <= clients; client++) {
                         names.add("c" + client);
                     }
