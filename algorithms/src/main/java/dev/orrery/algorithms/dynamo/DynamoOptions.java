@@ -14,6 +14,7 @@ package dev.orrery.algorithms.dynamo;
  * @param handoff interval between attempts to deliver hinted writes
  * @param replicaTimeout time after which a silent replica is considered down
  * @param tombstoneGrace minimum lifetime of tombstones; longer than the latency of any message or hint
+ * @param hintWindow time for which a replica may be down before it gets no more hints
  * @param acrossZones whether the owners of a key are spread over as many zones as possible (§4.6)
  * @param vnodes number of points of each server on the ring
  * @param partitions number of partitions of the ring
@@ -36,6 +37,7 @@ public record DynamoOptions(
         long handoff,
         long replicaTimeout,
         long tombstoneGrace,
+        long hintWindow,
         boolean acrossZones,
         int vnodes,
         int partitions,

@@ -21,8 +21,8 @@ import dev.orrery.algorithms.dynamo.version.VersionVector;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +35,7 @@ final class Replica {
     final Journal journal;
 
     /** The servers that did not answer, until they are heard from again: "a purely local notion" of failure (§4.8.3). */
-    private final Set<NodeId> suspects = new TreeSet<>();
+    private final Map<NodeId, Long> suspects = new TreeMap<>();
 
     /** The number of requests from clients and servers in this incarnation. */
     long requests;
@@ -158,7 +158,13 @@ final class Replica {
     }
 
     void suspect(NodeId node) {
-        suspects.add(node);
+        suspects.putIfAbsent(node, host.clock().monotonic());
+    }
+
+    /** Returns the nanoseconds for which a server has been considered down; 0 if it is not. */
+    long downFor(NodeId node) {
+        Long since = suspects.get(node);
+        return since == null ? 0 : host.clock().monotonic() - since;
     }
 
     void heardOf(NodeId node) {
@@ -168,10 +174,10 @@ final class Replica {
     /** The servers considered down; null if there are none. */
     @Nullable
     List<NodeId> suspects() {
-        return suspects.isEmpty() ? null : List.copyOf(suspects);
+        return suspects.isEmpty() ? null : List.copyOf(suspects.keySet());
     }
 
     boolean suspects(NodeId node) {
-        return suspects.contains(node);
+        return suspects.containsKey(node);
     }
 }

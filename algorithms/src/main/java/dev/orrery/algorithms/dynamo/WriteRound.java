@@ -49,7 +49,7 @@ final class WriteRound extends Round {
 
     @Override
     void missed(NodeId owner) {
-        if (replica.options.hints()) {
+        if (replica.options.hints() && replica.downFor(owner) <= replica.options.hintWindow()) {
             replica.keepFor(owner, written);
         }
     }

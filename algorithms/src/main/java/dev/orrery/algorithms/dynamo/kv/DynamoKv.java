@@ -83,6 +83,10 @@ public final class DynamoKv implements SystemProvider {
                     "Minimum lifetime of tombstones and maximum lifetime of hints. Must exceed the latency of any"
                             + " message.")
             .varied("200ms", "500ms");
+    private static final Option<Long> HINT_WINDOW = Option.duration(
+            "hint-window",
+            "240h",
+            "Time for which a replica may be unresponsive before coordinators stop keeping hints for it.");
     private static final Option<Boolean> ACROSS_ZONES = Option.flag(
             "across-zones",
             true,
@@ -157,6 +161,7 @@ public final class DynamoKv implements SystemProvider {
                 HANDOFF_EVERY,
                 REPLICA_TIMEOUT,
                 TOMBSTONE_GRACE,
+                HINT_WINDOW,
                 ACROSS_ZONES,
                 VNODES,
                 PARTITIONS,
@@ -292,6 +297,7 @@ public final class DynamoKv implements SystemProvider {
                         options.get(HANDOFF_EVERY),
                         options.get(REPLICA_TIMEOUT),
                         options.get(TOMBSTONE_GRACE),
+                        options.get(HINT_WINDOW),
                         options.get(ACROSS_ZONES),
                         options.get(VNODES).intValue(),
                         options.get(PARTITIONS).intValue(),

@@ -27,6 +27,7 @@ final class BalancedRingTest {
                 1,
                 1,
                 1,
+                1,
                 true,
                 256,
                 256,

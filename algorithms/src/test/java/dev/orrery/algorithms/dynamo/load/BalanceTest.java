@@ -30,6 +30,7 @@ final class BalanceTest {
                 1,
                 1,
                 1,
+                1,
                 true,
                 vnodes,
                 partitions,
