@@ -1,22 +1,158 @@
 package dev.orrery.algorithms.copy;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
+import dev.orrery.algorithms.statemachine.AgreedOrder.CommandId;
+import dev.orrery.algorithms.statemachine.KeyValueStore;
+import dev.orrery.sim.Observer;
+import dev.orrery.sim.Simulation;
+import dev.orrery.sim.node.Message;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.system.Client;
+import dev.orrery.sim.system.Completion;
+import dev.orrery.sim.system.Invocation;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The entries of which clients were told that they are done, so that a check notices if one is discarded. A client may have sent the same write twice,
- * so its place in the log counts.
- */
-final class ConfirmedWrites {
-    private record Place(long term, long index) {}
+/** The writes that clients saw succeed. Those that the latest primary does not have are lost. */
+final class ConfirmedWrites implements Observer {
+    private final Map<CommandId, Invocation> acknowledged = new LinkedHashMap<>();
+    private @Nullable Simulation simulation;
+    private @Nullable CopyLog latest;
+    private @Nullable NodeId primary;
+    private long term;
+    private boolean hasRestarted;
+    private boolean hasChanged;
 
-    private final Set<Place> places = new LinkedHashSet<>();
+    /** Returns a client that records the writes that succeed. */
+    Client watching(Client client) {
+        return new Client() {
+            @Override
+            public void invoke(Invocation invocation, long timeoutNanos, Completion completion) {
+                client.invoke(
+                        invocation,
+                        timeoutNanos,
+                        KeyValueStore.isRead(invocation.f()) ? completion : new Write(invocation, completion));
+            }
 
-    void add(long term, long index) {
-        places.add(new Place(term, index));
+            @Override
+            public void receive(NodeId from, Message message) {
+                client.receive(from, message);
+            }
+
+            @Override
+            public void refused(NodeId to, Message message) {
+                client.refused(to, message);
+            }
+        };
     }
 
-    boolean contains(long term, long index) {
-        return places.contains(new Place(term, index));
+    private final class Write implements Completion {
+        private final Invocation invocation;
+        private final Completion completion;
+        private @Nullable CommandId id;
+
+        Write(Invocation invocation, Completion completion) {
+            this.invocation = invocation;
+            this.completion = completion;
+        }
+
+        @Override
+        public void goesBy(Object name) {
+            id = (CommandId) name;
+            completion.goesBy(name);
+        }
+
+        @Override
+        public void ok(@Nullable Object answer) {
+            // A compare-and-set that found another value has written nothing.
+            if (id != null && !Boolean.FALSE.equals(answer)) {
+                acknowledged.put(id, invocation);
+            }
+            completion.ok(answer);
+        }
+
+        @Override
+        public void fail(String why) {
+            completion.fail(why);
+        }
+
+        @Override
+        public void info(String why) {
+            completion.info(why);
+        }
+    }
+
+    /** Records that a server has become the primary. */
+    void promoted(NodeId server, long newTerm, CopyLog log) {
+        if (newTerm >= term) {
+            hasRestarted = server.equals(primary);
+            hasChanged |= !acknowledged.isEmpty();
+            term = newTerm;
+            primary = server;
+            latest = log;
+        }
+    }
+
+    /** Returns whether a server became the primary after a write was acknowledged. */
+    boolean wereAtRisk() {
+        return hasChanged;
+    }
+
+    int count() {
+        return acknowledged.size();
+    }
+
+    private Map<CommandId, Invocation> lost() {
+        Map<CommandId, Invocation> lost = new LinkedHashMap<>(acknowledged);
+        if (latest != null) {
+            ids(latest.from(1, Integer.MAX_VALUE)).forEach(lost::remove);
+        }
+        return lost;
+    }
+
+    private static List<CommandId> ids(List<Entry> entries) {
+        return entries.stream()
+                .flatMap(entry -> Stream.ofNullable(entry.command()))
+                .map(command -> new CommandId(command.clientId(), command.sequenceNum()))
+                .toList();
+    }
+
+    /** Describes the lost writes; empty if there are none. */
+    String describeLost() {
+        return describe(List.copyOf(lost().values()));
+    }
+
+    /** Describes the lost writes among some entries; empty if there are none. */
+    String describeLost(List<Entry> entries) {
+        Map<CommandId, Invocation> lost = lost();
+        return describe(ids(entries).stream()
+                .distinct()
+                .filter(lost::containsKey)
+                .map(lost::get)
+                .toList());
+    }
+
+    private String describe(List<Invocation> lost) {
+        if (lost.isEmpty()) {
+            return "";
+        }
+        Invocation first = lost.get(0);
+        return lost.size() + (lost.size() == 1 ? " acknowledged write that " : " acknowledged writes that ") + primary
+                + (hasRestarted ? " lost when it restarted" : " never received") + ", starting with a " + first.f()
+                + " of " + first.value() + " to " + first.key();
+    }
+
+    @Override
+    public void enters(Simulation entered) {
+        simulation = entered;
+    }
+
+    @Override
+    public void runEnded() {
+        if (simulation != null) {
+            simulation.metrics().gauge("writes-lost", "").set(lost().size(), simulation.now());
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.orrery.algorithms.copy;
 
 import static dev.orrery.algorithms.Assertions.holds;
 
+import dev.orrery.algorithms.copy.CopyOptions.Storage;
 import dev.orrery.algorithms.encoding.ByteReader;
 import dev.orrery.algorithms.encoding.ByteWriter;
 import dev.orrery.algorithms.statemachine.Command;
@@ -22,15 +23,22 @@ final class CopyLog {
 
     private final List<Entry> entries = new ArrayList<>();
     private final WriteAheadLog file;
-    private long agreed;
+    private final Storage storage;
 
-    private CopyLog(WriteAheadLog file) {
+    /** The records that wait in memory for the next snapshot. */
+    private final List<byte[]> unsaved = new ArrayList<>();
+
+    private long agreed;
+    private long bytes;
+
+    private CopyLog(WriteAheadLog file, Storage storage) {
         this.file = file;
+        this.storage = storage;
     }
 
     /** Reads a log from the records of its file. */
-    static CopyLog of(WriteAheadLog file, List<byte[]> records) {
-        CopyLog log = new CopyLog(file);
+    static CopyLog of(WriteAheadLog file, List<byte[]> records, Storage storage) {
+        CopyLog log = new CopyLog(file, storage);
         records.forEach(record -> ByteReader.readAll(record, log::read));
         return log;
     }
@@ -43,8 +51,18 @@ final class CopyLog {
         } else {
             truncate(number);
             long term = in.getLong();
-            entries.add(new Entry(term, kind == MARK ? null : Command.readFrom(in)));
+            add(new Entry(term, kind == MARK ? null : Command.readFrom(in)));
         }
+    }
+
+    private void add(Entry entry) {
+        entries.add(entry);
+        bytes += entry.size();
+    }
+
+    /** Returns the size of all entries in bytes. */
+    long bytes() {
+        return bytes;
     }
 
     /** Opens the file. */
@@ -70,7 +88,7 @@ final class CopyLog {
     }
 
     void append(Entry entry) {
-        entries.add(entry);
+        add(entry);
         ByteWriter out = new ByteWriter();
         out.putByte(entry.command() == null ? MARK : ENTRY);
         out.putLong(last());
@@ -78,7 +96,17 @@ final class CopyLog {
         if (entry.command() != null) {
             entry.command().writeTo(out);
         }
-        file.append(out.toByteArray());
+        if (storage == Storage.LOG) {
+            file.append(out.toByteArray());
+        } else if (storage == Storage.SNAPSHOT) {
+            unsaved.add(out.toByteArray());
+        }
+    }
+
+    /** Hands the entries that wait for a snapshot to the operating system. */
+    void flush() {
+        unsaved.forEach(file::append);
+        unsaved.clear();
     }
 
     /** Removes the entries from an index on, and returns them. */
@@ -86,6 +114,7 @@ final class CopyLog {
         List<Entry> tail = entries.subList((int) Math.min(index - 1, last()), entries.size());
         List<Entry> removed = List.copyOf(tail);
         tail.clear();
+        removed.forEach(entry -> bytes -= entry.size());
         return removed;
     }
 
@@ -105,6 +134,7 @@ final class CopyLog {
 
     /** Makes all earlier changes durable. */
     void sync(Disk.Done done) {
+        flush();
         file.sync(done);
     }
 }

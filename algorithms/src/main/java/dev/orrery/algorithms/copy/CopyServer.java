@@ -2,17 +2,16 @@ package dev.orrery.algorithms.copy;
 
 import static dev.orrery.algorithms.Assertions.holds;
 
-import dev.orrery.algorithms.copy.CopyMessage.Candidacy;
 import dev.orrery.algorithms.copy.CopyMessage.Copy;
+import dev.orrery.algorithms.copy.CopyMessage.Disconnected;
+import dev.orrery.algorithms.copy.CopyMessage.Position;
 import dev.orrery.algorithms.copy.CopyMessage.Resignation;
 import dev.orrery.algorithms.copy.CopyMessage.Stored;
-import dev.orrery.algorithms.copy.CopyMessage.Support;
 import dev.orrery.algorithms.statemachine.ClientReply;
 import dev.orrery.algorithms.statemachine.ClientRequest;
 import dev.orrery.algorithms.statemachine.Command;
 import dev.orrery.algorithms.statemachine.EffectListener;
 import dev.orrery.algorithms.statemachine.KeyValueStore;
-import dev.orrery.algorithms.statemachine.LeaderWatch;
 import dev.orrery.algorithms.statemachine.Sessions;
 import dev.orrery.sim.disk.Disk;
 import dev.orrery.sim.disk.DiskError;
@@ -24,31 +23,21 @@ import dev.orrery.sim.node.Process;
 import dev.orrery.sim.node.StatePanel;
 import dev.orrery.sim.node.Timer;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A server, which is the primary or a copy. */
+/** A server that holds the data, as the primary or as a replica. Its {@link Failover} assigns the role. */
 final class CopyServer implements Process {
-    /** The maximum number of entries in a message. */
-    private static final int BATCH = 256;
-
     private static final long SECOND = 1_000_000_000L;
 
-    /** The time after a resignation until its successor asks to be promoted. By then, all copies should know of it. */
-    private static final long SUCCESSION = SECOND / 10;
-
-    private final Host host;
-    private final List<NodeId> others;
-    private final boolean isFirst;
-    private final CopyOptions options;
-    private final ConfirmedWrites confirmed;
-    private final LeaderWatch watch;
+    final Host host;
+    final List<NodeId> servers;
+    final List<NodeId> others;
+    final CopyOptions options;
+    final ConfirmedWrites confirmed;
+    final Replicas replicas;
+    private final Failover failover;
     private final Timer heartbeat;
 
     private @Nullable CopyLog log;
@@ -57,48 +46,48 @@ final class CopyServer implements Process {
     /** The term of the primary that this server follows or is. */
     private long term;
 
+    /** The value of {@link Entry#term} for the entries that this server accepts as the primary. */
+    private long entryTerm;
+
     private boolean isPrimary;
     private @Nullable NodeId primary;
+
+    /** The latest primary that this server has followed or been. */
+    private @Nullable NodeId lastPrimary;
 
     /** The term whose primary has resigned; later messages from it do not count. */
     private long resigned;
 
-    /** The term for which this server asks to be promoted; 0 if it does not. */
-    private long candidacy;
+    /** The time until which this replica keeps waiting for its previous primary. */
+    private long switchesAt;
 
-    private final Set<NodeId> supporters = new TreeSet<>();
+    /** Whether the latest background sync or snapshot has failed. */
+    private boolean cannotSave;
 
-    /** The primary's knowledge of each copy. */
-    private final Map<NodeId, Progress> copies = new TreeMap<>();
-
-    /** The answers that wait until enough servers have all entries before them. */
+    /** The responses that wait until enough servers have all entries before them. */
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
     /** The index up to which the primary itself counts as having the log. */
     private long own;
 
-    private long discarded;
     private String lost = "";
 
-    /** A copy: the next entry to send, the last one that it has, and the times of the latest message that it has answered and of its last stop. */
-    private static final class Progress {
-        long next;
-        long stored;
-        long heardAt;
-        boolean isInSync;
-        long leftAt;
-    }
+    private record Waiting(long index, NodeId client, ClientReply reply) {}
 
-    private record Waiting(long index, NodeId client, ClientReply reply, boolean isWrite) {}
-
-    CopyServer(Host host, List<NodeId> servers, CopyOptions options, ConfirmedWrites confirmed) {
+    CopyServer(
+            Host host,
+            List<NodeId> servers,
+            CopyOptions options,
+            ConfirmedWrites confirmed,
+            Function<CopyServer, Failover> failover) {
         this.host = host;
+        this.servers = servers;
         this.others =
                 servers.stream().filter(server -> !server.equals(host.self())).toList();
-        this.isFirst = host.self().equals(servers.get(0));
         this.options = options;
         this.confirmed = confirmed;
-        this.watch = new LeaderWatch(host, options.failoverAfter(), this::stand);
+        this.replicas = new Replicas(host, options);
+        this.failover = failover.apply(this);
         this.heartbeat = host.timer("heartbeat", this::beat);
     }
 
@@ -112,22 +101,19 @@ final class CopyServer implements Process {
         });
     }
 
-    /** Returns the number of writes that this server has discarded. */
-    long discarded() {
-        return discarded;
-    }
-
-    /** Returns whether this server is the primary. */
     boolean isPrimary() {
         return isPrimary;
     }
 
-    /** Returns whether this server replicates the log of another one. */
-    boolean isFollowing() {
-        return !isPrimary && primary != null;
+    long term() {
+        return term;
     }
 
-    /** Returns the confirmed writes among them in words; empty if there are none. */
+    Position position(CopyLog open) {
+        return new Position(isPrimary, Entry.plain(open.term(open.last())), open.bytes());
+    }
+
+    /** Describes the acknowledged writes that this server has discarded; empty if there are none. */
     String lost() {
         return lost;
     }
@@ -148,15 +134,22 @@ final class CopyServer implements Process {
             host.note("log-damaged");
             return;
         }
-        log = CopyLog.of(recovery.log(), recovery.records());
-        replay(log);
-        term = Math.max(log.agreed(), log.term(log.last()));
+        CopyLog open = CopyLog.of(recovery.log(), recovery.records(), options.storage());
+        log = open;
+        replay(open);
+        term = Math.max(open.agreed(), Entry.plain(open.term(open.last())));
         host.role("copy");
-        watch.restart();
-        if (isFirst && term == 0) {
-            // As an operator names the first primary.
-            host.after("first-primary", options.heartbeat(), this::stand);
+        failover.start(open);
+        if (options.saveEvery() > 0) {
+            host.after("save", options.saveEvery(), () -> save(open));
         }
+    }
+
+    private void save(CopyLog open) {
+        open.sync(error -> {
+            cannotSave = error != null;
+            host.after("save", cannotSave ? SECOND : options.saveEvery(), () -> save(open));
+        });
     }
 
     private void replay(CopyLog whole) {
@@ -183,69 +176,72 @@ final class CopyServer implements Process {
             copy(from, copy, open);
         } else if (message instanceof Stored stored) {
             stored(from, stored, open);
-        } else if (message instanceof Candidacy candidate) {
-            judge(from, candidate, open);
-        } else if (message instanceof Resignation resignation && resignation.term() == term) {
-            resigned(from, resignation);
-        } else if (message instanceof Support support && support.term() == candidacy && supporters.add(from)) {
-            promoteIfSupported(open);
+        } else if (message instanceof Resignation resignation) {
+            resigned(from, resignation, open);
+        } else if (message instanceof Disconnected) {
+            replicas.disconnected(from);
+            primary = from.equals(primary) ? null : primary;
+        } else {
+            failover.receive(from, message, open);
         }
     }
 
     @Override
     public void stop() {
-        if (!options.handsOver()) {
-            return;
+        if (log != null) {
+            log.flush();
         }
-        if (!isPrimary) {
-            others.stream()
-                    .filter(other -> other.equals(primary))
-                    .forEach(known -> host.send(known, new Resignation(term, known)));
-            return;
+        if (options.handsOver() && isPrimary) {
+            failover.handOver();
+        } else if (options.handsOver() && primary != null) {
+            host.send(primary, new Resignation(term, primary));
         }
-        copies.entrySet().stream()
-                .max(Comparator.comparingLong(copy -> copy.getValue().stored))
-                .ifPresent(next -> others.forEach(other -> host.send(other, new Resignation(term, next.getKey()))));
     }
 
-    private void resigned(NodeId from, Resignation resignation) {
-        Progress copy = copies.get(from);
-        if (isPrimary && copy != null) {
-            copy.isInSync = false;
-            copy.leftAt = host.clock().monotonic();
-            confirm();
+    @Override
+    public void closeSockets() {
+        if (isPrimary && options.switchAfter().max() > 0) {
+            others.forEach(other -> host.send(other, new Disconnected()));
+        } else if (!isPrimary && primary != null && options.inSync() == 1) {
+            host.send(primary, new Disconnected());
+        }
+    }
+
+    private void resigned(NodeId from, Resignation resignation, CopyLog open) {
+        if (resignation.term() != term) {
+            return;
+        }
+        if (isPrimary) {
+            inSyncChangedIf(replicas.drop(from));
         } else if (from.equals(primary)) {
             resigned = term;
             primary = null;
-            watch.forget();
-            if (resignation.next().equals(host.self())) {
-                host.after("succeed", SUCCESSION, this::stand);
-            }
+            failover.receive(from, resignation, open);
         }
     }
 
     private void serve(NodeId client, Command command, CopyLog open) {
-        if (options.readsAnywhere() && !isPrimary && state.isReadOnly(command)) {
+        boolean isRead = state.isReadOnly(command);
+        if (options.readsAnywhere() && !isPrimary && isRead) {
             host.send(client, ClientReply.ok(command.sequenceNum(), state.answer(command, open.last())));
             return;
         }
-        if (!isPrimary || isCutOff()) {
+        if (!isPrimary || isCutOff() || (!isRead && rejectsWrites())) {
             host.send(client, ClientReply.notLeader(command.sequenceNum(), isPrimary ? null : primary));
             return;
         }
-        boolean isRead = state.isReadOnly(command);
-        Object answer;
-        if (isRead) {
-            answer = state.answer(command, open.last());
-        } else {
-            answer = take(new Entry(term, command), open);
-        }
+        Object answer = isRead ? state.answer(command, open.last()) : take(new Entry(entryTerm, command), open);
         // A read waits for the writes that it may have seen.
-        waiting.add(new Waiting(open.last(), client, ClientReply.ok(command.sequenceNum(), answer), !isRead));
+        waiting.add(new Waiting(open.last(), client, ClientReply.ok(command.sequenceNum(), answer)));
         confirm();
         if (!isRead) {
-            sendToAll(open);
+            replicas.sendNew(open);
         }
+    }
+
+    private boolean rejectsWrites() {
+        return cannotSave
+                || (options.minReplicas() > 0 && replicas.heardWithin(options.maxLag()) < options.minReplicas());
     }
 
     /** Appends an entry as the primary. */
@@ -269,41 +265,22 @@ final class CopyServer implements Process {
         }
     }
 
-    private void confirm() {
-        while (isPrimary && !waiting.isEmpty() && isStored(waiting.element().index())) {
+    /** Sends the responses whose entries enough servers have. */
+    void confirm() {
+        while (isPrimary
+                && !waiting.isEmpty()
+                && own >= waiting.element().index()
+                && replicas.have(waiting.element().index())) {
             Waiting done = waiting.remove();
-            if (done.isWrite()) {
-                confirmed.add(term, done.index());
-            }
             host.send(done.client(), done.reply());
         }
     }
 
-    private boolean isStored(long index) {
-        return own >= index
-                && copies.values().stream().filter(copy -> copy.stored >= index).count() >= options.copies()
-                && (!options.inSync()
-                        || copies.values().stream().allMatch(copy -> copy.stored >= index || !copy.isInSync));
-    }
-
-    /** Leaves out the copies that do not answer, so that writes no longer wait for them. */
-    private void leaveOutSilent() {
-        long oldest = host.clock().monotonic() - options.failoverAfter().min();
-        copies.values().forEach(copy -> copy.isInSync &= copy.heardAt > oldest);
+    private void inSyncChangedIf(boolean changed) {
+        if (changed) {
+            failover.inSyncChanged();
+        }
         confirm();
-    }
-
-    private void sendToAll(CopyLog open) {
-        copies.forEach((copy, progress) -> send(copy, progress, open));
-    }
-
-    private void send(NodeId copy, Progress progress, CopyLog open) {
-        List<Entry> entries = open.from(progress.next, BATCH);
-        long before = progress.next - 1;
-        progress.next += entries.size();
-        host.send(
-                copy,
-                new Copy(term, before, open.term(before), entries, host.clock().monotonic()));
     }
 
     private void beat() {
@@ -312,33 +289,24 @@ final class CopyServer implements Process {
             return;
         }
         if (isCutOff()) {
-            host.note("primary-stopped", "term", term);
-            follow(term, null);
+            stepDown();
             return;
         }
-        if (options.inSync()) {
-            leaveOutSilent();
-        }
-        copies.forEach((copy, progress) -> {
-            // What was sent since its last answer may be lost.
-            progress.next = progress.stored + 1;
-            send(copy, progress, open);
-        });
+        inSyncChangedIf(replicas.dropLagging());
+        replicas.sendAgain(open);
         heartbeat.set(options.heartbeat());
     }
 
-    /** Returns whether a majority of servers may have another primary by now, which this one must not contradict. */
+    /** Returns whether a majority of the servers may have another primary by now, which this primary must not contradict. */
     private boolean isCutOff() {
-        long now = host.clock().monotonic();
-        long heard = copies.values().stream()
-                .filter(copy -> now - copy.heardAt < options.failoverAfter().min() / 2)
-                .count();
-        return options.fencing() && heard < majorityOfOthers();
+        return options.fencing()
+                && failover.needsMajority()
+                && replicas.heardWithin(options.renewTimeout()) < servers.size() / 2;
     }
 
-    /** Returns the number of other servers that are a majority together with this one. */
-    private int majorityOfOthers() {
-        return others.size() - others.size() / 2;
+    void stepDown() {
+        host.note("primary-stopped", "term", term);
+        follow(term, null);
     }
 
     private void copy(NodeId from, Copy copy, CopyLog open) {
@@ -350,10 +318,17 @@ final class CopyServer implements Process {
             host.send(from, new Stored(known, 0, false, copy.sentAt()));
             return;
         }
+        if (isPrimary && !failover.yields()) {
+            return;
+        }
         if (isPrimary || copy.term() > term || primary == null) {
             follow(copy.term(), from);
         }
-        watch.heardFrom(from);
+        failover.heardFrom(from);
+        if (switchesAt != 0 && host.clock().monotonic() < switchesAt) {
+            host.send(from, new Stored(term, 0, true, copy.sentAt()));
+            return;
+        }
         if (open.term(copy.before()) != copy.termBefore()) {
             host.send(from, new Stored(term, commonEnd(copy.before(), open), false, copy.sentAt()));
             return;
@@ -377,7 +352,7 @@ final class CopyServer implements Process {
         });
     }
 
-    /** Returns an index at which this log may still be equal to the primary's, which differs at another one. */
+    /** Returns an index at which this log may still be equal to the primary's log, which differs at the given index. */
     private static long commonEnd(long different, CopyLog open) {
         long index = Math.min(open.last(), different - 1);
         long other = open.term(different);
@@ -387,133 +362,88 @@ final class CopyServer implements Process {
         return index;
     }
 
-    /** Discards the entries from an index on, which the present primary does not have. */
+    /** Discards the entries from an index on, which the current primary does not have. */
     private void discard(long index, CopyLog open) {
         List<Entry> removed = open.truncate(index);
         if (removed.isEmpty()) {
             return;
         }
-        List<Command> told = new ArrayList<>();
-        for (int i = 0; i < removed.size(); i++) {
-            Command command = removed.get(i).command();
-            if (command != null && confirmed.contains(removed.get(i).term(), index + i)) {
-                told.add(command);
-            }
-        }
-        discarded += removed.size();
         host.note("writes-discarded", "count", removed.size());
-        if (!told.isEmpty()) {
-            Command first = told.get(0);
-            lost = told.size() + (told.size() == 1 ? " acknowledged write" : " acknowledged writes") + " that "
-                    + primary + " never received, starting with a " + first.f() + " of " + first.value() + " to "
-                    + first.key();
-        }
+        lost = lost.isEmpty() ? confirmed.describeLost(removed) : lost;
         replay(open);
     }
 
-    private void follow(long newTerm, @Nullable NodeId newPrimary) {
+    /** Makes this server a replica of a primary, or of none if it is null. */
+    void follow(long newTerm, @Nullable NodeId newPrimary) {
+        boolean waits = !isPrimary
+                && primary != null
+                && !primary.equals(newPrimary)
+                && options.switchAfter().max() > 0;
+        switchesAt = waits
+                ? host.clock().monotonic()
+                        + host.random()
+                                .between(
+                                        options.switchAfter().min(),
+                                        options.switchAfter().max())
+                : 0;
         term = newTerm;
         primary = newPrimary;
+        lastPrimary = newPrimary == null ? lastPrimary : newPrimary;
         isPrimary = false;
-        candidacy = 0;
         heartbeat.cancel();
         waiting.forEach(each ->
                 host.send(each.client(), ClientReply.notLeader(each.reply().sequenceNum(), newPrimary)));
         waiting.clear();
         host.role("copy");
         host.state("term", term);
-        watch.restart();
+        failover.followed();
     }
 
     private void stored(NodeId from, Stored stored, CopyLog open) {
-        if (stored.term() > term) {
+        if (stored.term() > term && failover.yields()) {
             follow(stored.term(), null);
+        }
+        if (!isPrimary || stored.term() != term) {
             return;
         }
-        Progress progress = copies.get(from);
-        if (!isPrimary || progress == null || stored.term() < term) {
-            return;
-        }
-        progress.heardAt = Math.max(progress.heardAt, stored.sentAt());
-        if (stored.isEqual()) {
-            progress.stored = Math.max(progress.stored, stored.last());
-            long confirmedTo =
-                    waiting.isEmpty() ? open.last() : waiting.element().index() - 1;
-            progress.isInSync |= progress.stored >= confirmedTo && stored.sentAt() > progress.leftAt;
-            confirm();
-            if (isPrimary && progress.next <= open.last()) {
-                send(from, progress, open);
-            }
-        } else {
-            progress.next = Math.max(1, Math.min(progress.next, stored.last() + 1));
-            send(from, progress, open);
-        }
+        long confirmedTo = waiting.isEmpty() ? open.last() : waiting.element().index() - 1;
+        inSyncChangedIf(replicas.heard(from, stored, confirmedTo));
+        replicas.continueWith(from, stored, open);
     }
 
-    /** Asks to be promoted, since there is no primary. */
-    private void stand() {
-        CopyLog open = log;
-        if (open == null) {
-            return;
-        }
-        candidacy = Math.max(term, open.agreed()) + 1;
-        supporters.clear();
-        watch.restart();
-        others.forEach(other -> host.send(other, new Candidacy(candidacy, open.last(), open.term(open.last()))));
-        promoteIfSupported(open);
+    /** Makes this server the primary after it has won an election. */
+    void promote(long won, CopyLog open) {
+        becomePrimary(won, won, open, List.of());
     }
 
-    /** Agrees that a copy is promoted, unless there is a primary, or another copy is to be promoted in this term. */
-    private void judge(NodeId from, Candidacy candidate, CopyLog open) {
-        long lastTerm = open.term(open.last());
-        boolean isBehind =
-                candidate.lastTerm() < lastTerm || (candidate.lastTerm() == lastTerm && candidate.last() < open.last());
-        if (isPrimary
-                || watch.hearsFromLeader()
-                || candidate.term() <= Math.max(term, open.agreed())
-                || (options.latest() && isBehind)) {
-            return;
+    /**
+     * Makes this server the primary by the decision of monitors or a lock service. It may have been the primary in this term before.
+     *
+     * @param inSync the replicas that writes must wait for from the start
+     */
+    void appoint(long newTerm, CopyLog open, List<NodeId> inSync) {
+        host.note("leader-elected", "term", newTerm);
+        if (lastPrimary != null && !lastPrimary.equals(host.self())) {
+            host.note("leader-changed", "term", newTerm);
         }
-        candidacy = 0;
-        open.agree(candidate.term());
-        open.sync(error -> {
-            if (error == null) {
-                host.send(from, new Support(candidate.term()));
-            }
-        });
+        becomePrimary(newTerm, newTerm | (host.random().next() >>> 33 << 32), open, inSync);
     }
 
-    private void promoteIfSupported(CopyLog open) {
-        if (candidacy <= open.agreed() || supporters.size() < majorityOfOthers()) {
-            return;
-        }
-        long won = candidacy;
-        open.agree(won);
-        open.sync(error -> {
-            if (error == null && open.agreed() == won && term < won) {
-                promote(won, open);
-            }
-        });
-    }
-
-    private void promote(long won, CopyLog open) {
-        term = won;
-        candidacy = 0;
+    private void becomePrimary(long newTerm, long newEntryTerm, CopyLog open, List<NodeId> inSync) {
+        term = newTerm;
+        entryTerm = newEntryTerm;
         isPrimary = true;
         primary = host.self();
+        lastPrimary = primary;
         own = 0;
-        copies.clear();
-        for (NodeId other : others) {
-            Progress progress = new Progress();
-            progress.next = open.last() + 1;
-            progress.heardAt = host.clock().monotonic();
-            copies.put(other, progress);
-        }
-        watch.elected(term);
+        replicas.reset(term, others, open);
+        replicas.inherit(inSync);
+        confirmed.promoted(host.self(), term, open);
+        failover.promoted(term);
         host.role("primary");
         host.state("term", term);
-        take(new Entry(term, null), open);
-        sendToAll(open);
+        take(new Entry(entryTerm, null), open);
+        replicas.sendNew(open);
         heartbeat.set(options.heartbeat());
     }
 

@@ -3,15 +3,11 @@ package dev.orrery.algorithms.copy;
 import dev.orrery.sim.check.Invariant;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
-import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** No server discards a write that a client was told to be done. */
+/** The invariant that no acknowledged write is lost. It fails when a server discards such a write, or at the end of the run. */
 final class NoConfirmedWriteLost implements Invariant {
-    private final Set<NodeId> primaries = new TreeSet<>();
-    private long discarded;
-    private boolean hasRejoined;
+    private @Nullable ConfirmedWrites writes;
 
     @Override
     public String name() {
@@ -19,26 +15,27 @@ final class NoConfirmedWriteLost implements Invariant {
     }
 
     @Override
-    public @Nullable String touched(NodeId node, Process process) {
+    public @Nullable String afterEvent(NodeId node, Process process) {
         if (!(process instanceof CopyServer server)) {
             return null;
         }
-        if (server.isPrimary()) {
-            primaries.add(node);
-        }
-        hasRejoined |= server.isFollowing() && primaries.contains(node);
-        discarded = Math.max(discarded, server.discarded());
-        String lost = server.lost();
-        return lost.isEmpty() ? null : node + " discarded " + lost;
+        writes = server.confirmed;
+        return server.lost().isEmpty() ? null : node + " discarded " + server.lost();
+    }
+
+    @Override
+    public @Nullable String ended() {
+        String lost = writes == null ? "" : writes.describeLost();
+        return lost.isEmpty() ? null : "the cluster lacks " + lost;
     }
 
     @Override
     public String evidence() {
-        return discarded == 0 ? "no write was discarded" : "no discarded write had been acknowledged";
+        return writes == null ? "" : "the last primary has all " + writes.count() + " acknowledged writes";
     }
 
     @Override
     public @Nullable String notExercised() {
-        return hasRejoined || discarded > 0 ? null : "no former primary rejoined after a failover";
+        return writes != null && writes.wereAtRisk() ? null : "the primary neither changed nor restarted";
     }
 }

@@ -1,5 +1,6 @@
 package dev.orrery.algorithms.copy;
 
+import dev.orrery.algorithms.copy.CopyCluster.Deciders;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.check.StallReason;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The history of a run's primaries, which explains outages. */
 final class Primaries implements Observer, StallReason {
-    private final List<NodeId> servers;
+    private final Deciders deciders;
     private final NodeConditions conditions = new NodeConditions();
     private final List<Office> offices = new ArrayList<>();
 
@@ -32,8 +33,8 @@ final class Primaries implements Observer, StallReason {
         }
     }
 
-    Primaries(List<NodeId> servers) {
-        this.servers = List.copyOf(servers);
+    Primaries(Deciders deciders) {
+        this.deciders = deciders;
     }
 
     @Override
@@ -69,8 +70,16 @@ final class Primaries implements Observer, StallReason {
 
     @Override
     public @Nullable String between(long from, long to) {
-        String noMajority = conditions.withoutQuorum(servers, servers.size() / 2 + 1, from, to);
-        String because = noMajority == null ? "" : "; " + noMajority;
+        String obstacle = conditions.withoutQuorum(deciders.nodes(), deciders.needed(), from, to);
+        String because = obstacle == null
+                ? ""
+                : switch (deciders.kind()) {
+                    case Deciders.LEASE -> "; the lock service was unavailable";
+                    case Deciders.MONITORS ->
+                        "; a failover needs " + deciders.needed() + " monitors, but "
+                                + obstacle.replace(" servers ", " ");
+                    default -> "; " + obstacle;
+                };
         Office longest = null;
         Office before = null;
         for (Office office : offices) {
@@ -85,7 +94,7 @@ final class Primaries implements Observer, StallReason {
             String stopped = conditions.stopped(List.of(longest.primary), from, to);
             return stopped.isEmpty()
                     ? longest.primary + " was the primary, but clients could not reach it or it was waiting for"
-                            + " replicas"
+                            + " replicas or its disk"
                             + because
                     : "the primary " + stopped;
         }

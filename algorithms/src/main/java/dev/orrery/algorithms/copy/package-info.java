@@ -1,9 +1,9 @@
 /**
- * A primary with copies, as in MySQL, PostgreSQL, Redis and MongoDB: one server takes all writes and sends them on, and may confirm them before
- * any other server has them. If it is gone, a copy is promoted.
+ * Primary-replica replication, as in MySQL, PostgreSQL, Redis, MongoDB and Kafka. One server accepts all writes and sends them to the replicas. It may
+ * acknowledge a write before any replica has it.
  *
- * <p>Terms, elections and the comparison of logs are those of Raft; what it lacks is the rule that a write is confirmed only when a majority has it.
- * With {@code confirm: majority}, {@code promote: latest} and {@code fencing}, it keeps the same promises.
+ * <p>The servers hold the data, and a {@code Failover} decides which of them is the primary: by a vote, by monitors, or by a lease. With a vote,
+ * {@code confirm: majority}, {@code promote: latest} and {@code fencing}, the system has Raft's guarantees.
  */
 @NullMarked
 package dev.orrery.algorithms.copy;

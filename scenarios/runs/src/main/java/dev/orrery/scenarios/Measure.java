@@ -48,6 +48,12 @@ public enum Measure {
             Unit.NANOSECONDS,
             -1,
             "The longest outage, which is a period in which clients sent requests and no operation completed."),
+    WRITES_LOST(
+            "writes-lost",
+            Unit.COUNT,
+            -1,
+            "The number of acknowledged writes that the cluster no longer has at the end of the run. primary-copy"
+                    + " reports it."),
     REPLICA_LAG(
             "replica-lag",
             Unit.NANOSECONDS,

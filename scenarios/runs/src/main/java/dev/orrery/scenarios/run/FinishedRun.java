@@ -23,6 +23,7 @@ import dev.orrery.sim.trace.TraceHeader;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -139,6 +140,11 @@ public final class FinishedRun {
         List<Operation> operations = GoneClients.of(simulation, clients, cluster.lockTerms(), result.lock())
                 .forOutages(history().operations().stream().filter(included).toList());
         return SlowResponses.longestOutage(operations, history().faults(), from, simulation.now());
+    }
+
+    /** Returns the number of acknowledged writes that the cluster no longer has; empty if the system does not count them. */
+    public Optional<Long> writesLost() {
+        return RunSetup.writesLost(simulation);
     }
 
     /** Measures the load on the servers. The result includes this load only if {@link RunOptions#reports} is enabled. */

@@ -20,6 +20,8 @@ import dev.orrery.sim.fault.FaultInjector;
 import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
+import dev.orrery.sim.metrics.Gauge;
+import dev.orrery.sim.metrics.Metrics;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
@@ -123,7 +125,18 @@ final class RunSetup {
         for (SystemSpec.Node server : scenario.system().nodes()) {
             faults.server(addServer(server.name(), server.zone(), server.cores()));
         }
-        cluster.services().forEach((name, process) -> faults.service(add(name, process, null)));
+        List<String> fallible = scenario.system()
+                .provider()
+                .fallibleServices(
+                        scenario.system().nodes().size(), scenario.system().options());
+        cluster.services().forEach((name, process) -> {
+            NodeId service = add(name, process, null);
+            if (fallible.contains(name)) {
+                faults.fallibleService(service);
+            } else {
+                faults.service(service);
+            }
+        });
         Workload workload = scenario.workload().workload(scenario.duration());
         Clients asking = Clients.add(
                 simulation,
@@ -269,6 +282,12 @@ final class RunSetup {
                 simulation.messagesAmong(nodes),
                 1,
                 isMaelstroms ? history.size() : history.count(Operation.Outcome.OK));
+    }
+
+    /** Returns the number of acknowledged writes that are lost; empty if the system does not count them. */
+    static Optional<Long> writesLost(Simulation simulation) {
+        return Optional.ofNullable(simulation.metrics().gauges().get(new Metrics.Key(Measure.WRITES_LOST.word(), "")))
+                .map(Gauge::value);
     }
 
     Cluster cluster() {

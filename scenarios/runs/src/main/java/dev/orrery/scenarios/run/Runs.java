@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.run;
 
 import dev.orrery.scenarios.ClientZones;
+import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.WorkloadSpec;
@@ -38,6 +39,7 @@ import dev.orrery.sim.system.NativeSystem;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.trace.TraceExecutor;
 import dev.orrery.sim.trace.TraceHeader;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -206,7 +208,9 @@ public final class Runs {
                     simulation.history(),
                     gone,
                     stage.notes(),
-                    stage::messagesPerOperation,
+                    measure -> measure == Measure.WRITES_LOST
+                            ? RunSetup.writesLost(simulation).map(BigDecimal::valueOf)
+                            : stage.messagesPerOperation(measure),
                     balance,
                     lock,
                     scenario.warmUp(),

@@ -32,7 +32,7 @@ final class ThresholdCheck {
     private final History history;
     private final GoneClients gone;
     private final NoteCounter events;
-    private final Function<Measure, Optional<BigDecimal>> messages;
+    private final Function<Measure, Optional<BigDecimal>> counts;
     private final @Nullable LoadBalance balance;
     private final @Nullable LockUsage lock;
     private final long warmUp;
@@ -43,7 +43,7 @@ final class ThresholdCheck {
      *
      * @param gone the clients that do not wait for answers, since they were killed for good
      * @param events the counted events of the system
-     * @param messages counts the messages between servers
+     * @param counts counts the messages between servers, and the lost writes
      * @param balance the load balance of the ring; null if the system has no ring
      * @param lock the leaders or job runs of a workload on a lock; null for other workloads
      * @param warmUp virtual nanoseconds from which on it is measured
@@ -53,7 +53,7 @@ final class ThresholdCheck {
             History history,
             GoneClients gone,
             NoteCounter events,
-            Function<Measure, Optional<BigDecimal>> messages,
+            Function<Measure, Optional<BigDecimal>> counts,
             @Nullable LoadBalance balance,
             @Nullable LockUsage lock,
             long warmUp,
@@ -61,7 +61,7 @@ final class ThresholdCheck {
         this.history = history;
         this.gone = gone;
         this.events = events;
-        this.messages = messages;
+        this.counts = counts;
         this.balance = balance;
         this.lock = lock;
         this.warmUp = warmUp;
@@ -91,6 +91,7 @@ final class ThresholdCheck {
                         : measure == Measure.TAKEOVER ? "no takeover to measure" : nothing;
             case UNAVAILABLE ->
                 lock instanceof JobRuns ? "not measured for a scheduled job: use missed-periods" : nothing;
+            case WRITES_LOST -> "the system does not count lost writes";
             case SEVERAL_HOLDERS -> hasTwoLeadersAt(endedAt) ? "the run ended with two leaders" : nothing;
             case DUPLICATE_RUNS, MISSED_PERIODS ->
                 lock instanceof JobRuns ? nothing : "needs the scheduled-job workload";
@@ -141,6 +142,7 @@ final class ThresholdCheck {
                 case FAILED -> share(operation -> operation.outcome() == Outcome.FAIL);
                 case UNKNOWN ->
                     share(operation -> operation.outcome() == Outcome.INFO || operation.outcome() == Outcome.OPEN);
+                case WRITES_LOST -> counts.apply(Measure.WRITES_LOST);
                 case REPLICA_LAG -> events.replicaLag(from, until).map(BigDecimal::valueOf);
                 case SEVERAL_LEADERS -> overlap();
                 case SEVERAL_HOLDERS -> overlap().filter(longest -> !isCutShort(longest));
@@ -158,7 +160,7 @@ final class ThresholdCheck {
                             .map(percent -> operations().anyMatch(operation -> operation.error() != null)
                                     ? percent.min(ALMOST_ALL)
                                     : percent);
-                case MESSAGES, MAELSTROM_MESSAGES -> messages.apply(threshold.measure());
+                case MESSAGES, MAELSTROM_MESSAGES -> counts.apply(threshold.measure());
                 case OWNERSHIP_BALANCE, KEY_BALANCE, REQUEST_BALANCE, MOVED_KEYS ->
                     Optional.ofNullable(balance).flatMap(threshold.measure()::of);
                 case TAKEOVER -> ofLock().filter(longest -> hasTakeover() || !threshold.holds(longest));

@@ -28,7 +28,7 @@ consul-1.20:
     name: raft-kv
     options:
       heartbeat: 500ms            # a tenth of hashicorp/raft's heartbeat timeout
-      election-timeout: 5s..10s   # 1s times raft_multiplier; a follower picks a random timeout from T to 2T
+      election-timeout: 5s..15s   # T is 1s times raft_multiplier; a follower checks every T to 2T whether it has heard nothing for T
       pre-vote: true              # raft_prevote_disabled is false
       check-quorum: true          # a leader steps down without its lease
       leader-stickiness: true     # a follower with a leader rejects other candidates
@@ -66,12 +66,17 @@ postgres-patroni:
   system:
     name: primary-copy
     options:
+      failover: lease             # the leader lock in etcd, Consul, ZooKeeper or Kubernetes
+      failover-after: 30s         # ttl
+      renew-every: 10s            # loop_wait
+      renew-timeout: 10s          # retry_timeout
+      fencing: true               # a primary that cannot renew its lock is demoted
       confirm: alone              # synchronous_mode is false
+      max-lag: 60s                # wal_sender_timeout
       durable: true               # synchronous_commit is on
       promote: latest             # the replica with the latest position in the log
-      fencing: true               # a primary that cannot renew its lock is demoted
+      promotion-lag: 1048576      # maximum_lag_on_failover
       hand-over: stop             # a primary that stops releases its lock
-      failover-after: 20s..30s    # ttl is 30 s; the lock was last renewed up to loop_wait (10 s) earlier
   warm-up: 15s
 
 redis-sentinel:
@@ -79,11 +84,15 @@ redis-sentinel:
   system:
     name: primary-copy
     options:
+      failover: monitors          # three Sentinels, each on the machine of a server, with a majority as their quorum
+      failover-after: 30s         # down-after-milliseconds
       confirm: alone              # without WAIT
-      durable: false              # appendonly is no, or synced every second
+      min-replicas: 0             # min-replicas-to-write
+      max-lag: 10s                # min-replicas-max-lag
+      durable: false              # appendonly is no
+      storage: snapshot
+      save-every: 5m              # save 300 100
       promote: latest             # the replica with the highest offset
-      fencing: false              # min-replicas-to-write is 0
-      failover-after: 30s..31s    # down-after-milliseconds is 30000
   warm-up: 15s
 
 mongodb-7:
@@ -98,6 +107,8 @@ mongodb-7:
       hand-over: stop             # a primary that shuts down steps down first
       heartbeat: 2s               # heartbeatIntervalMillis
       failover-after: 10s..11500ms  # electionTimeoutMillis, and up to 15 % more
+      renew-timeout: 10s          # electionTimeoutMillis
+      switch-after: 5s..6s        # in the logs of version 7.0, a secondary waits this long for its unresponsive sync source
   warm-up: 8s
 
 cassandra-4.1:
@@ -111,7 +122,8 @@ cassandra-4.1:
       read-first: false
       hints: true                 # hinted_handoff_enabled
       handoff-every: 10s          # HintsService
-      tombstone-grace: 3h         # max_hint_window
+      hint-window: 3h             # max_hint_window
+      tombstone-grace: 240h       # gc_grace_seconds
       durable: false              # commitlog_sync is periodic
       anti-entropy: false         # only nodetool repair compares replicas
       gossip-every: 1s            # intervalInMillis in Gossiper
@@ -124,15 +136,20 @@ cassandra-4.1:
   warm-up: 2s
 
 kafka-3.9:
-  about: "One partition of Kafka 3.9, replicated to all brokers, which are also controllers (KRaft), with acks=all. Use it to study failovers and lost writes. Consumers, transactions and min.insync.replicas below a majority are not simulated."
+  about: "One partition of Kafka 3.9, replicated to all brokers, with acks=all and separate controllers (KRaft). Use it to study failovers and lost writes. Consumers, transactions and failovers among the controllers are not simulated."
   system:
     name: primary-copy
     options:
+      failover: lease             # the leader's session with the controllers
+      failover-after: 9s          # broker.session.timeout.ms
+      renew-every: 2s             # broker.heartbeat.interval.ms
+      resume: false               # a restarted broker cannot register until its old session has expired
       confirm: in-sync            # acks is all since version 3.0; with acks=1 it is alone
+      min-replicas: 0             # min.insync.replicas is 1, which counts the leader
+      max-lag: 30s                # replica.lag.time.max.ms
       durable: false              # log.flush.interval.messages is unlimited
+      save-every: 30s             # Linux writes dirty pages back after 30 s
       promote: latest             # unclean.leader.election.enable is false
-      fencing: false
       hand-over: stop             # controlled.shutdown.enable is true
-      heartbeat: 2s               # broker.heartbeat.interval.ms
-      failover-after: 9s..9500ms  # broker.session.timeout.ms
+      heartbeat: 500ms            # replica.fetch.wait.max.ms
   warm-up: 13s
