@@ -53,10 +53,6 @@ public final class CalibrationStudy implements StudyProvider {
                     text(keys, "scenario", ""));
         }
 
-        private static String text(Mapping keys, String key, String missing) {
-            return keys.find(key) instanceof Scalar value ? value.text() : missing;
-        }
-
         /** Returns the scenario, with a threshold that measures the figure. */
         Subject subject() {
             String limit = measured.endsWith(PER_SECOND) ? "> 1/s" : "< 1h";
@@ -81,11 +77,15 @@ public final class CalibrationStudy implements StudyProvider {
                     : Durations.parse(text);
         }
 
-        String text(double figure) {
+        String format(double figure) {
             return measured.endsWith(PER_SECOND)
                     ? String.format(Locale.ROOT, "%,.0f/s", figure)
                     : Durations.brief(Math.round(figure));
         }
+    }
+
+    static String text(Mapping keys, String key, String missing) {
+        return keys.find(key) instanceof Scalar value ? value.text() : missing;
     }
 
     @Override
@@ -95,14 +95,16 @@ public final class CalibrationStudy implements StudyProvider {
 
     @Override
     public String description() {
-        return "Compares simulated results with measurements of the real products. No parameter is fitted.";
+        return "Compares simulated results with measurements of the real products.";
     }
 
     @Override
     public Study run(Options options, Seed seed, Progress progress) {
         List<Measurement> measurements = measurements();
+        List<Failover> failovers = Failover.all();
         ParallelSteps steps = new ParallelSteps(
-                measurements.stream().mapToLong(Measurement::runs).sum(), progress);
+                measurements.stream().mapToLong(Measurement::runs).sum() + (long) failovers.size() * Failover.RUNS,
+                progress);
         List<List<String>> rows = new ArrayList<>();
         List<String> notes = new ArrayList<>();
         for (Measurement measurement : measurements) {
@@ -116,19 +118,44 @@ public final class CalibrationStudy implements StudyProvider {
             double difference = simulated / Measurement.number(measurement.measured()) - 1;
             rows.add(List.of(
                     measurement.situation(),
-                    measurement.text(Measurement.number(measurement.measured())),
-                    measurement.text(simulated),
+                    measurement.format(Measurement.number(measurement.measured())),
+                    measurement.format(simulated),
                     String.format(Locale.ROOT, "%+.0f%%", 100 * difference)));
             notes.add(measurement.situation() + ": " + measurement.source()
                     + (measurement.missing().isEmpty() ? "" : "; not simulated: " + measurement.missing()));
         }
+        List<List<String>> faults = new ArrayList<>();
+        for (Failover failover : failovers) {
+            faults.add(failover.row(Failover.Result.median(
+                    steps.map(Failover.RUNS, run -> failover.simulate(new Seed(seed.key("run " + run)))))));
+        }
+        failovers.stream()
+                .map(failover -> failover.product() + ": " + failover.source())
+                .distinct()
+                .forEach(notes::add);
+        failovers.stream()
+                .filter(failover -> !failover.open().isEmpty())
+                .forEach(failover -> notes.add(failover + ": open, since " + failover.open()));
+        notes.add(
+                "Outages and lost writes are medians. They agree if they differ by at most 30%, or outages by at most one second.");
         return new Study(
                 notes,
-                List.of(new Table(
-                        "calibration",
-                        "Measured and simulated",
-                        List.of("measurement", "measured", "simulated", "difference"),
-                        rows)),
+                List.of(
+                        new Table(
+                                "calibration",
+                                "Measured and simulated",
+                                List.of("measurement", "measured", "simulated", "difference"),
+                                rows),
+                        new Table(
+                                "failovers",
+                                "Outages and lost writes",
+                                List.of(
+                                        "fault",
+                                        "real outage",
+                                        "simulated",
+                                        "writes lost, real / simulated",
+                                        "verdict"),
+                                faults)),
                 List.of());
     }
 
