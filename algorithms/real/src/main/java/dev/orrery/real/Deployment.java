@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -51,7 +52,7 @@ final class Deployment {
         this.nodes = nodes;
         this.options = options;
         this.specified = nodes.stream()
-                .map(node -> specified.isEmpty()
+                .map(node -> node.index() >= specified.size()
                         ? new NativeSystem.Node(node.name(), null, Collections.emptyMap())
                         : specified.get(node.index()))
                 .toList();
@@ -70,6 +71,13 @@ final class Deployment {
                                 : specified.get(index).name()))
                 .toList();
         return new Deployment(nodes, specified, options);
+    }
+
+    /** Returns this deployment with further members, which run as the cluster's first services. */
+    Deployment withServices(List<String> names) {
+        List<NodeId> all = new ArrayList<>(nodes);
+        names.forEach(name -> all.add(new NodeId(all.size(), name)));
+        return new Deployment(all, specified, options);
     }
 
     static boolean tolerates(String fault) {
@@ -113,15 +121,15 @@ final class Deployment {
      * Returns the program of each node.
      *
      * @param server returns the system's server for a member
-     * @param roles adds the system's roles to a command
+     * @param roles adds the system's roles to a node's command
      * @throws SetupException if a program is not installed, or this machine cannot run it
      */
-    Programs programs(Function<NodeId, NativeProgram> server, Function<NativeProgram, NativeProgram> roles) {
+    Programs programs(Function<NodeId, NativeProgram> server, BiFunction<NodeId, NativeProgram, NativeProgram> roles) {
         List<NativeProgram> programs = new ArrayList<>();
         for (NodeId node : nodes) {
             NativeSystem.Node own = specified.get(node.index());
             NativeProgram program =
-                    roles.apply(own.command() == null ? server.apply(node) : shell(own.command(), own.files()));
+                    roles.apply(node, own.command() == null ? server.apply(node) : shell(own.command(), own.files()));
             for (Map.Entry<String, String> file : own.files().entrySet()) {
                 program = program.file(file.getKey(), file.getValue());
             }

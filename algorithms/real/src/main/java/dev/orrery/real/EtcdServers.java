@@ -47,7 +47,7 @@ final class EtcdServers {
                 .forEach(arguments::add);
         return deployment.programs(
                 member -> NativeProgram.command(deployment.get(SERVER), arguments.toArray(String[]::new)),
-                program -> program.role("leader", "became leader at term")
+                (node, program) -> program.role("leader", "became leader at term")
                         .role("follower", "became follower at term")
                         .role("candidate", "became candidate at term"));
     }

@@ -1,5 +1,7 @@
 package dev.orrery.real;
 
+import dev.orrery.sim.Observer;
+import dev.orrery.sim.ProcessFactory;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.history.CompareAndSet;
 import dev.orrery.sim.node.Host;
@@ -15,7 +17,9 @@ import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.supervisor.NativeProgram;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -62,7 +66,7 @@ public final class RealEtcd implements NativeSystem {
 
     @Override
     public List<Option<?>> options() {
-        return Stream.<Option<?>>concat(Stream.of(READS), EtcdServers.OPTIONS.stream())
+        return Stream.<Option<?>>concat(Stream.of(READS, WriteAudit.OPTION), EtcdServers.OPTIONS.stream())
                 .toList();
     }
 
@@ -83,7 +87,7 @@ public final class RealEtcd implements NativeSystem {
 
     @Override
     public List<Check> checks() {
-        return List.of();
+        return List.of(NoAuditedWriteLost.CHECK);
     }
 
     @Override
@@ -101,6 +105,7 @@ public final class RealEtcd implements NativeSystem {
         Deployment deployment = new Deployment(servers, nodes, options);
         Deployment.Programs programs = EtcdServers.programs(deployment);
         boolean isSerializable = options.get(READS).equals(SERIALIZABLE);
+        WriteAudit audit = options.get(WriteAudit.OPTION) ? new WriteAudit() : null;
         return new Cluster() {
             @Override
             public Process server(Host host) {
@@ -113,14 +118,31 @@ public final class RealEtcd implements NativeSystem {
                 return new SocketClient(connection.sockets) {
                     @Override
                     public void invoke(Invocation invocation, long timeoutNanos, Completion completion) {
+                        WriteAudit.Write write = audit == null ? null : audit.start(invocation);
                         connection.call(
-                                method(invocation),
-                                request(invocation, isSerializable),
+                                write == null ? method(invocation) : "kv/txn",
+                                write == null ? request(invocation, isSerializable) : transaction(invocation, "," + EtcdWriteIds.recording(write.id)),
                                 host.clock().monotonic() + timeoutNanos,
-                                result -> result.complete(
-                                        invocation, completion, response -> meaning(invocation, response)));
+                                result -> result.complete(invocation, completion, response -> {
+                                    if (write != null && hasSucceeded(response)) {
+                                        write.acknowledge();
+                                    }
+                                    return meaning(invocation, response);
+                                }));
                     }
                 };
+            }
+
+            @Override
+            public Map<String, ProcessFactory> services() {
+                return audit == null
+                        ? Collections.emptyMap()
+                        : Collections.singletonMap(Auditor.NAME, host -> new Auditor(host, audit, new EtcdWriteIds(host, deployment)));
+            }
+
+            @Override
+            public Observer observer() {
+                return audit == null ? Cluster.super.observer() : audit;
             }
 
             @Override
@@ -140,25 +162,42 @@ public final class RealEtcd implements NativeSystem {
     }
 
     private static String request(Invocation invocation, boolean isSerializable) {
-        String key = "{\"key\":" + EtcdConnection.bytes(invocation.key());
+        return switch (invocation.f()) {
+            case "read" -> key(invocation) + ",\"serializable\":" + isSerializable + "}";
+            case "write" -> put(invocation, invocation.value());
+            case "cas" -> transaction(invocation, "");
+            default -> key(invocation) + "}";
+        };
+    }
+
+    /** Returns a write as a transaction, which also executes further requests if the write takes effect. */
+    private static String transaction(Invocation invocation, String further) {
         if (invocation.value() instanceof CompareAndSet change) {
-            return "{\"compare\":[" + key + ",\"target\":\"VALUE\",\"value\":" + EtcdConnection.bytes(change.from())
-                    + "}],\"success\":[{\"request_put\":" + key + ",\"value\":" + EtcdConnection.bytes(change.to())
-                    + "}}]}";
+            return "{\"compare\":[" + key(invocation) + ",\"target\":\"VALUE\",\"value\":" + EtcdConnection.bytes(change.from())
+                    + "}],\"success\":[{\"request_put\":" + put(invocation, change.to()) + "}" + further + "]}";
         }
-        return key
-                + switch (invocation.f()) {
-                    case "read" -> ",\"serializable\":" + isSerializable + "}";
-                    case "write" -> ",\"value\":" + EtcdConnection.bytes(invocation.value()) + "}";
-                    default -> "}";
-                };
+        String kind = invocation.f().equals("write") ? "request_put" : "request_delete_range";
+        return "{\"success\":[{\"" + kind + "\":" + request(invocation, false) + "}" + further + "]}";
+    }
+
+    private static String put(Invocation invocation, @Nullable Object value) {
+        return key(invocation) + ",\"value\":" + EtcdConnection.bytes(value) + "}";
+    }
+
+    /** Returns the start of a JSON object with the key. */
+    private static String key(Invocation invocation) {
+        return "{\"key\":" + EtcdConnection.bytes(invocation.key());
+    }
+
+    private static boolean hasSucceeded(JsonNode transaction) {
+        return transaction.path("succeeded").asBoolean(false);
     }
 
     private static @Nullable Object meaning(Invocation invocation, JsonNode response) {
         return switch (invocation.f()) {
             case "read" ->
                 response.has("kvs") ? Result.register(EtcdConnection.text(response.at("/kvs/0/value"))) : null;
-            case "cas" -> response.path("succeeded").asBoolean(false);
+            case "cas" -> hasSucceeded(response);
             default -> null;
         };
     }

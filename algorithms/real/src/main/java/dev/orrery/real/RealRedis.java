@@ -1,5 +1,6 @@
 package dev.orrery.real;
 
+import dev.orrery.sim.Observer;
 import dev.orrery.sim.ProcessFactory;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.exhibit.LoadBalance;
@@ -17,7 +18,7 @@ import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.supervisor.NativeProgram;
-import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -28,11 +29,13 @@ public final class RealRedis implements NativeSystem {
     private static final Option<String> TOPOLOGY = Option.choice(
             "topology",
             RedisServers.REPLICAS,
-            List.of(RedisServers.REPLICAS, RedisServers.SENTINEL, RedisServers.CLUSTER),
-            "How the servers are connected: as replicas of the first node, the same with Sentinels for failover, or as a Redis Cluster.");
+            List.of(RedisServers.REPLICAS, RedisServers.SENTINEL, RedisServers.COLOCATED, RedisServers.CLUSTER),
+            "How the servers are connected: as replicas of the first node, the same with Sentinels for failover, or as a Redis Cluster."
+                    + " With sentinel-colocated, each of the first servers shares its node with a Sentinel, and faults affect both."
+                    + " If there are more Sentinels than servers, the others run on extra nodes that never fail.");
 
     private static final String COMPARE_AND_SET =
-            "if redis.call('get', KEYS[1]) ~= ARGV[1] then return 0 end redis.call('set', KEYS[1], ARGV[2]) return 1";
+            "if redis.call('get', KEYS[1]) ~= ARGV[1] then return 0 end redis.call('set', KEYS[1], ARGV[2]) ";
 
     private final List<NativeSystem.Node> nodes;
 
@@ -68,7 +71,7 @@ public final class RealRedis implements NativeSystem {
     @Override
     public List<Option<?>> options() {
         return Stream.<Option<?>>concat(
-                        Stream.of(TOPOLOGY, RedisServers.CLUSTER_REPLICAS), RedisServers.OPTIONS.stream())
+                        Stream.of(TOPOLOGY, RedisServers.CLUSTER_REPLICAS, WriteAudit.OPTION), RedisServers.OPTIONS.stream())
                 .toList();
     }
 
@@ -89,7 +92,7 @@ public final class RealRedis implements NativeSystem {
 
     @Override
     public List<Check> checks() {
-        return List.of();
+        return List.of(NoAuditedWriteLost.CHECK);
     }
 
     @Override
@@ -103,6 +106,9 @@ public final class RealRedis implements NativeSystem {
                 && !options.get(TOPOLOGY).equals(RedisServers.CLUSTER)) {
             return "cluster-replicas needs 'topology: cluster'";
         }
+        if (options.get(WriteAudit.OPTION) && options.get(TOPOLOGY).equals(RedisServers.CLUSTER)) {
+            return "audit-writes does not support 'topology: cluster': remove one of them";
+        }
         return new RedisServers(Deployment.of(servers, nodes, options), options.get(TOPOLOGY)).problem();
     }
 
@@ -112,6 +118,7 @@ public final class RealRedis implements NativeSystem {
         RedisServers redis = new RedisServers(deployment, options.get(TOPOLOGY));
         Deployment.Programs programs = redis.programs();
         SlotMonitor monitor = options.get(TOPOLOGY).equals(RedisServers.CLUSTER) ? new SlotMonitor(servers) : null;
+        WriteAudit audit = options.get(WriteAudit.OPTION) ? new WriteAudit() : null;
         return new Cluster() {
             @Override
             public Process server(Host host) {
@@ -120,7 +127,7 @@ public final class RealRedis implements NativeSystem {
 
             @Override
             public Client client(Host host) {
-                Sockets<Resp> sockets = new Sockets<>(host, servers, Resp::parse);
+                Sockets<Resp> sockets = new Sockets<>(host, programs.nodes(), Resp::parse);
                 RedisConnection connection = redis.connect(host, sockets).get(0);
                 if (monitor != null) {
                     connection.served = server -> monitor.served(sockets.node(server.address()));
@@ -128,16 +135,27 @@ public final class RealRedis implements NativeSystem {
                 return new SocketClient(sockets) {
                     @Override
                     public void invoke(Invocation invocation, long timeoutNanos, Completion completion) {
-                        execute(connection, invocation, timeoutNanos, completion);
+                        execute(connection, invocation, audit, timeoutNanos, completion);
                     }
                 };
             }
 
             @Override
             public Map<String, ProcessFactory> services() {
-                return monitor == null
-                        ? Collections.emptyMap()
-                        : Collections.singletonMap("slot-monitor", monitor::process);
+                Map<String, ProcessFactory> services = new LinkedHashMap<>();
+                redis.services.forEach(sentinel -> services.put(sentinel.name(), programs::start));
+                if (monitor != null) {
+                    services.put("slot-monitor", monitor::process);
+                }
+                if (audit != null) {
+                    services.put(Auditor.NAME, host -> new Auditor(host, audit, new RedisWriteIds(host, redis)));
+                }
+                return services;
+            }
+
+            @Override
+            public Observer observer() {
+                return audit == null ? Cluster.super.observer() : audit;
             }
 
             @Override
@@ -152,25 +170,46 @@ public final class RealRedis implements NativeSystem {
         };
     }
 
-    private static void execute(
-            RedisConnection connection, Invocation invocation, long timeoutNanos, Completion completion) {
+    private static String command(Invocation invocation) {
         String key = String.valueOf(invocation.key());
+        return switch (invocation.f()) {
+            case "read" -> Resp.command("GET", key);
+            case "write" -> Resp.command("SET", key, String.valueOf(invocation.value()));
+            case "cas" -> script(invocation, "");
+            default -> Resp.command("DEL", key);
+        };
+    }
+
+    /** Returns a write as a script, which also runs some Lua code if the write takes effect. */
+    private static String script(Invocation invocation, String afterwards) {
+        String key = String.valueOf(invocation.key());
+        String end = afterwards + "return 1";
+        if (invocation.value() instanceof CompareAndSet change) {
+            return Resp.command(
+                    "EVAL", COMPARE_AND_SET + end, 1, key, String.valueOf(change.from()), String.valueOf(change.to()));
+        }
+        String write = invocation.f().equals("write") ? "redis.call('set', KEYS[1], ARGV[1]) " : "redis.call('del', KEYS[1]) ";
+        return Resp.command("EVAL", write + end, 1, key, String.valueOf(invocation.value()));
+    }
+
+    private static void execute(
+            RedisConnection connection, Invocation invocation, @Nullable WriteAudit audit, long timeoutNanos, Completion completion) {
         String f = invocation.f();
-        String command = invocation.value() instanceof CompareAndSet change
-                ? Resp.command(
-                        "EVAL", COMPARE_AND_SET, 1, key, String.valueOf(change.from()), String.valueOf(change.to()))
-                : f.equals("write")
-                        ? Resp.command("SET", key, String.valueOf(invocation.value()))
-                        : Resp.command(f.equals("read") ? "GET" : "DEL", key);
+        WriteAudit.Write write = audit == null ? null : audit.start(invocation);
         connection.call(
-                key,
-                command,
+                String.valueOf(invocation.key()),
+                write == null ? command(invocation) : script(invocation, RedisWriteIds.recording(write.id)),
                 !f.equals("read"),
                 timeoutNanos,
-                result -> result.complete(invocation, completion, response -> switch (f) {
-                    case "read" -> response.text() == null ? null : Result.register(response.string());
-                    case "cas" -> response.number() == 1;
-                    default -> null;
+                result -> result.complete(invocation, completion, response -> {
+                    if (write != null && response.number() == 1) {
+                        write.acknowledge();
+                    }
+                    return switch (f) {
+                        case "read" -> response.text() == null ? null : Result.register(response.string());
+                        case "cas" -> response.number() == 1;
+                        default -> null;
+                    };
                 }));
     }
 }

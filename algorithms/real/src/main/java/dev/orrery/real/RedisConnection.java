@@ -18,6 +18,7 @@ final class RedisConnection {
     static final String GROUP = "main";
 
     private static final int MAX_REDIRECTIONS = 5;
+    private static final long PROBE_PAUSE_NANOS = 50_000_000;
 
     /** The errors with which Redis rejects a command before it executes it. */
     private static final List<String> REJECTIONS = List.of(
@@ -39,6 +40,7 @@ final class RedisConnection {
     enum Discovery {
         FIXED,
         SENTINEL,
+        PROBE,
         CLUSTER
     }
 
@@ -59,7 +61,7 @@ final class RedisConnection {
     /**
      * Creates a connection.
      *
-     * @param endpoints the primary, the Sentinels, or some nodes of the cluster
+     * @param endpoints the primary, the Sentinels, the servers to probe, or some nodes of the cluster
      * @param replicas the number of replicas that must acknowledge a write
      */
     RedisConnection(Host host, Sockets<Resp> sockets, Discovery discovery, List<NodeId> endpoints, long replicas) {
@@ -90,7 +92,11 @@ final class RedisConnection {
     /** Executes a command about a key, and calls back once in a later event. An error response is a failure. */
     void call(String key, String command, boolean isWrite, long timeoutNanos, Consumer<Result<Resp>> done) {
         int slot = discovery == Discovery.CLUSTER ? slot(key) : 0;
-        new Call(slot, command, isWrite && replicas > 0, host.clock().monotonic() + timeoutNanos, done).route();
+        new Call(slot, command, isWrite, host.clock().monotonic() + timeoutNanos, done).route();
+    }
+
+    private static boolean isPrimary(Resp role) {
+        return !role.items().isEmpty() && role.items().get(0).string().equals("master");
     }
 
     private void learnSlots(Resp ranges, Sockets.Endpoint asked) {
@@ -112,15 +118,15 @@ final class RedisConnection {
     private final class Call {
         final int slot;
         final String command;
-        final boolean waits;
+        final boolean isWrite;
         final long deadline;
         final Consumer<Result<Resp>> done;
         int redirections;
 
-        Call(int slot, String command, boolean waits, long deadline, Consumer<Result<Resp>> done) {
+        Call(int slot, String command, boolean isWrite, long deadline, Consumer<Result<Resp>> done) {
             this.slot = slot;
             this.command = command;
-            this.waits = waits;
+            this.isWrite = isWrite;
             this.deadline = deadline;
             this.done = done;
         }
@@ -128,11 +134,20 @@ final class RedisConnection {
         void route() {
             if (discovery == Discovery.FIXED) {
                 send(Sockets.Endpoint.of(endpoints.get(0), PORT), /* isAsking= */ false);
+            } else if (primaries[slot] == null && discovery == Discovery.PROBE) {
+                probe();
             } else if (primaries[slot] == null) {
                 discover();
             } else {
                 send(primaries[slot], /* isAsking= */ false);
             }
+        }
+
+        /** Sends the command to the next server, which may be the primary. */
+        void probe() {
+            Sockets.Endpoint server = Sockets.Endpoint.of(endpoints.get(next++ % endpoints.size()), PORT);
+            primaries[slot] = server;
+            send(server, /* isAsking= */ false);
         }
 
         /** Asks the next endpoint for the primary. */
@@ -164,22 +179,31 @@ final class RedisConnection {
 
         void send(Sockets.Endpoint server, boolean isAsking) {
             long waitMillis = Math.max(1, (deadline - host.clock().monotonic()) / 2_000_000);
-            String request = (isAsking ? Resp.command("ASKING") : "")
-                    + command
-                    + (waits ? Resp.command("WAIT", replicas, waitMillis) : "");
-            int first = isAsking ? 1 : 0;
+            // A replica rejects writes, but it would serve a read, or the comparison of a compare-and-set.
+            boolean checksRole = discovery == Discovery.PROBE;
+            String before = isAsking ? Resp.command("ASKING") : checksRole ? Resp.command("ROLE") : "";
+            boolean waits = isWrite && replicas > 0;
+            String request = before + command + (waits ? Resp.command("WAIT", replicas, waitMillis) : "");
+            int first = before.isEmpty() ? 0 : 1;
             sockets.request(server, request, first + (waits ? 2 : 1), deadline, result -> {
                 if (result.value() != null && redirects(result.value().get(first))) {
                     return;
                 }
-                Result<Resp> meant = result.then(all -> meaning(all.get(first), all.get(all.size() - 1)));
+                Result<Resp> meant = result.then(all -> checksRole && !isPrimary(all.get(0))
+                        ? Result.failed("the server is not the primary")
+                        : meaning(all.get(first), all.get(all.size() - 1)));
                 if (meant.value() == null) {
                     // The primary may have changed.
                     primaries[slot] = null;
                 } else {
                     served.accept(server);
                 }
-                done.accept(meant);
+                boolean hasTime = host.clock().monotonic() + 2 * PROBE_PAUSE_NANOS < deadline;
+                if (discovery == Discovery.PROBE && meant.value() == null && !meant.isUnknown() && hasTime) {
+                    host.after("probe", PROBE_PAUSE_NANOS, this::route);
+                } else {
+                    done.accept(meant);
+                }
             });
         }
 
@@ -206,7 +230,7 @@ final class RedisConnection {
                 String code = response.string().split(" ", -1)[0];
                 return REJECTIONS.contains(code) ? Result.failed(code) : Result.unknown(response.string());
             }
-            return waits && acknowledged.number() < replicas
+            return isWrite && acknowledged.number() < replicas
                     ? Result.unknown("too few replicas acknowledged the write")
                     : Result.of(response);
         }

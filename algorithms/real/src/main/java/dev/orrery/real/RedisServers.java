@@ -8,6 +8,7 @@ import dev.orrery.supervisor.RealServers;
 import dev.orrery.tcp.Tcp;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class RedisServers {
     static final String REPLICAS = "replicas";
     static final String SENTINEL = "sentinel";
+    static final String COLOCATED = "sentinel-colocated";
     static final String CLUSTER = "cluster";
     static final String REDLOCK = "redlock";
 
@@ -29,11 +31,18 @@ final class RedisServers {
             3,
             1,
             99,
-            "Number of Sentinels in the sentinel topology. They run on the last nodes, and a majority is their quorum.");
+            "Number of Sentinels. In the sentinel topology, they run on the last nodes.");
+    private static final Option<Long> QUORUM = Option.count(
+            "quorum", 0, 0, 99, "Number of Sentinels that must agree that the primary is down. 0 means a majority.");
     private static final Option<String> SENTINEL_CONFIG = Option.text(
             "sentinel-config",
             "",
             "Lines that are added to the Sentinels' configuration, such as sentinel down-after-milliseconds main 2000.");
+    private static final Option<Boolean> PROBE = Option.flag(
+            "probe",
+            false,
+            "Whether clients find the primary without the Sentinels. They try the servers in turn, and retry a request that a"
+                    + " server has rejected. An outage then excludes the time until the Sentinels announce a new primary.");
     private static final Option<Long> WAIT = Option.count(
             "wait",
             0,
@@ -49,39 +58,59 @@ final class RedisServers {
             "Number of replicas per primary in the cluster topology. The first nodes are the primaries.");
 
     static final List<Option<?>> OPTIONS =
-            List.of(SERVER, CONFIG, SENTINELS, SENTINEL_CONFIG, WAIT, Deployment.ENDPOINTS, Deployment.HASH_CALLS);
+            List.of(SERVER, CONFIG, SENTINELS, QUORUM, SENTINEL_CONFIG, PROBE, WAIT, Deployment.ENDPOINTS, Deployment.HASH_CALLS);
 
-    private final Deployment deployment;
+    final Deployment deployment;
+
+    /** The Sentinels of the colocated topology for which there is no server. */
+    final List<NodeId> services;
+
     private final String topology;
     private final List<NodeId> data;
     private final List<NodeId> sentinels;
 
-    RedisServers(Deployment deployment, String topology) {
-        this.deployment = deployment;
+    RedisServers(Deployment servers, String topology) {
         this.topology = topology;
-        List<NodeId> members = deployment.members;
-        int split = Math.max(
-                0,
-                members.size()
-                        - (topology.equals(SENTINEL) ? deployment.get(SENTINELS).intValue() : 0));
-        data = members.subList(0, split);
-        sentinels = members.subList(split, members.size());
+        int count = hasSentinels() ? servers.get(SENTINELS).intValue() : 0;
+        int members = servers.members.size();
+        boolean isColocated = topology.equals(COLOCATED) && members > 0;
+        deployment = servers.withServices(IntStream.range(members, isColocated ? count : 0)
+                .mapToObj(index -> "monitor-" + (index + 1))
+                .toList());
+        services = deployment.members.subList(members, deployment.members.size());
+        data = servers.members.subList(0, isColocated ? members : Math.max(0, members - count));
+        sentinels = isColocated ? deployment.members.subList(0, count) : servers.members.subList(data.size(), members);
+    }
+
+    boolean hasSentinels() {
+        return topology.equals(SENTINEL) || topology.equals(COLOCATED);
+    }
+
+    /** Returns the Sentinels that clients ask, or without Sentinels the servers that they connect to. */
+    List<NodeId> endpoints() {
+        return deployment.endpoints(hasSentinels() ? sentinels : data);
     }
 
     /** Returns what is wrong with the options, or null. */
     @Nullable
     String problem() {
         boolean hasSentinelOptions = !deployment.get(SENTINEL_CONFIG).isEmpty()
+                || deployment.get(QUORUM) > 0 || deployment.get(PROBE)
                 || !deployment.get(SENTINELS).equals(SENTINELS.initialValue());
-        if (hasSentinelOptions && !topology.equals(SENTINEL)) {
-            return "sentinels and sentinel-config need 'topology: sentinel'";
+        if (hasSentinelOptions && !hasSentinels()) {
+            return "sentinels, quorum, probe and sentinel-config need 'topology: sentinel'";
+        }
+        if (services.stream().anyMatch(service -> data.stream().anyMatch(node -> node.name().equals(service.name())))) {
+            return "the names " + services + " belong to Sentinels: rename the servers";
         }
         if (deployment.members.isEmpty()) {
             return deployment.get(CONFIG).isEmpty()
                             && deployment.get(SENTINEL_CONFIG).isEmpty()
+                            && deployment.get(QUORUM) == 0
+                            && !deployment.get(PROBE)
                             && deployment.get(SERVER).equals(SERVER.initial())
                     ? deployment.problem()
-                    : "server, config and sentinel-config have no effect, because each node has a command";
+                    : "server, config, quorum, probe and sentinel-config have no effect, because each node has a command";
         }
         if (data.isEmpty()) {
             return "with " + deployment.get(SENTINELS)
@@ -97,17 +126,16 @@ final class RedisServers {
     Deployment.Programs programs() {
         String primary = topology.equals(CLUSTER) || topology.equals(REDLOCK) ? "store" : "primary";
         // Each line of the log starts with the process ID and a letter for the role.
-        return deployment.programs(
-                this::server,
-                program -> program.role(primary, ":M ").role("replica", ":S ").role("sentinel", ":X "));
+        return deployment.programs(this::server, (node, program) -> {
+            NativeProgram server = program.role(primary, ":M ").role("replica", ":S ");
+            return data.contains(node) ? server : server.role("sentinel", ":X ");
+        });
     }
 
     private NativeProgram server(NodeId node) {
         String executable = deployment.get(SERVER);
-        if (sentinels.contains(node)) {
-            String monitor = "sentinel monitor " + RedisConnection.GROUP + " " + address(data.get(0)) + " "
-                    + RedisConnection.PORT + " " + (sentinels.size() / 2 + 1);
-            return RealServers.sentinelAs(executable, monitor, deployment.get(SENTINEL_CONFIG));
+        if (!data.contains(node)) {
+            return RealServers.sentinelAs(executable, sentinelConfiguration());
         }
         if (topology.equals(CLUSTER)) {
             return RealServers.redisAs(executable, "cluster-enabled yes", deployment.get(CONFIG))
@@ -115,11 +143,18 @@ final class RedisServers {
         }
         boolean isReplica = !topology.equals(REDLOCK) && !node.equals(data.get(0));
         // By default, a primary waits five seconds for further replicas before it sends its data.
-        return RealServers.redisAs(
+        NativeProgram redis = RealServers.redisAs(
                 executable,
                 "repl-diskless-sync-delay 0",
                 isReplica ? "replicaof " + address(data.get(0)) + " " + RedisConnection.PORT : "",
                 deployment.get(CONFIG));
+        return sentinels.contains(node) ? RealServers.withSentinel(redis, sentinelConfiguration()) : redis;
+    }
+
+    private String sentinelConfiguration() {
+        long quorum = deployment.get(QUORUM) == 0 ? sentinels.size() / 2 + 1 : deployment.get(QUORUM);
+        return "sentinel monitor " + RedisConnection.GROUP + " " + address(data.get(0)) + " " + RedisConnection.PORT
+                + " " + quorum + "\n" + deployment.get(SENTINEL_CONFIG);
     }
 
     private static String address(NodeId node) {
@@ -151,9 +186,9 @@ final class RedisServers {
 
     /** Returns a client's connections: one for each store of Redlock, and otherwise a single connection. */
     List<RedisConnection> connect(Host host, Sockets<Resp> sockets) {
-        List<NodeId> endpoints = deployment.endpoints(topology.equals(SENTINEL) ? sentinels : data);
+        List<NodeId> endpoints = deployment.get(PROBE) ? data : endpoints();
         RedisConnection.Discovery discovery = switch (topology) {
-            case SENTINEL -> RedisConnection.Discovery.SENTINEL;
+            case SENTINEL, COLOCATED -> deployment.get(PROBE) ? RedisConnection.Discovery.PROBE : RedisConnection.Discovery.SENTINEL;
             case CLUSTER -> RedisConnection.Discovery.CLUSTER;
             default -> RedisConnection.Discovery.FIXED;
         };

@@ -10,6 +10,7 @@ import org.apiguardian.api.API;
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public final class RealServers {
     private static final int SIGINT = 2;
+    private static final String RESOLVE_NAMES = "sentinel resolve-hostnames yes";
 
     /** Small log segments keep the files that each run copies small. */
     private static final String INITDB = """
@@ -57,10 +58,20 @@ public final class RealServers {
 
     /** Returns another executable in Sentinel mode, as {@link #sentinel} does. */
     public static NativeProgram sentinelAs(String executable, String... configuration) {
-        List<String> lines = new ArrayList<>(List.of("sentinel resolve-hostnames yes"));
+        List<String> lines = new ArrayList<>(List.of(RESOLVE_NAMES));
         lines.addAll(List.of(configuration));
         return configured(
                 NativeProgram.command(executable, "/data/redis.conf", "--sentinel"), lines.toArray(String[]::new));
+    }
+
+    /**
+     * Returns a copy of {@link #redis} with a Sentinel on the same node. The Sentinel starts and ends with the server.
+     *
+     * @param configuration lines of the Sentinel's configuration, as for {@link #sentinel}
+     */
+    public static NativeProgram withSentinel(NativeProgram redis, String... configuration) {
+        return redis.startedBy("\"$0\" /data/sentinel.conf --sentinel & exec \"$0\" \"$@\"")
+                .file("sentinel.conf", "protected-mode no\n" + RESOLVE_NAMES + "\n" + String.join("\n", configuration) + "\n");
     }
 
     private static NativeProgram configured(NativeProgram redis, String... lines) {
