@@ -32,6 +32,9 @@ final class Leased implements Failover {
 
     private boolean holds;
 
+    /** Whether this server has stepped down in the current loop. It does not try to resume before the next loop. */
+    private boolean isDemoted;
+
     private @Nullable CopyLog log;
 
     Leased(CopyServer server, NodeId service) {
@@ -55,6 +58,7 @@ final class Leased implements Failover {
 
     private void loop() {
         loop.set(options.renewEvery());
+        isDemoted = false;
         if (holds || term == 0) {
             renew();
         }
@@ -81,6 +85,7 @@ final class Leased implements Failover {
         settle();
         if (options.fencing() && server.isPrimary()) {
             server.stepDown();
+            isDemoted = true;
         }
     }
 
@@ -105,7 +110,7 @@ final class Leased implements Failover {
             host.send(service, server.position(open));
         } else if (pending > 0 && lease.session() == session && lease.number() >= pending) {
             renewed(lease, open);
-        } else if (pending == 0 && (!server.isPrimary() || term > server.term())) {
+        } else if (pending == 0 && ((!server.isPrimary() && !isDemoted) || term > server.term())) {
             // This message may be old, so the server first makes sure that the lease is still valid.
             renew();
         }

@@ -1,7 +1,8 @@
 package dev.orrery.scenarios.assess;
 
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.compare.Variant;
+import dev.orrery.scenarios.assess.FailureMode.Evidence;
+import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlNode.Entry;
@@ -12,6 +13,7 @@ import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.sim.system.NativeSystem;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.Load;
 import dev.orrery.sim.workload.Rate;
@@ -22,37 +24,26 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that can happen to a cluster.
+ * Something that can happen to any cluster. {@code situations.yaml} explains the placeholders in its name and faults.
  *
- * @param name a sentence that says it, with {@code $zone} if it concerns each zone
- * @param faults the value of {@code faults}, with {@code $begin} for the time and {@code $leader} for the target; empty if only the load changes
+ * @param name a sentence that describes it
+ * @param faults the value of {@code faults}; empty if only the load changes
  * @param load the factor by which the load grows; 1 if it does not
  * @param peak the time in nanoseconds after which the load is as before; 0 if it stays
  * @param helps values that may help, as for {@code --set}
  */
 public record Situation(String name, String faults, int load, long peak, List<String> helps) {
     private static final String FILE = "situations.yaml";
-    private static final String BEGIN = "$begin";
     private static final String ZONE = "$zone";
-    private static final String LEADER = "$leader";
     private static final String WHILE = "$while";
+    private static final String LOCK_SERVICE = "lock-service";
 
-    /** The roles of the server whose loss clients notice most. */
+    /** The roles of the server whose loss affects clients most, and the roles of the other servers. */
     private static final List<String> LEADERS = List.of("leader", "primary");
 
-    /** The time from the end of the warm-up to the situation, in nanoseconds. */
-    private static final long BEFORE = 5_000_000_000L;
+    private static final List<String> FOLLOWERS = List.of("follower", "copy", "replica");
 
-    /** The least time from the situation to the end. */
-    private static final long AFTER = 25_000_000_000L;
-
-    /** The same as a multiple of the warm-up, since who is slow to begin is slow to recover. */
-    private static final int WARM_UPS = 6;
-
-    /** The warm-up of a scenario that has none: after it, most systems have a leader. */
-    private static final long WARM_UP = 3_000_000_000L;
-
-    /** The keys whose effects would mix with those of a situation. */
+    /** The keys whose effects would mix with a situation's. */
     private static final List<String> OWN_PLANS = List.of("faults", "nemesis", "heal", "goals", "expect", "scheduler");
 
     /** Keeps copies of the lists. */
@@ -83,69 +74,121 @@ public record Situation(String name, String faults, int load, long peak, List<St
                 : List.of();
     }
 
-    /** Returns a cluster to which nothing happens, for as long as the situations last; empty if it plans something for later. */
-    public static Optional<Variant> usual(Subject cluster) {
-        return with("baseline", cluster, List.of());
-    }
-
-    /** Returns a cluster in this situation, once for each zone if it concerns zones; nothing if its system cannot get there. */
-    public List<Variant> of(Subject cluster) {
-        Stream<String> zones = cluster.scenario().system().nodes().stream()
-                .flatMap(node -> Stream.ofNullable(node.zone()))
-                .distinct();
-        return (name.contains(ZONE) ? zones : Stream.of(""))
-                .flatMap(zone -> in(cluster, zone).stream())
-                .toList();
-    }
-
-    private Optional<Variant> in(Subject cluster, String zone) {
-        String sentence = name.replace(ZONE, zone);
-        if (load > 1) {
-            // Clients that wait for answers are always as many, so they cannot do more for a time.
-            boolean canGrow = peak == 0 || cluster.scenario().workload().load() instanceof Load.Open;
-            return canGrow ? with(sentence, cluster, grown(cluster)) : Optional.empty();
+    /** Returns the baseline without faults, followed by each situation for a cluster; empty if the cluster plans something after the runs end. */
+    public static List<FailureMode> modes(Subject cluster, Timing timing, Product product) {
+        boolean isReal = cluster.scenario().system().provider() instanceof NativeSystem;
+        Optional<Subject> baseline = with(cluster, timing, List.of());
+        if (baseline.isEmpty()) {
+            return List.of();
         }
-        String begin = Durations.format(begin(cluster));
-        List<String> roles = cluster.scenario().system().provider().roles();
-        Optional<String> leader = LEADERS.stream().filter(roles::contains).findFirst();
-        String target = leader.map(role -> "{role: " + role + "}").orElse("{mode: one}");
-        String planned = faults.replace(ZONE, zone)
-                .replace(BEGIN, begin)
-                .replace(WHILE, Durations.format(faultNanos(cluster)))
-                .replace(LEADER, target);
-        return with(
-                leader.isEmpty() ? sentence.replace("the leader", "a server") : sentence,
-                cluster,
-                List.of("faults=" + planned));
+        List<FailureMode> modes = new ArrayList<>();
+        modes.add(new FailureMode("baseline", baseline.get(), 0, isReal ? Evidence.REAL : Evidence.MODELLED, ""));
+        List<String> zones = cluster.scenario().system().nodes().stream()
+                .flatMap(node -> Stream.ofNullable(node.zone()))
+                .distinct()
+                .toList();
+        for (Situation situation : all()) {
+            for (String zone : situation.name.contains(ZONE) && !zones.isEmpty() ? zones : List.of("")) {
+                modes.add(situation.in(cluster, zone, timing, product, isReal));
+            }
+        }
+        return modes;
     }
 
-    private static long warmUp(Subject cluster) {
-        long own = cluster.scenario().warmUp();
-        return own == 0 ? WARM_UP : own;
+    private FailureMode in(Subject cluster, String zone, Timing timing, Product product, boolean isReal) {
+        SystemSpec system = cluster.scenario().system();
+        Optional<String> leader = role(system, LEADERS);
+        String sentence = fill(zone.isEmpty() ? name.replace("zone " + ZONE, "a zone") : name, zone, timing);
+        if (leader.isEmpty()) {
+            sentence = sentence.replace("the leader loses its majority", "a majority loses power")
+                    .replace("the leader", "a server");
+        }
+        String obstacle = obstacle(cluster.scenario(), zone);
+        if (obstacle != null) {
+            return FailureMode.skipped(sentence, Evidence.NOT_APPLICABLE, obstacle);
+        }
+        String unknown = isReal
+                ? load > 1 ? "real servers take no virtual time to compute" : null
+                : product.cannotSay().get(load > 1 ? Product.LOAD : name);
+        if (unknown != null) {
+            return FailureMode.skipped(sentence, Evidence.CANNOT_SAY, unknown);
+        }
+        String planned = fill(faults, zone, timing)
+                .replace("$leader", leader.map(role -> "{role: " + role + "}").orElse("{mode: one}"))
+                .replace("$followers", followers(system, (system.nodes().size() + 1) / 2))
+                .replace("$follower", followers(system, 1));
+        Optional<Subject> subject =
+                with(cluster, timing, load > 1 ? grown(cluster, timing) : List.of("faults=" + planned));
+        if (subject.isEmpty()) {
+            return FailureMode.skipped(sentence, Evidence.CANNOT_SAY, "the system does not support it");
+        }
+        Evidence modelled = product.validated().contains(name) ? Evidence.VALIDATED : Evidence.MODELLED;
+        return new FailureMode(
+                sentence,
+                subject.get(),
+                faults.contains(WHILE) ? timing.begin() + timing.fault() : 0,
+                isReal ? Evidence.REAL : modelled,
+                "");
     }
 
-    private static long begin(Subject cluster) {
-        return warmUp(cluster) + BEFORE;
+    private static String fill(String text, String zone, Timing timing) {
+        return text.replace(ZONE, zone)
+                .replace("$begin", Durations.format(timing.begin()))
+                .replace("$briefly", Durations.format(timing.pause()))
+                .replace(WHILE, Durations.format(timing.fault()));
     }
 
-    private static long after(Subject cluster) {
-        return Math.max(AFTER, WARM_UPS * warmUp(cluster));
+    /** Returns the reason why this situation does not apply to a cluster, or null. */
+    private @Nullable String obstacle(Scenario cluster, String zone) {
+        SystemSpec system = cluster.system();
+        int servers = system.nodes().size();
+        if (name.contains(ZONE) && zone.isEmpty()) {
+            return "the servers have no zones";
+        } else if (faults.contains(LOCK_SERVICE)
+                && !system.provider()
+                        .fallibleServices(servers, system.options())
+                        .contains(LOCK_SERVICE)) {
+            return "there is no lock service";
+        } else if (servers == 1 && faults.contains("$follower")) {
+            return "there is only one server";
+        } else if (servers < 3 && faults.contains("minority")) {
+            return "there are fewer than three servers";
+        } else if (name.contains("follower") && role(system, FOLLOWERS).isEmpty()) {
+            return "there are no followers";
+        }
+        // The number of clients that wait for responses is fixed for the whole run.
+        return peak > 0 && !(cluster.workload().load() instanceof Load.Open) ? "the workload has no rate" : null;
     }
 
-    /** Returns the time for which a fault lasts, in nanoseconds. */
-    public static long faultNanos(Subject cluster) {
-        return after(cluster) * 2 / 5;
+    private static Optional<String> role(SystemSpec system, List<String> roles) {
+        return roles.stream().filter(system.provider().roles()::contains).findFirst();
+    }
+
+    /** Returns the target for a number of followers. */
+    private static String followers(SystemSpec system, int count) {
+        if (role(system, LEADERS).filter("primary"::equals).isPresent()) {
+            // The first server starts as the primary, and the second is the synchronous standby, if there is one.
+            return "{nodes: "
+                    + system.nodes().stream()
+                            .skip(1)
+                            .limit(count)
+                            .map(SystemSpec.Node::name)
+                            .toList() + "}";
+        }
+        return role(system, FOLLOWERS)
+                .map(role -> "{role: " + role + ", mode: fixed, value: " + count + "}")
+                .orElse("{mode: majority}");
     }
 
     /** Returns the values for a greater load: a higher rate, or more clients if they wait for answers. */
-    private List<String> grown(Subject cluster) {
+    private List<String> grown(Subject cluster, Timing timing) {
         Load usual = cluster.scenario().workload().load();
         if (!(usual instanceof Load.Open open)) {
             return List.of("workload.clients=" + (long) load * usual.clients());
         }
         Rate rate = open.stages().get(open.stages().size() - 1).rate();
         Rate more = new Rate(rate.count() * load, rate.per());
-        String before = "{rate: " + rate + ", for: " + Durations.format(begin(cluster)) + "}, ";
+        String before = "{rate: " + rate + ", for: " + Durations.format(timing.begin()) + "}, ";
         String later = peak == 0
                 ? "{rate: " + more + ", for: 1h}"
                 : "{rate: " + more + ", for: " + Durations.format(peak) + "}, {rate: " + rate + ", for: 1h}";
@@ -157,27 +200,26 @@ public record Situation(String name, String faults, int load, long peak, List<St
         return values;
     }
 
-    /** Returns a cluster with some values and without plans of its own; empty if one of the values is invalid. */
-    static Optional<Variant> with(String name, Subject cluster, List<String> values) {
+    /** Returns a cluster with some values and without its own plans; empty if a value is invalid. */
+    private static Optional<Subject> with(Subject cluster, Timing timing, List<String> values) {
         Mapping keys = (Mapping) YamlReader.parse(cluster.text());
         List<String> all = new ArrayList<>();
         OWN_PLANS.stream()
                 .filter(key -> keys.find(key) != null)
                 .map(key -> key + "=null")
                 .forEach(all::add);
-        all.add("warm-up=" + Durations.format(warmUp(cluster)));
-        all.add("duration=" + Durations.format(begin(cluster) + after(cluster)));
+        all.add("warm-up=" + Durations.format(timing.warmUp()));
+        all.add("duration=" + Durations.format(timing.end()));
         all.addAll(values);
-        return changed(name, cluster, all);
+        return changed(cluster, all);
     }
 
-    /** Returns a cluster with some values; empty if one of them is invalid. */
-    public static Optional<Variant> changed(String name, Subject cluster, List<String> values) {
+    /** Returns a cluster with some values, as for {@code --set}; empty if a value is invalid. */
+    public static Optional<Subject> changed(Subject cluster, List<String> values) {
         Overrides overrides = new Overrides(values);
-        Scenario scenario = ScenarioReader.read(name, cluster.text(), overrides, Catalog.onClassPath())
-                .scenario();
-        return scenario == null
-                ? Optional.empty()
-                : Optional.of(new Variant(name, Subject.of(scenario, cluster.text(), overrides)));
+        return Optional.ofNullable(
+                        ScenarioReader.read(cluster.scenario().name(), cluster.text(), overrides, Catalog.onClassPath())
+                                .scenario())
+                .map(scenario -> Subject.of(scenario, cluster.text(), overrides));
     }
 }

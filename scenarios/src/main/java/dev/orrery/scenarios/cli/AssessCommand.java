@@ -2,9 +2,6 @@ package dev.orrery.scenarios.cli;
 
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.assess.Assessment;
-import dev.orrery.scenarios.assess.Assessment.Finding;
-import dev.orrery.scenarios.assess.Assessment.Help;
-import dev.orrery.scenarios.assess.Breach;
 import dev.orrery.scenarios.assess.Remedy;
 import dev.orrery.scenarios.assess.Situation;
 import dev.orrery.scenarios.cli.options.Converters;
@@ -34,6 +31,16 @@ import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.sim.time.Durations;
+import dev.orrery.scenarios.assess.Assessor;
+import dev.orrery.scenarios.assess.FailureMode;
+import dev.orrery.scenarios.assess.Finding;
+import dev.orrery.scenarios.assess.Product;
+import dev.orrery.scenarios.assess.RealProduct;
+import dev.orrery.scenarios.assess.Timing;
+import dev.orrery.scenarios.cli.output.AssessmentReport;
+import dev.orrery.scenarios.language.YamlNode.Mapping;
+import dev.orrery.scenarios.language.YamlReader;
+import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,9 +64,11 @@ import picocli.CommandLine.Spec;
         description = {
             "Tests a cluster against common failure modes, and suggests fixes.",
             "",
-            "Runs the scenario's cluster through a series of failure modes: the loss of the leader or a zone, a slow"
-                    + " or full disk, clock skew, a rolling restart, and higher load. The scenario's own faults are"
-                    + " ignored. Where clients are affected, settings that may reduce the impact are tried."
+            "Runs the scenario's cluster through a series of failure modes: crashes, pauses and partitions, the"
+                    + " loss of a majority, a zone or the lock service, a slow or full disk, clock skew, a rolling"
+                    + " restart, and higher load. The scenario's own faults are ignored. Settings that reduce the"
+                    + " impact are listed with their costs. Each result says whether the model was validated against"
+                    + " the real product."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
@@ -101,10 +110,15 @@ final class AssessCommand implements Callable<Integer> {
     @Option(
             names = "--seeds",
             paramLabel = "SEEDS",
-            defaultValue = "12",
             converter = Converters.ToSeedRange.class,
-            description = "The number of runs per failure mode, or a range of seeds. Default: ${DEFAULT-VALUE}.")
-    private SeedRange seeds = SeedRange.parse("12");
+            description = "The number of runs per failure mode, or a range of seeds. Default: 12, or 3 with --real.")
+    private @Nullable SeedRange chosenSeeds;
+
+    @Option(
+            names = "--real",
+            description = "Run the installed Redis with Sentinel, or etcd, instead of the model. Requires Linux."
+                    + " Mitigations are not tried.")
+    private boolean real;
 
     @Option(names = "--jobs", paramLabel = "N", description = "The number of threads. Default: one per core.")
     private int jobs = Runtime.getRuntime().availableProcessors();
@@ -141,59 +155,57 @@ final class AssessCommand implements Callable<Integer> {
         if (argument == null) {
             return ExitCode.USAGE;
         }
-        String product = Profile.product(file.text(), overrides);
-        Variant usual = Situation.usual(argument.subject())
-                .orElseThrow(() -> new ParameterException(
-                        spec.commandLine(),
-                        "'" + cluster
-                                + "' has settings that apply after the assessment ends, or that depend on"
-                                + " its own faults; remove them"));
+        Product product = Product.of(Profile.product(file.text(), overrides), specifiesCpu(file, overrides));
+        Timing timing = Timing.of(argument.subject().scenario());
+        Subject subject = real ? onRealServers(product, argument.subject()) : argument.subject();
+        List<FailureMode> modes = Situation.modes(subject, timing, product);
+        if (modes.isEmpty()) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "'" + cluster + "' has settings that apply after the assessment ends, or that depend on its own"
+                            + " faults; remove them");
+        }
         requireWritable(directory(argument));
         CommandOutput output = outputOptions.of(spec.commandLine(), json);
-        Map<Variant, Situation> situations = new LinkedHashMap<>();
-        List<Variant> variants = new ArrayList<>(List.of(usual));
-        for (Situation situation : Situation.all()) {
-            situation.of(argument.subject()).forEach(variant -> {
-                situations.put(variant, situation);
-                variants.add(variant);
-            });
-        }
         if (output.isDetailed()) {
-            List<Variant> named = new ArrayList<>(variants);
-            named.set(0, new Variant(cluster, argument.subject()));
-            output.print(List.of(ComparisonSummary.heading(named, seeds, output.symbols())));
+            output.print(List.of(AssessmentSummary.heading(
+                    argument.subject(), real ? "real servers" : product.name(), seeds(), output.symbols())));
         }
         try (Interruption interruption = Interruption.watch()) {
-            Comparison comparison = run(variants, "seeds", output, interruption);
-            if (interruption.isRequested()) {
-                return ExitCode.INTERRUPTED;
-            }
-            List<Finding> findings = Assessment.of(comparison);
-            List<Help> helps = new ArrayList<>();
-            for (Finding finding : findings.subList(1, findings.size())) {
-                if (finding.isNoticed(findings.get(0))) {
-                    Situation situation = Objects.requireNonNull(situations.get(finding.variant()));
-                    helps.addAll(helps(finding, Remedy.in(situation, product), output, interruption));
-                }
-            }
-            if (interruption.isRequested()) {
-                return ExitCode.INTERRUPTED;
-            }
-            List<Breach> breaches =
-                    comparison.failures().stream().map(Breach::of).toList();
-            report(
-                    argument,
-                    product,
-                    new Assessment(findings, breaches, helps, seeds.count()),
-                    comparison.verdict(),
-                    output);
-            override.warnOfUnusedFiles(spec.commandLine());
-            return ExitCode.of(comparison.verdict());
+            Assessment assessment = new Assessor(seeds(), jobs, (what, runs) -> {
+                        ProgressDisplay display = output.progress();
+                        try {
+                            runs.accept(interruption.cancelling(display.ofSteps(what, 0)));
+                        } finally {
+                            display.end();
+                        }
+                    })
+                    .assess(product, timing, modes, real ? List.of() : Remedy.all(product));
+            report(argument, assessment, output);
+            return assessment.isInterrupted() ? ExitCode.INTERRUPTED : ExitCode.of(assessment.verdict());
+        }
+    }
+
+    private SeedRange seeds() {
+        return chosenSeeds == null ? SeedRange.parse(real ? "3" : "12") : chosenSeeds;
+    }
+
+    private static boolean specifiesCpu(ScenarioText file, Overrides overrides) {
+        return (YamlReader.parse(file.text()) instanceof Mapping keys && keys.find("cpu") != null)
+                || overrides.arguments().stream().anyMatch(value -> value.startsWith("cpu"));
+    }
+
+    private Subject onRealServers(Product product, Subject model) {
+        try {
+            return Situation.changed(model, RealProduct.values(product.name(), model))
+                    .orElseThrow();
+        } catch (RealProduct.UnsupportedException unsupported) {
+            throw new ParameterException(spec.commandLine(), "--real: " + unsupported.getMessage(), unsupported);
         }
     }
 
     private Path directory(ScenarioArgument argument) {
-        return out.resolve(argument.folder()).resolve("assess").resolve(seeds.toString());
+        return out.resolve(argument.folder()).resolve(real ? "assess-real" : "assess").resolve(seeds().toString());
     }
 
     /** Checks the output directory before the runs, which can take minutes. */
@@ -208,82 +220,31 @@ final class AssessCommand implements Callable<Integer> {
         }
     }
 
-    private Comparison run(List<Variant> variants, String what, CommandOutput output, Interruption interruption) {
-        ProgressDisplay display = output.progress();
-        try {
-            return PairedRuns.compare(
-                    new ComparisonState(variants, seeds),
-                    jobs,
-                    Long.MAX_VALUE,
-                    interruption.cancelling(display.ofSteps(what, 0)),
-                    () -> {});
-        } finally {
-            display.end();
-        }
-    }
-
-    /** Returns the changes that make a situation better. */
-    private List<Help> helps(Finding finding, List<Remedy> remedies, CommandOutput output, Interruption interruption) {
-        Subject subject = finding.variant().subject();
-        List<Variant> variants = new ArrayList<>(List.of(finding.variant()));
-        Map<String, Remedy> byName = new LinkedHashMap<>();
-        for (Remedy remedy : remedies) {
-            byName.put(remedy.words(), remedy);
-            Situation.changed(remedy.words(), subject, remedy.values())
-                    .filter(variant -> !variant.subject().scenario().equals(subject.scenario()))
-                    .ifPresent(variants::add);
-        }
-        if (variants.size() < 2 || interruption.isRequested()) {
-            return List.of();
-        }
-        Comparison comparison = run(
-                variants, "seeds, trying mitigations for: " + finding.variant().name(), output, interruption);
-        if (comparison.done() < comparison.minSeeds() && !interruption.isRequested()) {
-            output.report(Numbers.count(comparison.done(), "seed") + " cannot show which mitigations work for '"
-                    + finding.variant().name() + "': use --seeds " + comparison.minSeeds());
-        }
-        List<String> better = comparison.results().stream()
-                .filter(result ->
-                        result.words().equals("better") || Assessment.endsFailures(comparison, result.variant()))
-                .map(result -> result.variant().name())
-                .toList();
-        List<Finding> findings = comparison.done() == 0 ? List.of(finding) : Assessment.of(comparison);
-        return findings.stream()
-                .filter(with -> better.contains(with.variant().name()))
-                .map(with -> new Help(
-                        Objects.requireNonNull(byName.get(with.variant().name())), finding, with))
-                .filter(Help::isNoticed)
-                .toList();
-    }
-
-    private void report(
-            ScenarioArgument argument, String product, Assessment assessment, Verdict verdict, CommandOutput output)
-            throws FolderException {
-        AssessmentSummary summary = new AssessmentSummary(assessment, this::reproduction, output.symbols());
-        String name = argument.subject().scenario().name();
+    private void report(ScenarioArgument argument, Assessment assessment, CommandOutput output) throws FolderException {
         List<String> words = new ArrayList<>(List.of("assess", cluster));
         words.addAll(argument.options());
-        words.addAll(List.of("--seeds", seeds.toString()));
-        String reproduce = Reproduction.anywhere(words);
-        String document = summary.json(name, reproduce);
-        Path folder = directory(argument);
-        Path page = folder.resolve(RunFolder.REPORT);
-        NewFile.write(folder.resolve(FILE), document);
-        NewFile.write(
-                page,
-                summary.page(
-                        name,
-                        argument.subject().scenario().description(),
-                        verdict,
-                        reproduce,
-                        settings(argument, product)));
+        words.addAll(real ? List.of("--real") : List.of());
+        words.addAll(List.of("--seeds", seeds().toString()));
+        List<String> notes = new ArrayList<>(override.configuration().notes());
+        notes.addAll(override.configuration().warnings());
+        notes.addAll(override.configuration().unused());
+        AssessmentReport report = new AssessmentReport(
+                assessment, argument.subject().scenario(), Reproduction.anywhere(words), this::reproduction, notes);
+        // The results come first, in case the files cannot be written.
         if (json) {
-            output.printDocument(document);
+            output.printDocument(report.json());
         } else {
+            AssessmentSummary summary = new AssessmentSummary(assessment, this::reproduction, output.symbols());
             if (!output.quiet()) {
-                output.print(summary.lines());
+                output.print(summary.lines(output.verbose()));
             }
-            output.print(List.of(summary.verdict(verdict)));
+            output.print(List.of(summary.verdict()));
+        }
+        override.warnOfUnusedFiles(spec.commandLine());
+        Path page = directory(argument).resolve(RunFolder.REPORT);
+        NewFile.write(directory(argument).resolve(FILE), report.json());
+        NewFile.write(page, report.page());
+        if (!json) {
             output.printField("report", page.toString());
         }
         if (open && !Browser.open(page)) {
@@ -291,28 +252,12 @@ final class AssessCommand implements Callable<Integer> {
         }
     }
 
-    private String reproduction(Breach breach) {
+    private String reproduction(Finding breach) {
         List<String> options = new ArrayList<>();
-        breach.failure()
-                .variant()
-                .subject()
+        Objects.requireNonNull(breach.mode().subject())
                 .overrides()
                 .arguments()
                 .forEach(value -> options.addAll(List.of(Overrides.OPTION, value)));
-        return new Reproduction(cluster, breach.failure().seed(), options).typed();
-    }
-
-    private List<String> settings(ScenarioArgument argument, String product) {
-        Scenario scenario = argument.subject().scenario();
-        return List.of(
-                "The system is " + scenario.system().provider().name()
-                        + (product.isEmpty() ? "" : " like " + product) + ", with "
-                        + scenario.system().nodes().size() + " servers.",
-                "Each fault lasts " + Durations.format(Situation.faultNanos(argument.subject()))
-                        + ". An outage of that length means that the cluster does not recover by itself.",
-                "Each result is the mean of " + seeds.count() + " runs, except for the worst outage.",
-                "Outage: the longest time in which no client got a response. Errors: operations that failed or have"
-                        + " an unknown outcome, in excess of the baseline. The baseline's errors include the time"
-                        + " before the first leader was elected.");
+        return new Reproduction(cluster, breach.failures().get(0).seed(), options).typed();
     }
 }

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * Latencies that also cover clients who waited in vain. Otherwise a variant that answers only a few operations, and those quickly, would
  * seem to be the faster one.
  */
-final class WaitedLatency {
+public final class WaitedLatency {
     private WaitedLatency() {}
 
     /**
@@ -24,7 +24,7 @@ final class WaitedLatency {
      * @param operations all operations of the run
      * @param end the virtual time in nanoseconds at which the run ended
      */
-    static List<Operation> of(List<Operation> operations, Scenario scenario, long end) {
+    public static List<Operation> of(List<Operation> operations, Scenario scenario, long end) {
         List<Operation> waited = new ArrayList<>();
         List<Operation> others = new ArrayList<>();
         if (!scenario.workload().provider().setsOwnPace()) {

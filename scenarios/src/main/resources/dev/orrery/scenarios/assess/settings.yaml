@@ -1,11 +1,68 @@
-# Settings that `orrery assess` tries for each product, in the product's own configuration syntax. configurations.yaml maps them to options.
-# List only values that the product accepts. For example, Patroni rejects a ttl below 20, and requires loop_wait + 2 * retry_timeout <= ttl.
+# What `orrery assess` knows about each product.
+#
+# settings    Settings to try, in the product's own syntax. List only values that the product accepts. For example, Patroni rejects a ttl below 20,
+#             and requires loop_wait + 2 * retry_timeout <= ttl.
+# validated   The failure modes in which the profile agrees with the real product, in the calibration study or in RealProductsTest.
+# cannot-say  The failure modes whose result depends on behaviour that the profile omits, with the reason. `load` stands for those with extra load.
 
-etcd-3.5: ["election-timeout: 500, heartbeat-interval: 50"]
-consul-1.20: ["raft_multiplier = 1"]
-zookeeper-3.9: ["tickTime=1000, syncLimit=2"]
-cassandra-4.1: ["consistency = LOCAL_QUORUM", "commitlog_sync: batch", "advanced.timestamp-generator.class = ServerSideTimestampGenerator"]
-postgres-patroni: ["ttl: 20, loop_wait: 10, retry_timeout: 5", "synchronous_mode: true"]
-redis-sentinel: ["down-after-milliseconds 5000", "min-replicas-to-write 1", "appendonly yes, appendfsync always"]
-mongodb-7: ["electionTimeoutMillis: 5000", "w: majority"]
-kafka-3.9: ["broker.session.timeout.ms=4000, broker.heartbeat.interval.ms=1000", "acks=all"]
+etcd-3.5:
+  settings: ["election-timeout: 500, heartbeat-interval: 50"]
+  validated:
+    - the leader loses power
+    - the leader pauses for $while
+    - a follower loses power
+    - the leader loses its majority
+    - an upgrade restarts all servers
+  cannot-say:
+    "the leader's disk is full": etcd preallocates its log, and exits when it cannot
+
+consul-1.20:
+  settings: ["raft_multiplier = 1"]
+  cannot-say:
+    "the leader's disk is full": Consul's handling of disk errors is not simulated
+
+zookeeper-3.9:
+  settings: ["tickTime=1000, syncLimit=2"]
+  validated: [the leader loses power]
+  cannot-say:
+    "the leader's disk is full": ZooKeeper preallocates its log, and exits when it cannot
+
+cassandra-4.1:
+  settings: ["consistency = LOCAL_QUORUM", "commitlog_sync: batch", "advanced.timestamp-generator.class = ServerSideTimestampGenerator"]
+  cannot-say:
+    "the leader's disk is full": commit_failure_policy is not simulated
+
+postgres-patroni:
+  settings: ["ttl: 20, loop_wait: 10, retry_timeout: 5", "synchronous_mode: true"]
+  validated:
+    - the leader loses power
+    - the leader is partitioned
+    - a follower loses power
+    - the leader loses its majority
+  cannot-say:
+    "the leader's disk is full": PostgreSQL exits and Patroni restarts it, which is not simulated
+    load: the CPU time of a request is unknown, so set `cpu` in the scenario
+
+redis-sentinel:
+  settings: ["down-after-milliseconds 5000", "min-replicas-to-write 1", "appendonly yes", "appendonly yes, appendfsync always"]
+  validated:
+    - the leader loses power
+    - the leader is partitioned
+    - the leader crashes and restarts in 1 s
+  cannot-say:
+    "clocks are wrong by up to 10 s": Sentinel's TILT mode is not simulated
+    load: the CPU time of a request is unknown, so set `cpu` in the scenario
+
+mongodb-7:
+  settings: ["electionTimeoutMillis: 5000", "w: majority"]
+  validated: [the leader loses power, an upgrade restarts all servers]
+  cannot-say:
+    "the leader's disk is full": mongod exits, which is not simulated
+    load: the CPU time of a request is unknown, so set `cpu` in the scenario
+
+kafka-3.9:
+  settings: ["broker.session.timeout.ms=4000, broker.heartbeat.interval.ms=1000", "acks=all", "min.insync.replicas=2"]
+  cannot-say:
+    "the leader's disk is full": a broker takes its log directory offline, which is not simulated
+    "the leader's disk is 100 times slower": the throttling of dirty pages is not simulated
+    load: the CPU time of a request is unknown, so set `cpu` in the scenario

@@ -58,11 +58,11 @@ zookeeper-3.9:
       snapshot-after: 100000      # snapCount
   # As for etcd-3.5, with ZooKeeper 3.4 and 3.5.
   cpu: {cores: 8, service-time: 20us, kinds: {write: 338us, read: 72us}}
-  checks: [causal]                # reads may be stale, so registers are not linearizable
+  checks: [causal, leader-completeness]  # reads may be stale, so registers are not linearizable
   warm-up: 14s
 
 postgres-patroni:
-  about: "PostgreSQL with streaming replication and Patroni, with their default settings. Use it to study failovers and lost writes. SQL is not simulated."
+  about: "PostgreSQL with streaming replication and Patroni, with their default settings. Use it to study failovers and lost writes. SQL, crash recovery time, pg_rewind, the watchdog and failsafe_mode are not simulated."
   system:
     name: primary-copy
     options:
@@ -80,7 +80,7 @@ postgres-patroni:
   warm-up: 15s
 
 redis-sentinel:
-  about: "Redis with replicas and Sentinel, configured as in sentinel.conf. Use it to study failovers and lost writes. Data types and Redis Cluster are not simulated."
+  about: "Redis with replicas and Sentinel, configured as in sentinel.conf. Use it to study failovers and lost writes. Data types, Redis Cluster, the time to load and transfer data, and Sentinel's failover-timeout are not simulated."
   system:
     name: primary-copy
     options:
@@ -96,7 +96,7 @@ redis-sentinel:
   warm-up: 15s
 
 mongodb-7:
-  about: "A MongoDB 5 to 7 replica set with its default settings. Use it to study elections and lost writes. Queries and shards are not simulated."
+  about: "A MongoDB 5 to 7 replica set with its default settings. Use it to study elections and lost writes. Queries, shards, arbiters, priorities and read concerns are not simulated."
   system:
     name: primary-copy
     options:

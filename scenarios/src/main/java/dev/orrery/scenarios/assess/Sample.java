@@ -1,0 +1,146 @@
+package dev.orrery.scenarios.assess;
+
+import dev.orrery.scenarios.compare.WaitedLatency;
+import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.scenarios.result.OperationCounts;
+import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.scenarios.run.RunOptions;
+import dev.orrery.scenarios.run.Runs;
+import dev.orrery.scenarios.run.Subject;
+import dev.orrery.sim.Observer;
+import dev.orrery.sim.Progress;
+import dev.orrery.sim.exhibit.JobRuns;
+import dev.orrery.sim.check.Outages;
+import dev.orrery.sim.history.Operation;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.random.Seed;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The results of one run of an assessment. A metric is NaN if the run could not measure it.
+ *
+ * @param outage the longest time in which no request succeeded, or no write, in nanoseconds
+ * @param isStuck whether an outage lasted until a long fault ended
+ * @param lost the number of acknowledged writes that were lost
+ * @param latency the 99th percentile latency in nanoseconds
+ * @param errors the percentage of operations that failed or have an unknown outcome
+ * @param failedOver whether another server became the leader
+ * @param violations the checks and thresholds that failed, each with a description of the violation
+ */
+public record Sample(
+        Seed seed,
+        Verdict verdict,
+        double outage,
+        boolean isStuck,
+        double lost,
+        double latency,
+        double errors,
+        boolean failedOver,
+        Map<String, String> violations) {
+
+    /** The checks that fail for any lost write, in systems that do not count them. */
+    private static final List<String> DURABILITY = List.of("leader-completeness", "no-lost-writes");
+
+    /** The minimum length of an outage that counts as lasting until the end of a fault, in nanoseconds. */
+    private static final long LAST_MOMENTS = 2_000_000_000L;
+
+    /** Runs a failure mode; empty if the run was cancelled. */
+    static Optional<Sample> run(FailureMode mode, Seed seed, Progress progress) {
+        Subject subject = Objects.requireNonNull(mode.subject());
+        Failovers failovers = new Failovers(subject.scenario().warmUp());
+        // A run continues after a violation, so that all runs cover the same time.
+        FinishedRun run = Runs.run(
+                subject,
+                seed,
+                RunOptions.LEAN.keepGoing(true).observer(failovers).progress(progress));
+        RunResult result = run.result();
+        if (result.outcome().interrupted()) {
+            return Optional.empty();
+        }
+        OperationCounts operations = result.operations();
+        boolean hasOutages = run.broken() == null && !(result.lock() instanceof JobRuns);
+        double outage = hasOutages
+                ? Math.max(
+                        run.longestOutage(operation -> true, run.warmUp()),
+                        run.longestOutage(Sample::isWrite, run.warmUp()))
+                : Double.NaN;
+        return Optional.of(new Sample(
+                seed,
+                result.outcome().verdict(),
+                outage,
+                outage >= LAST_MOMENTS && isUnavailableAt(mode.faultEnd(), run.history().operations()),
+                run.writesLost().map(Long::doubleValue).orElse(isDurable(result) ? 0 : Double.NaN),
+                LatencyFigures.of(WaitedLatency.of(
+                                run.history().operations(),
+                                subject.scenario(),
+                                result.extent().virtualNanos()))
+                        .stream()
+                        .filter(latency -> latency.f().equals(LatencyFigures.ALL))
+                        .mapToDouble(LatencyFigures::p99)
+                        .findFirst()
+                        .orElse(Double.NaN),
+                100.0 * (operations.all() - operations.ok()) / Math.max(1, operations.all()),
+                failovers.happened,
+                violations(result)));
+    }
+
+    private static boolean isWrite(Operation operation) {
+        return !operation.f().equals("read");
+    }
+
+    private static boolean isUnavailableAt(long time, List<Operation> operations) {
+        return time > 0
+                && Stream.of(operations, operations.stream().filter(Sample::isWrite).toList())
+                        .flatMap(some -> Outages.between(some, 0, time).stream())
+                        .anyMatch(outage -> outage.length() >= LAST_MOMENTS
+                                && !outage.answered()
+                                && outage.to() > time - LAST_MOMENTS);
+    }
+
+    private static boolean isDurable(RunResult result) {
+        return result.checks().stream()
+                .anyMatch(check -> DURABILITY.contains(check.name())
+                        && check.verdict() == Verdict.PASS
+                        && check.notExercised() == null);
+    }
+
+    private static Map<String, String> violations(RunResult result) {
+        Map<String, String> violations = new LinkedHashMap<>();
+        for (CheckVerdict check : result.checks()) {
+            if (check.verdict() == Verdict.FAIL) {
+                violations.put(check.name() + " failed", check.name() + ": " + check.brief());
+            }
+        }
+        for (RunResult.Threshold threshold : result.thresholds()) {
+            if (threshold.verdict() == Verdict.FAIL) {
+                violations.put(
+                        threshold.name() + " " + threshold.limit() + " missed",
+                        threshold.name() + ": " + threshold.value() + ", limit " + threshold.limit());
+            }
+        }
+        return violations;
+    }
+
+    /** An observer that detects a change of the leader after the warm-up. */
+    private static final class Failovers implements Observer {
+        private final long warmUp;
+        boolean happened;
+
+        Failovers(long warmUp) {
+            this.warmUp = warmUp;
+        }
+
+        @Override
+        public void note(NodeId node, String event, String field, long value, long at) {
+            happened |= at >= warmUp && event.equals("leader-changed");
+        }
+    }
+}
