@@ -51,20 +51,27 @@ public final class RealProduct {
         Scenario model = cluster.scenario();
         RealProduct real = new RealProduct(product, model);
         String system = switch (product) {
-            case REDIS -> "real-redis, options: {" + real.redis(model.system().nodes().size());
+            case REDIS ->
+                "real-redis, options: {" + real.redis(model.system().nodes().size());
             case ETCD -> "real-etcd, options: {" + real.etcd();
-            default -> throw new UnsupportedException("only 'like: " + REDIS + "' and 'like: " + ETCD + "' can run on real servers");
+            default ->
+                throw new UnsupportedException(
+                        "only 'like: " + REDIS + "' and 'like: " + ETCD + "' can run on real servers");
         };
         real.requireDefaults();
         List<String> values = new ArrayList<>();
         values.add("system={name: " + system + ", audit-writes: true}, nodes: " + nodes(model) + "}");
         // The product's profile no longer supplies these values.
         values.add("warm-up=" + Durations.format(model.warmUp()));
-        model.cpu().ifPresent(cpu -> values.add("cpu={cores: " + cpu.cores() + ", service-time: "
-                + Durations.format(Math.max(1, cpu.serviceTime().mean())) + "}"));
-        List<Problem> errors = ScenarioReader.read(model.name(), cluster.text(), new Overrides(values), Catalog.onClassPath()).errors();
+        model.cpu()
+                .ifPresent(cpu -> values.add("cpu={cores: " + cpu.cores() + ", service-time: "
+                        + Durations.format(Math.max(1, cpu.serviceTime().mean())) + "}"));
+        List<Problem> errors = ScenarioReader.read(
+                        model.name(), cluster.text(), new Overrides(values), Catalog.onClassPath())
+                .errors();
         if (!errors.isEmpty()) {
-            throw new UnsupportedException("the real servers cannot run this scenario: " + errors.get(0).message());
+            throw new UnsupportedException("the real servers cannot run this scenario: "
+                    + errors.get(0).message());
         }
         return values;
     }
@@ -94,7 +101,8 @@ public final class RealProduct {
                 "min-replicas-to-write " + take("min-replicas"),
                 "min-replicas-max-lag " + takeIn(SECOND, "max-lag"),
                 "repl-diskless-sync-delay 5");
-        return "topology: sentinel-colocated, probe: true, sentinels: " + take("monitors") + ", quorum: " + take("quorum") + ", wait: " + replicas
+        return "topology: sentinel-colocated, probe: true, sentinels: " + take("monitors") + ", quorum: "
+                + take("quorum") + ", wait: " + replicas
                 + ", config: \"" + config + "\", sentinel-config: sentinel down-after-milliseconds main "
                 + takeIn(MILLISECOND, "failover-after");
     }
@@ -131,7 +139,11 @@ public final class RealProduct {
     /** Requires the profile's values for all options that have no translation. */
     private void requireDefaults() throws UnsupportedException {
         String plain = "{name: plain, system: {like: " + product + "}, workload: {name: register}}";
-        Map<String, String> usual = Objects.requireNonNull(ScenarioReader.read(product, plain).scenario()).system().options().texts();
+        Map<String, String> usual = Objects.requireNonNull(
+                        ScenarioReader.read(product, plain).scenario())
+                .system()
+                .options()
+                .texts();
         // Environments set the heartbeat of any system, but Sentinel's is fixed.
         options.remove("heartbeat");
         for (Map.Entry<String, String> option : options.entrySet()) {
@@ -160,6 +172,7 @@ public final class RealProduct {
     }
 
     private UnsupportedException unsupported(String option, String value, String fix) {
-        return new UnsupportedException("the real servers of " + product + " have no equivalent of '" + option + ": " + value + "': " + fix);
+        return new UnsupportedException(
+                "the real servers of " + product + " have no equivalent of '" + option + ": " + value + "': " + fix);
     }
 }

@@ -7,10 +7,10 @@ import java.util.regex.Pattern;
 
 /** The parser for formats that nest with braces: JSON, HCL, HOCON and mongosh. It skips words around the objects, such as a prompt. */
 final class BraceSyntax {
-    private static final Pattern TOKEN = Pattern.compile("(?<comment>(?:#|//).*|/\\*(?s:.*?)\\*/)"
+    private static final Pattern TOKEN = Pattern.compile("(?<comment>(?:#|//).*|/\\*(?s:.*?)(?:\\*/|\\z))"
             + "|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'[^'\\n]*+'|`[^`]*+`"
             + "|(?:Number)?(?:Long|Int|Int32|Double)\\(['\"]?(?<number>-?[0-9.]+)['\"]?\\)"
-            + "|(?:\\$\\{[^}\\n]*+}|[^\\s{}\\[\\](),;:=\"'#])++|\\S");
+            + "|(?:\\$\\{[^$}\\n]*+}|[^\\s{}\\[\\](),;:=\"'#])++|\\S");
 
     private record Token(String text, int index) {
         boolean isOneOf(String signs) {

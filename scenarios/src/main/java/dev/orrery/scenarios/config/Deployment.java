@@ -16,6 +16,7 @@ final class Deployment {
             Pattern.compile("(?i).*(config|configuration|conf|cfg|content|\\.(ya?ml|json|hcl|properties|sh|js|env))");
 
     private static final int MAX_CALLS = 20;
+    private static final int MAX_SETTINGS = 20_000;
 
     private final Product product;
     private final List<Setting> settings = new ArrayList<>();
@@ -29,8 +30,14 @@ final class Deployment {
         this.product = product;
         servers = new Servers(product, source.file());
         read(source, source.file());
+        if (settings.size() > MAX_SETTINGS) {
+            throw new ConfigurationException(source.file() + " has more than " + MAX_SETTINGS
+                    + " settings; specify a file with only the product's configuration");
+        }
         if (servers.isSharded()) {
-            warnings.add(source.file() + ": shards are not simulated, so the servers are not counted; set system.nodes to the size of one shard");
+            warnings.add(
+                    source.file()
+                            + ": shards are not simulated, so the servers are not counted; set system.nodes to the size of one shard");
         }
     }
 
@@ -86,11 +93,15 @@ final class Deployment {
             return false;
         }
         // The call is often inside a quoted shell argument.
-        Source script = new Source(source.file(), source.text().replace("\\\"", "\""), source.firstLine(), source.keepsLines());
-        List<MatchResult> calls = REPLICA_SET.matcher(script.text()).results().limit(MAX_CALLS).toList();
+        Source script =
+                new Source(source.file(), source.text().replace("\\\"", "\""), source.firstLine(), source.keepsLines());
+        List<MatchResult> calls =
+                REPLICA_SET.matcher(script.text()).results().limit(MAX_CALLS).toList();
         calls.forEach(call -> children(source, BraceSyntax.object(script, call.end()), "", ++scopes));
         if (!calls.isEmpty() && script.text().contains("rs.add")) {
-            warnings.add(source.file() + ":" + source.firstLine() + ": members that the script adds with rs.add are not counted; specify the output of rs.conf() instead");
+            warnings.add(
+                    source.file() + ":" + source.firstLine()
+                            + ": members that the script adds with rs.add are not counted; specify the output of rs.conf() instead");
         }
         return !calls.isEmpty();
     }
@@ -115,7 +126,15 @@ final class Deployment {
                 String name = each.get("name").value();
                 List<Setting> own = container(source, name, each);
                 if (!kind.matches("(Cron)?Job|DaemonSet")) {
-                    servers.add(name, each, root.get("spec").get("replicas"), own);
+                    // A single container may have a generic name and a custom image.
+                    String workload = pod.get("containers").children().size() == 1
+                            ? root.get("metadata").get("name").value()
+                            : "";
+                    servers.add(
+                            product.isServer(workload) ? workload : name,
+                            each,
+                            root.get("spec").get("replicas"),
+                            own);
                 }
             }
         } else if (root.get("services").children().stream().anyMatch(Deployment::isService)) {

@@ -46,7 +46,7 @@ record Key(String name, Mapping definition) {
             return list("words").stream().filter(word::equalsIgnoreCase).findFirst();
         }
         if (field("duration").isPresent()) {
-            return duration(word);
+            return duration(word).filter(nanos -> Long.parseLong(nanos) >= min());
         }
         return raised(setting)
                 .or(() -> Optional.of(word)
@@ -62,7 +62,7 @@ record Key(String name, Mapping definition) {
             return "one of " + String.join(", ", list("words"));
         }
         if (field("duration").isPresent()) {
-            return name.equals("save") ? "pairs of seconds and changes" : "a duration with a unit, such as 2s";
+            return name.equals("save") ? "pairs of seconds and changes" : "a positive duration with a unit, such as 2s";
         }
         return "an integer " + (max() == MAX_INTEGER ? "of at least " + min() : "from " + min() + " to " + max())
                 + ", without a unit";

@@ -12,7 +12,7 @@ final class LineSyntax {
     static final String EMPTY = "\"\"";
 
     private static final Pattern WORD =
-            Pattern.compile("(?:\"(?:[^\"\\\\]++|\\\\.)*+\"|'[^']*+'|\\$\\{[^}]*+}|\\$\\([^)]*+\\)|[^\\s;])++|;");
+            Pattern.compile("(?:\"(?:[^\"\\\\]++|\\\\.)*+\"|'[^']*+'|\\$\\{[^$}]*+}|\\$\\([^$)]*+\\)|[^\\s;])++|;");
     private static final Pattern QUOTED = Pattern.compile("\"((?:[^\"\\\\]++|\\\\.)*+)\"|'([^']*+)'");
     private static final Pattern PAIR = Pattern.compile("([A-Za-z_][\\w.-]*+)\\s*+[=:]\\s*+(.*)", Pattern.DOTALL);
     private static final Pattern FLAG = Pattern.compile("(?:--|-D|-)([A-Za-z][\\w.-]*+)(?:=(.*))?", Pattern.DOTALL);
@@ -134,7 +134,9 @@ final class LineSyntax {
                                     && before.equals("-e")
                                     && words.get(i - 2).raw().equals("echo")))
                     && !word.raw().startsWith("-")) {
-                String script = joined(operands(words, i)).replace("\\n", "\n").replace("\\\"", "\"");
+                List<Word> operands = operands(words, i);
+                i += Math.max(0, operands.size() - 1);
+                String script = joined(operands).replace("\\n", "\n").replace("\\\"", "\"");
                 lines(new Source(file, script, word.line(), false));
             } else if (flag.matches()) {
                 String name = flag.group(1);

@@ -38,7 +38,9 @@ final class Servers {
                 && !name.contains("server")
                 && !has(settings, "server", "true")
                 && !has(settings, "CONSUL_AGENT_MODE", "server");
-        isSharded |= settings.stream().anyMatch(each -> each.name().matches("shardsvr|configsvr|configdb|MONGODB_SHARDING_MODE") || (each.name().equals("cluster-enabled") && each.word().equals("true")));
+        isSharded |= settings.stream()
+                .anyMatch(each -> each.name().matches("shardsvr|configsvr|configdb|MONGODB_SHARDING_MODE")
+                        || (each.name().equals("cluster-enabled") && each.word().equals("true")));
         if (!isController && !isAgent) {
             count(isSentinel ? "sentinels" : Product.MEMBERS, replicas);
         }

@@ -14,7 +14,8 @@ public record Source(String file, String text, int firstLine, boolean keepsLines
     /** The replacement for a template expression. It is a plain word in every syntax. */
     static final String TEMPLATE = "$TEMPLATE";
 
-    private static final Pattern EXPRESSION = Pattern.compile("\\{\\{.{0,500}?}}|\\{%.{0,500}?%}|<%.{0,500}?%>");
+    private static final Pattern EXPRESSION =
+            Pattern.compile("\\{\\{(?!\\{\\{).{0,500}?}}|\\{%.{0,500}?%}|<%.{0,500}?%>");
 
     /**
      * Decodes a file in UTF-8, or in UTF-16 with a byte order mark.
@@ -30,8 +31,10 @@ public record Source(String file, String text, int firstLine, boolean keepsLines
         if (text.indexOf('\0') >= 0) {
             throw new ConfigurationException(file + " is not a text file; specify a configuration file in UTF-8");
         }
-        String plain =
-                text.replaceAll("[\\uFEFF\\u200B]", "").replace('\u00A0', ' ').replaceAll("\r\n?", "\n");
+        String plain = text.replaceAll("[\\uFEFF\\u200B]", "")
+                .replace('\u00A0', ' ')
+                .replaceAll("\r\n?", "\n")
+                .replaceAll("(?m)^```\\w*$", "");
         return new Source(file, EXPRESSION.matcher(plain).replaceAll("\\" + TEMPLATE), 1, true);
     }
 

@@ -44,7 +44,8 @@ final class YamlSyntax {
                     ? marked.getProblemMark().map(Mark::getLine).orElse(0)
                     : 0;
             throw source.error(
-                    line, "invalid YAML; check the indentation, colons and quotes here and in the line above");
+                    line,
+                    "invalid YAML; indent with spaces, and check the colons and quotes here and in the line above");
         } catch (StackOverflowError tooDeep) {
             throw source.error(0, TOO_COMPLEX);
         }

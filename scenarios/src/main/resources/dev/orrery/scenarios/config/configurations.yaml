@@ -75,10 +75,10 @@ cassandra-4.1:
   variables: CASSANDRA_CFG_YAML_|CASSANDRA_
   keys:
     members: {also: [replicaCount, cluster_size]}
-    num_tokens: {also: [numTokens]}
+    num_tokens: {max: 10000, also: [numTokens]}
     hinted_handoff_enabled: {words: [true, false]}
     auto_bootstrap: {words: [true, false]}
-    max_hint_window: {duration: true}
+    max_hint_window: {duration: true, min: 0}
     max_hint_window_in_ms: {min: 0}
     write_request_timeout: {duration: true}
     write_request_timeout_in_ms: {}
@@ -88,9 +88,9 @@ cassandra-4.1:
   options:
     nodes: members
     vnodes: num_tokens
-    hints: hinted_handoff_enabled
+    hints: [{max_hint_window: {0: false}}, {max_hint_window_in_ms: {0: false}}, hinted_handoff_enabled]
     bootstrap: auto_bootstrap
-    hint-window: [1ns * max_hint_window, 1ms * max_hint_window_in_ms]
+    hint-window: [{max_hint_window: {0: [], "*": 1ns * max_hint_window}}, {max_hint_window_in_ms: {0: [], "*": 1ms * max_hint_window_in_ms}}]
     replica-timeout: [1ns * write_request_timeout, 1ms * write_request_timeout_in_ms]
     read-quorum: {consistency: {one: 1, local_one: 1, three: 3, all: 3, "*": 2}}
     write-quorum: {consistency: {one: 1, local_one: 1, three: 3, all: 3, "*": 2}}
@@ -157,15 +157,15 @@ redis-sentinel:
   variables: REDIS_SENTINEL_|SENTINEL_|REDIS_
   keys:
     members: {also: [replicaCount, replicas]}
-    sentinels: {}
+    sentinels: {max: 99}
     sentinel.enabled: {words: [true, false]}
-    quorum: {}
+    quorum: {max: 99}
     down-after-milliseconds: {also: [downAfterMilliseconds, DOWN_AFTER]}
-    min-replicas-to-write: {min: 0, also: [min-slaves-to-write]}
+    min-replicas-to-write: {min: 0, max: 99, also: [min-slaves-to-write]}
     min-replicas-max-lag: {min: 0, default: 10, also: [min-slaves-max-lag]}
     appendonly: {default: false, words: [true, false], also: [AOF_ENABLED]}
     appendfsync: {default: everysec, words: [always, everysec, false]}
-    save: {duration: true}
+    save: {duration: true, min: 0}
   options:
     nodes: [{sentinel.enabled: {false: members + 1}}, members]   # without Sentinel, the chart counts only the replicas
     monitors: sentinels
@@ -205,6 +205,7 @@ mongodb-7:
     durable: writeConcernMajorityJournalDefault
     heartbeat: 0.2ms * electionTimeoutMillis   # as in the defaults; a simulated replica needs four heartbeats within the timeout
     failover-after: 1ms * electionTimeoutMillis..1.15ms * electionTimeoutMillis
+    renew-timeout: 1ms * electionTimeoutMillis
   not-simulated:
     members.arbiterOnly: "false"
     members.priority: '1(\.0)?'
@@ -223,9 +224,9 @@ kafka-3.9:
   variables: KAFKA_CFG_|KAFKA_
   keys:
     members: {min: 0, also: [replicaCount, replicas]}
-    broker.session.timeout.ms: {default: 9000}
+    broker.session.timeout.ms: {default: 9000, min: 2000}   # a simulated replica needs four heartbeats within the timeout
     broker.heartbeat.interval.ms: {default: 2000}
-    min.insync.replicas: {}
+    min.insync.replicas: {max: 100}
     replica.lag.time.max.ms: {}
     unclean.leader.election.enable: {words: [true, false]}
     acks: {words: [all, -1, 1]}

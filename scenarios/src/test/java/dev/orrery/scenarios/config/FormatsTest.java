@@ -136,7 +136,7 @@ final class FormatsTest {
                 "services:\n  init:\n    command: mongosh --eval \"rs.initiate({members:[{host:'a'},{host:'b'}],settings:{electionTimeoutMillis:5000}})\"",
             })
     void replicaSetIsFound(String file) {
-        assertEquals("nodes=2 heartbeat=1s failover-after=5s..5.75s", values(MONGODB, file));
+        assertEquals("nodes=2 heartbeat=1s failover-after=5s..5.75s renew-timeout=5s", values(MONGODB, file));
     }
 
     @Test

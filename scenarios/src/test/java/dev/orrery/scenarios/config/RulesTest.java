@@ -26,6 +26,7 @@ final class RulesTest {
             zookeeper-3.9    | server.1=a:1:2~server.2=b:1:2~server.3=c:1:2:observer | nodes=2
             zookeeper-3.9    | ZOO_SERVERS="server.1=a:1:2;2181 server.2=b:1:2;2181" | nodes=2
             cassandra-4.1    | write_request_timeout_in_ms: 5000                | replica-timeout=5s
+            cassandra-4.1    | max_hint_window: 0s                              | hints=false
             cassandra-4.1    | max_hint_window: 1d                              | hint-window=24h
             cassandra-4.1    | max_hint_window_in_ms: 60000                     | hint-window=1m
             cassandra-4.1    | consistency = LOCAL_QUORUM                       | read-quorum=2 write-quorum=2
@@ -54,7 +55,7 @@ final class RulesTest {
             mongodb-7        | w: majority                                      | confirm=majority
             mongodb-7        | "w" : 1,                                         | confirm=alone
             mongodb-7        | URI=mongodb://a,b/db?replicaSet=r&w=1            | confirm=alone
-            mongodb-7        | electionTimeoutMillis: 5000                      | heartbeat=1s failover-after=5s..5.75s
+            mongodb-7        | electionTimeoutMillis: 5000                      | heartbeat=1s failover-after=5s..5.75s renew-timeout=5s
             kafka-3.9        | acks=1                                           | confirm=alone
             kafka-3.9        | broker.heartbeat.interval.ms=1000                | renew-every=1s
             kafka-3.9        | min.insync.replicas=2~replica.lag.time.max.ms=10000 | min-replicas=1 max-lag=10s
@@ -99,7 +100,7 @@ final class RulesTest {
 
     @Test
     void obsoleteWriteConcernOfAReplicaSetIsNotTaken() {
-        assertEquals("nodes=2 heartbeat=2s failover-after=10s..11.5s", values(MONGODB, """
+        assertEquals("nodes=2 heartbeat=2s failover-after=10s..11.5s renew-timeout=10s", values(MONGODB, """
                 {"_id": "r", "members": [{"host": "a:1", "votes": 1}, {"host": "b:1"}, {"host": "c:1", "votes": 0}],
                  "settings": {"electionTimeoutMillis": 10000, "getLastErrorDefaults": {"w": 1, "wtimeout": 0}}}
                 """));
