@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** The check that the servers still have each acknowledged write at the end of a run, according to the {@link WriteAudit}. */
 final class NoAuditedWriteLost implements Invariant {
     static final Check CHECK = new Check.OnNodes(
-            "No server discards a write that was acknowledged to a client. A violation means that a replica"
-                    + " without the write was promoted.",
+            "The primary has every write that was acknowledged to a client. A violation means that a replica"
+                    + " without the write was promoted, or that the primary lost the write in a restart.",
             NoAuditedWriteLost::new);
 
     private @Nullable WriteAudit audit;

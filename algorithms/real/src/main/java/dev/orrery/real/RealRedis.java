@@ -32,7 +32,7 @@ public final class RealRedis implements NativeSystem {
             List.of(RedisServers.REPLICAS, RedisServers.SENTINEL, RedisServers.COLOCATED, RedisServers.CLUSTER),
             "How the servers are connected: as replicas of the first node, the same with Sentinels for failover, or as a Redis Cluster."
                     + " With sentinel-colocated, each of the first servers shares its node with a Sentinel, and faults affect both."
-                    + " If there are more Sentinels than servers, the others run on extra nodes that never fail.");
+                    + " If there are more Sentinels than servers, the others are nodes named monitor-1, monitor-2 and so on.");
 
     private static final String COMPARE_AND_SET =
             "if redis.call('get', KEYS[1]) ~= ARGV[1] then return 0 end redis.call('set', KEYS[1], ARGV[2]) ";
@@ -110,6 +110,12 @@ public final class RealRedis implements NativeSystem {
             return "audit-writes does not support 'topology: cluster': remove one of them";
         }
         return new RedisServers(Deployment.of(servers, nodes, options), options.get(TOPOLOGY)).problem();
+    }
+
+    @Override
+    public List<String> fallibleServices(int servers, Options options) {
+        return new RedisServers(Deployment.of(servers, nodes, options), options.get(TOPOLOGY))
+                .services.stream().map(NodeId::name).toList();
     }
 
     @Override

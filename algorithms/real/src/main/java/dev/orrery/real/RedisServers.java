@@ -75,7 +75,7 @@ final class RedisServers {
         int members = servers.members.size();
         boolean isColocated = topology.equals(COLOCATED) && members > 0;
         deployment = servers.withServices(IntStream.range(members, isColocated ? count : 0)
-                .mapToObj(index -> "monitor-" + (index + 1))
+                .mapToObj(index -> "monitor-" + (index - members + 1))
                 .toList());
         services = deployment.members.subList(members, deployment.members.size());
         data = servers.members.subList(0, isColocated ? members : Math.max(0, members - count));

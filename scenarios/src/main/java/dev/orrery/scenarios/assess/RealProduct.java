@@ -21,6 +21,9 @@ public final class RealProduct {
     private static final long MILLISECOND = 1_000_000;
     private static final long SECOND = 1_000_000_000;
 
+    /** The time after which Linux writes unsynced data to disk, which is all that {@code appendfsync no} relies on. */
+    private static final long WRITE_BACK_SECONDS = 30;
+
     /** Thrown if a cluster has no equivalent on real servers. The message is a clause for the user. */
     public static final class UnsupportedException extends Exception {
         private static final long serialVersionUID = 1;
@@ -87,16 +90,18 @@ public final class RealProduct {
             case "all" -> servers - 1;
             default -> throw unsupported("confirm", confirm, "use alone, one, majority or all");
         };
+        long downAfter = takeIn(MILLISECOND, "failover-after");
+        long maxLag = takeIn(SECOND, "max-lag");
         // real-redis shortens the delay before a full synchronization, so the product's default is restored.
         String config = String.join(
                 "\\n",
                 storage(),
                 "min-replicas-to-write " + take("min-replicas"),
-                "min-replicas-max-lag " + takeIn(SECOND, "max-lag"),
+                "min-replicas-max-lag " + (maxLag == 0 ? Math.max(1, downAfter * MILLISECOND / SECOND) : maxLag),
                 "repl-diskless-sync-delay 5");
         return "topology: sentinel-colocated, probe: true, sentinels: " + take("monitors") + ", quorum: " + take("quorum") + ", wait: " + replicas
                 + ", config: \"" + config + "\", sentinel-config: sentinel down-after-milliseconds main "
-                + takeIn(MILLISECOND, "failover-after");
++ downAfter;
     }
 
     private String storage() throws UnsupportedException {
@@ -107,12 +112,12 @@ public final class RealProduct {
             if (isDurable) {
                 throw unsupported("durable", "true", "add 'storage: log'");
             }
-            return storage.equals("none") ? "save ''" : "save " + seconds + " 1";
+            return storage.equals("none") ? "save ''" : "save " + (seconds == 0 ? Integer.MAX_VALUE : seconds) + " 1";
         }
-        if (!isDurable && seconds != 1) {
+        if (!isDurable && seconds > 1 && seconds < WRITE_BACK_SECONDS) {
             throw unsupported("save-every", seconds + "s", "use 1s with 'storage: log'");
         }
-        return "appendonly yes\\nappendfsync " + (isDurable ? "always" : "everysec");
+        return "appendonly yes\\nappendfsync " + (isDurable ? "always" : seconds == 1 ? "everysec" : "no");
     }
 
     private String etcd() throws UnsupportedException {
