@@ -43,7 +43,8 @@ final class NoAuditedWriteLost implements Invariant {
         WriteAudit.Finding finding = finding();
         return finding == null || finding.lost() == 0
                 ? null
-                : "the cluster has lost " + finding.lost() + " of " + Counted.of(finding.acknowledged(), "acknowledged write");
+                : "the cluster has lost " + finding.lost() + " of "
+                        + Counted.of(finding.acknowledged(), "acknowledged write");
     }
 
     @Override

@@ -121,7 +121,9 @@ public final class RealEtcd implements NativeSystem {
                         WriteAudit.Write write = audit == null ? null : audit.start(invocation);
                         connection.call(
                                 write == null ? method(invocation) : "kv/txn",
-                                write == null ? request(invocation, isSerializable) : transaction(invocation, "," + EtcdWriteIds.recording(write.id)),
+                                write == null
+                                        ? request(invocation, isSerializable)
+                                        : transaction(invocation, "," + EtcdWriteIds.recording(write.id)),
                                 host.clock().monotonic() + timeoutNanos,
                                 result -> result.complete(invocation, completion, response -> {
                                     if (write != null && hasSucceeded(response)) {
@@ -137,7 +139,8 @@ public final class RealEtcd implements NativeSystem {
             public Map<String, ProcessFactory> services() {
                 return audit == null
                         ? Collections.emptyMap()
-                        : Collections.singletonMap(Auditor.NAME, host -> new Auditor(host, audit, new EtcdWriteIds(host, deployment)));
+                        : Collections.singletonMap(
+                                Auditor.NAME, host -> new Auditor(host, audit, new EtcdWriteIds(host, deployment)));
             }
 
             @Override
@@ -173,8 +176,9 @@ public final class RealEtcd implements NativeSystem {
     /** Returns a write as a transaction, which also executes further requests if the write takes effect. */
     private static String transaction(Invocation invocation, String further) {
         if (invocation.value() instanceof CompareAndSet change) {
-            return "{\"compare\":[" + key(invocation) + ",\"target\":\"VALUE\",\"value\":" + EtcdConnection.bytes(change.from())
-                    + "}],\"success\":[{\"request_put\":" + put(invocation, change.to()) + "}" + further + "]}";
+            return "{\"compare\":[" + key(invocation) + ",\"target\":\"VALUE\",\"value\":"
+                    + EtcdConnection.bytes(change.from()) + "}],\"success\":[{\"request_put\":"
+                    + put(invocation, change.to()) + "}" + further + "]}";
         }
         String kind = invocation.f().equals("write") ? "request_put" : "request_delete_range";
         return "{\"success\":[{\"" + kind + "\":" + request(invocation, false) + "}" + further + "]}";

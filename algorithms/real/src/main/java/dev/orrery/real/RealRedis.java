@@ -71,7 +71,8 @@ public final class RealRedis implements NativeSystem {
     @Override
     public List<Option<?>> options() {
         return Stream.<Option<?>>concat(
-                        Stream.of(TOPOLOGY, RedisServers.CLUSTER_REPLICAS, WriteAudit.OPTION), RedisServers.OPTIONS.stream())
+                        Stream.of(TOPOLOGY, RedisServers.CLUSTER_REPLICAS, WriteAudit.OPTION),
+                        RedisServers.OPTIONS.stream())
                 .toList();
     }
 
@@ -194,12 +195,17 @@ public final class RealRedis implements NativeSystem {
             return Resp.command(
                     "EVAL", COMPARE_AND_SET + end, 1, key, String.valueOf(change.from()), String.valueOf(change.to()));
         }
-        String write = invocation.f().equals("write") ? "redis.call('set', KEYS[1], ARGV[1]) " : "redis.call('del', KEYS[1]) ";
+        String write =
+                invocation.f().equals("write") ? "redis.call('set', KEYS[1], ARGV[1]) " : "redis.call('del', KEYS[1]) ";
         return Resp.command("EVAL", write + end, 1, key, String.valueOf(invocation.value()));
     }
 
     private static void execute(
-            RedisConnection connection, Invocation invocation, @Nullable WriteAudit audit, long timeoutNanos, Completion completion) {
+            RedisConnection connection,
+            Invocation invocation,
+            @Nullable WriteAudit audit,
+            long timeoutNanos,
+            Completion completion) {
         String f = invocation.f();
         WriteAudit.Write write = audit == null ? null : audit.start(invocation);
         connection.call(

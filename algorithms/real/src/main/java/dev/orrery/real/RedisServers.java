@@ -27,11 +27,7 @@ final class RedisServers {
     private static final Option<String> CONFIG =
             Option.text("config", "", "Lines that are added to redis.conf, such as appendonly yes.");
     private static final Option<Long> SENTINELS = Option.count(
-            "sentinels",
-            3,
-            1,
-            99,
-            "Number of Sentinels. In the sentinel topology, they run on the last nodes.");
+            "sentinels", 3, 1, 99, "Number of Sentinels. In the sentinel topology, they run on the last nodes.");
     private static final Option<Long> QUORUM = Option.count(
             "quorum", 0, 0, 99, "Number of Sentinels that must agree that the primary is down. 0 means a majority.");
     private static final Option<String> SENTINEL_CONFIG = Option.text(
@@ -57,8 +53,16 @@ final class RedisServers {
             9,
             "Number of replicas per primary in the cluster topology. The first nodes are the primaries.");
 
-    static final List<Option<?>> OPTIONS =
-            List.of(SERVER, CONFIG, SENTINELS, QUORUM, SENTINEL_CONFIG, PROBE, WAIT, Deployment.ENDPOINTS, Deployment.HASH_CALLS);
+    static final List<Option<?>> OPTIONS = List.of(
+            SERVER,
+            CONFIG,
+            SENTINELS,
+            QUORUM,
+            SENTINEL_CONFIG,
+            PROBE,
+            WAIT,
+            Deployment.ENDPOINTS,
+            Deployment.HASH_CALLS);
 
     final Deployment deployment;
 
@@ -95,12 +99,14 @@ final class RedisServers {
     @Nullable
     String problem() {
         boolean hasSentinelOptions = !deployment.get(SENTINEL_CONFIG).isEmpty()
-                || deployment.get(QUORUM) > 0 || deployment.get(PROBE)
+                || deployment.get(QUORUM) > 0
+                || deployment.get(PROBE)
                 || !deployment.get(SENTINELS).equals(SENTINELS.initialValue());
         if (hasSentinelOptions && !hasSentinels()) {
             return "sentinels, quorum, probe and sentinel-config need 'topology: sentinel'";
         }
-        if (services.stream().anyMatch(service -> data.stream().anyMatch(node -> node.name().equals(service.name())))) {
+        if (services.stream()
+                .anyMatch(service -> data.stream().anyMatch(node -> node.name().equals(service.name())))) {
             return "the names " + services + " belong to Sentinels: rename the servers";
         }
         if (deployment.members.isEmpty()) {
@@ -188,7 +194,8 @@ final class RedisServers {
     List<RedisConnection> connect(Host host, Sockets<Resp> sockets) {
         List<NodeId> endpoints = deployment.get(PROBE) ? data : endpoints();
         RedisConnection.Discovery discovery = switch (topology) {
-            case SENTINEL, COLOCATED -> deployment.get(PROBE) ? RedisConnection.Discovery.PROBE : RedisConnection.Discovery.SENTINEL;
+            case SENTINEL, COLOCATED ->
+                deployment.get(PROBE) ? RedisConnection.Discovery.PROBE : RedisConnection.Discovery.SENTINEL;
             case CLUSTER -> RedisConnection.Discovery.CLUSTER;
             default -> RedisConnection.Discovery.FIXED;
         };

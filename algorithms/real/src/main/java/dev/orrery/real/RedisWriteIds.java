@@ -49,17 +49,18 @@ final class RedisWriteIds implements Auditor.StoredIds {
                 + Resp.command("SENTINEL", "master", RedisConnection.GROUP);
         List<Result<List<Resp>>> results = new ArrayList<>();
         for (NodeId sentinel : endpoints) {
-            sockets.request(Sockets.Endpoint.of(sentinel, RedisConnection.SENTINEL_PORT), question, 2, deadline(), result -> {
-                results.add(result);
-                if (results.size() == endpoints.size()) {
-                    results.stream()
-                            .flatMap(RedisWriteIds::claim)
-                            .max(Comparator.comparingLong(Claim::epoch))
-                            .ifPresentOrElse(
-                                    claim -> readFrom(claim.primary(), done),
-                                    () -> done.accept(Result.failed("no primary is known")));
-                }
-            });
+            sockets.request(
+                    Sockets.Endpoint.of(sentinel, RedisConnection.SENTINEL_PORT), question, 2, deadline(), result -> {
+                        results.add(result);
+                        if (results.size() == endpoints.size()) {
+                            results.stream()
+                                    .flatMap(RedisWriteIds::claim)
+                                    .max(Comparator.comparingLong(Claim::epoch))
+                                    .ifPresentOrElse(
+                                            claim -> readFrom(claim.primary(), done),
+                                            () -> done.accept(Result.failed("no primary is known")));
+                        }
+                    });
         }
     }
 
@@ -69,7 +70,8 @@ final class RedisWriteIds implements Auditor.StoredIds {
             return Stream.empty();
         }
         List<Resp> address = responses.get(0).items();
-        Sockets.Endpoint primary = new Sockets.Endpoint(address.get(0).string(), Integer.parseInt(address.get(1).string()));
+        Sockets.Endpoint primary = new Sockets.Endpoint(
+                address.get(0).string(), Integer.parseInt(address.get(1).string()));
         return responses.get(1).items().stream()
                 .map(Resp::string)
                 .dropWhile(field -> !field.equals("config-epoch"))
@@ -79,7 +81,12 @@ final class RedisWriteIds implements Auditor.StoredIds {
     }
 
     private void readFrom(Sockets.Endpoint primary, Consumer<Result<BitSet>> done) {
-        sockets.request(primary, Resp.command("GET", KEY), 1, deadline(), result -> done.accept(result.then(all -> ids(all.get(0)))));
+        sockets.request(
+                primary,
+                Resp.command("GET", KEY),
+                1,
+                deadline(),
+                result -> done.accept(result.then(all -> ids(all.get(0)))));
     }
 
     private static Result<BitSet> ids(Resp bitmap) {

@@ -49,8 +49,9 @@ public final class Assessor {
     public Assessment assess(Product product, Timing timing, List<FailureMode> modes, List<Remedy> remedies) {
         List<Finding> findings = run(modes, "runs");
         Finding baseline = findings.get(0);
-        List<Finding> tested =
-                findings.stream().filter(finding -> !finding.samples().isEmpty()).toList();
+        List<Finding> tested = findings.stream()
+                .filter(finding -> !finding.samples().isEmpty())
+                .toList();
         List<Mitigation> mitigations = new ArrayList<>();
         Map<String, String> rejected = new LinkedHashMap<>();
         for (Remedy remedy : remedies) {
@@ -65,13 +66,7 @@ public final class Assessor {
             }
         }
         return new Assessment(
-                product,
-                timing,
-                baseline,
-                findings.subList(1, findings.size()),
-                mitigations,
-                rejected,
-                isInterrupted);
+                product, timing, baseline, findings.subList(1, findings.size()), mitigations, rejected, isInterrupted);
     }
 
     /** Tries a remedy where clients are affected. If it helps there, tries it in the remaining failure modes to find its costs. */

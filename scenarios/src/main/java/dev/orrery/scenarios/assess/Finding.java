@@ -41,7 +41,7 @@ public record Finding(FailureMode mode, List<Sample> samples) {
         return samples.stream().filter(Sample::isStuck).count();
     }
 
-    /** Returns the percentage of errors beyond the baseline's, which include the time before the first leader was elected. */
+    /** Returns the percentage of errors beyond the baseline's, which include compare-and-set operations that found another value. */
     public double errorsBeyond(Finding baseline) {
         return Math.max(0, mean(Sample::errors) - baseline.mean(Sample::errors));
     }

@@ -50,7 +50,8 @@ public record Mitigation(Remedy remedy, List<Effect> effects) {
         Pair pair = new Pair(without, with, hasImpact, new ArrayList<>());
         pair.add(
                 Metric.GUARANTEES,
-                with.failures().isEmpty() && pair.isLess(sample -> sample.violations().isEmpty() ? 0 : 1, 0),
+                with.failures().isEmpty()
+                        && pair.isLess(sample -> sample.violations().isEmpty() ? 0 : 1, 0),
                 !without.broken().containsAll(with.broken()));
         pair.add(Metric.WRITES_LOST, pair.isLess(Sample::lost, 0), pair.isMore(Sample::lost, 0));
         double worstBefore = without.worst(Sample::outage);
@@ -69,7 +70,10 @@ public record Mitigation(Remedy remedy, List<Effect> effects) {
         // Latency and errors follow the outage, so they add nothing if that has changed.
         if (pair.effects.isEmpty()) {
             // During an outage, a lower latency only means that clients give up sooner.
-            pair.add(Metric.LATENCY, worstBefore < Finding.NOTICEABLE && pair.isLess(Sample::latency, 0), judgesLatency && pair.isMore(Sample::latency, 0));
+            pair.add(
+                    Metric.LATENCY,
+                    worstBefore < Finding.NOTICEABLE && pair.isLess(Sample::latency, 0),
+                    judgesLatency && pair.isMore(Sample::latency, 0));
             pair.add(Metric.ERRORS, pair.isLess(Sample::errors, 1), pair.isMore(Sample::errors, 1));
         }
         return pair.effects;

@@ -109,7 +109,7 @@ public final class RealProduct {
         return "topology: sentinel-colocated, probe: true, sentinels: " + take("monitors") + ", quorum: "
                 + take("quorum") + ", wait: " + replicas
                 + ", config: \"" + config + "\", sentinel-config: sentinel down-after-milliseconds main "
-+ downAfter;
+                + downAfter;
     }
 
     private String storage() throws UnsupportedException {

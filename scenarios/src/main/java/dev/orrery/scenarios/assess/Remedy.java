@@ -1,10 +1,7 @@
 package dev.orrery.scenarios.assess;
 
-import dev.orrery.scenarios.language.Overrides;
-import dev.orrery.scenarios.language.YamlNode.Mapping;
-import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.config.ProductConfiguration;
-import java.nio.charset.StandardCharsets;
+import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.network.NetworkConfig;
 import dev.orrery.sim.random.Distribution;
@@ -25,7 +22,8 @@ import java.util.stream.Stream;
  */
 public record Remedy(String setting, List<String> values) {
     private static final String SEPARATOR = " " + Overrides.OPTION + " ";
-    private static final Pattern TIMEOUT = Pattern.compile(".*\\.(election-timeout|failover-after|attempt-timeout)=(.*)");
+    private static final Pattern TIMEOUT =
+            Pattern.compile(".*\\.(election-timeout|failover-after|attempt-timeout)=(.*)");
 
     /** The minimum election timeout in round trips, from etcd's tuning guide. */
     private static final int MIN_ROUND_TRIPS = 10;
@@ -41,7 +39,12 @@ public record Remedy(String setting, List<String> values) {
                 .flatMap(situation -> situation.helps().stream())
                 .filter(value -> product.name().isEmpty() || !value.startsWith("system."))
                 .map(value -> new Remedy("", List.of(value.split(SEPARATOR, -1))));
-        return Stream.concat(product.settings().stream().map(setting -> new Remedy(setting, ProductConfiguration.valuesOf(product.name(), setting.replace(", ", "\n")))), general)
+        return Stream.concat(
+                        product.settings().stream()
+                                .map(setting -> new Remedy(
+                                        setting,
+                                        ProductConfiguration.valuesOf(product.name(), setting.replace(", ", "\n")))),
+                        general)
                 .toList();
     }
 
@@ -65,8 +68,8 @@ public record Remedy(String setting, List<String> values) {
                 long nanos = DurationRange.parse(timeout.group(2)).min();
                 if (timeout.group(1).equals("attempt-timeout")) {
                     if (nanos < 2 * latency) {
-                        return Optional.of("the p99 latency is " + Durations.brief(Math.round(latency))
-                                + " without any fault");
+                        return Optional.of(
+                                "the p99 latency is " + Durations.brief(Math.round(latency)) + " without any fault");
                     }
                 } else if (nanos < MIN_ROUND_TRIPS * roundTrip) {
                     return Optional.of("the timeout must be at least ten round trips, which is "

@@ -3,7 +3,6 @@ package dev.orrery.scenarios.assess;
 import dev.orrery.scenarios.compare.WaitedLatency;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.LatencyFigures;
-import dev.orrery.scenarios.result.OperationCounts;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
@@ -12,8 +11,8 @@ import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Progress;
-import dev.orrery.sim.exhibit.JobRuns;
 import dev.orrery.sim.check.Outages;
+import dev.orrery.sim.exhibit.JobRuns;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Seed;
@@ -31,7 +30,7 @@ import java.util.stream.Stream;
  * @param isStuck whether an outage lasted until a long fault ended
  * @param lost the number of acknowledged writes that were lost
  * @param latency the 99th percentile latency in nanoseconds
- * @param errors the percentage of operations that failed or have an unknown outcome
+ * @param errors the percentage of operations after the warm-up that failed or have an unknown outcome
  * @param failedOver whether another server became the leader
  * @param violations the checks and thresholds that failed, each with a description of the violation
  */
@@ -65,7 +64,6 @@ public record Sample(
         if (result.outcome().interrupted()) {
             return Optional.empty();
         }
-        OperationCounts operations = result.operations();
         boolean hasOutages = run.broken() == null && !(result.lock() instanceof JobRuns);
         double outage = hasOutages
                 ? Math.max(
@@ -76,7 +74,8 @@ public record Sample(
                 seed,
                 result.outcome().verdict(),
                 outage,
-                outage >= LAST_MOMENTS && isUnavailableAt(mode.faultEnd(), run.history().operations()),
+                outage >= LAST_MOMENTS
+                        && isUnavailableAt(mode.faultEnd(), run.history().operations()),
                 run.writesLost().map(Long::doubleValue).orElse(isDurable(result) ? 0 : Double.NaN),
                 LatencyFigures.of(WaitedLatency.of(
                                 run.history().operations(),
@@ -87,9 +86,22 @@ public record Sample(
                         .mapToDouble(LatencyFigures::p99)
                         .findFirst()
                         .orElse(Double.NaN),
-                100.0 * (operations.all() - operations.ok()) / Math.max(1, operations.all()),
+                errors(run),
                 failovers.happened,
                 violations(result)));
+    }
+
+    /** Returns whether a key of {@link #violations} proves that a write was lost. */
+    public static boolean isLoss(String violation) {
+        return DURABILITY.stream().anyMatch(violation::startsWith);
+    }
+
+    private static double errors(FinishedRun run) {
+        return run.history().operations().stream()
+                .filter(operation -> operation.invokedAt() >= run.warmUp())
+                .mapToDouble(operation -> operation.outcome() == Operation.Outcome.OK ? 0 : 100)
+                .average()
+                .orElse(Double.NaN);
     }
 
     private static boolean isWrite(Operation operation) {
@@ -98,7 +110,9 @@ public record Sample(
 
     private static boolean isUnavailableAt(long time, List<Operation> operations) {
         return time > 0
-                && Stream.of(operations, operations.stream().filter(Sample::isWrite).toList())
+                && Stream.of(
+                                operations,
+                                operations.stream().filter(Sample::isWrite).toList())
                         .flatMap(some -> Outages.between(some, 0, time).stream())
                         .anyMatch(outage -> outage.length() >= LAST_MOMENTS
                                 && !outage.answered()

@@ -1,8 +1,8 @@
 package dev.orrery.scenarios.assess;
 
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.assess.FailureMode.Evidence;
 import dev.orrery.scenarios.SystemSpec;
+import dev.orrery.scenarios.assess.FailureMode.Evidence;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlNode.Entry;

@@ -24,10 +24,11 @@ public record Timing(long warmUp, long fault, long pause, long recovery) {
     public static Timing of(Scenario cluster) {
         Map<String, String> options = cluster.system().options().texts();
         boolean lagCounts = !options.getOrDefault("min-replicas", "0").equals("0");
-        long longest = durations(options, ".*timeout|failover-after|lease|.*ttl" + (lagCounts ? "|max-lag" : "")).stream()
-                .mapToLong(DurationRange::max)
-                .max()
-                .orElse(0);
+        long longest =
+                durations(options, ".*timeout|failover-after|lease|.*ttl" + (lagCounts ? "|max-lag" : "")).stream()
+                        .mapToLong(DurationRange::max)
+                        .max()
+                        .orElse(0);
         long failover = durations(options, "election-timeout|failover-after").stream()
                 .mapToLong(DurationRange::min)
                 .min()

@@ -1,9 +1,14 @@
 package dev.orrery.scenarios.cli;
 
-import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.assess.Assessment;
+import dev.orrery.scenarios.assess.Assessor;
+import dev.orrery.scenarios.assess.FailureMode;
+import dev.orrery.scenarios.assess.Finding;
+import dev.orrery.scenarios.assess.Product;
+import dev.orrery.scenarios.assess.RealProduct;
 import dev.orrery.scenarios.assess.Remedy;
 import dev.orrery.scenarios.assess.Situation;
+import dev.orrery.scenarios.assess.Timing;
 import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.OutputOptions;
 import dev.orrery.scenarios.cli.options.OverrideOption;
@@ -11,45 +16,29 @@ import dev.orrery.scenarios.cli.options.ScenarioArgument;
 import dev.orrery.scenarios.cli.options.ScenarioSource;
 import dev.orrery.scenarios.cli.options.ScenarioText;
 import dev.orrery.scenarios.cli.options.VersionProvider;
+import dev.orrery.scenarios.cli.output.AssessmentReport;
 import dev.orrery.scenarios.cli.output.AssessmentSummary;
 import dev.orrery.scenarios.cli.output.Browser;
 import dev.orrery.scenarios.cli.output.CommandOutput;
-import dev.orrery.scenarios.cli.output.ComparisonSummary;
-import dev.orrery.scenarios.cli.output.Numbers;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.cli.output.Reproduction;
-import dev.orrery.scenarios.compare.Comparison;
-import dev.orrery.scenarios.compare.ComparisonState;
-import dev.orrery.scenarios.compare.PairedRuns;
-import dev.orrery.scenarios.compare.Variant;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.folder.RunFolder.NewFile;
 import dev.orrery.scenarios.language.Overrides;
-import dev.orrery.scenarios.language.keys.Profile;
-import dev.orrery.scenarios.result.Verdict;
-import dev.orrery.scenarios.run.Subject;
-import dev.orrery.scenarios.seeds.SeedRange;
-import dev.orrery.sim.time.Durations;
-import dev.orrery.scenarios.assess.Assessor;
-import dev.orrery.scenarios.assess.FailureMode;
-import dev.orrery.scenarios.assess.Finding;
-import dev.orrery.scenarios.assess.Product;
-import dev.orrery.scenarios.assess.RealProduct;
-import dev.orrery.scenarios.assess.Timing;
-import dev.orrery.scenarios.cli.output.AssessmentReport;
 import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlReader;
-import org.jspecify.annotations.Nullable;
+import dev.orrery.scenarios.language.keys.Profile;
+import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.seeds.SeedRange;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -205,7 +194,9 @@ final class AssessCommand implements Callable<Integer> {
     }
 
     private Path directory(ScenarioArgument argument) {
-        return out.resolve(argument.folder()).resolve(real ? "assess-real" : "assess").resolve(seeds().toString());
+        return out.resolve(argument.folder())
+                .resolve(real ? "assess-real" : "assess")
+                .resolve(seeds().toString());
     }
 
     /** Checks the output directory before the runs, which can take minutes. */

@@ -135,7 +135,9 @@ public final class NativeProgram implements ServerSupplier {
 
     /** Returns a copy that a shell script starts. The script gets the executable as {@code $0}, followed by its arguments. */
     NativeProgram startedBy(String script) {
-        return running("/bin/sh", Stream.concat(Stream.of("-c", script), words.stream()).toArray(String[]::new));
+        return running(
+                "/bin/sh",
+                Stream.concat(Stream.of("-c", script), words.stream()).toArray(String[]::new));
     }
 
     private NativeProgram with(Consumer<NativeProgram> change) {

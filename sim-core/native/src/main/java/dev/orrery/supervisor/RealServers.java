@@ -71,7 +71,9 @@ public final class RealServers {
      */
     public static NativeProgram withSentinel(NativeProgram redis, String... configuration) {
         return redis.startedBy("\"$0\" /data/sentinel.conf --sentinel & exec \"$0\" \"$@\"")
-                .file("sentinel.conf", "protected-mode no\n" + RESOLVE_NAMES + "\n" + String.join("\n", configuration) + "\n");
+                .file(
+                        "sentinel.conf",
+                        "protected-mode no\n" + RESOLVE_NAMES + "\n" + String.join("\n", configuration) + "\n");
     }
 
     private static NativeProgram configured(NativeProgram redis, String... lines) {

@@ -111,6 +111,21 @@ final class DynamoKvTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    void serverThatWasDownForLongerThanTheHintWindowMissesLaterWrites(boolean isWithinWindow) {
+        DynamoRun run = new DynamoRun(
+                1, 3, "hint-window", isWithinWindow ? "1h" : "1s", "anti-entropy", "false", "read-repair", "false");
+        NodeId third = run.servers.get(2);
+        run.simulation.kill(third, CrashPolicy.LOSE_UNSYNCED);
+        run.script(SECOND, "write", "write", "write", "write", "write", "write", "write", "write", "read");
+        run.simulation.at(15 * SECOND, () -> run.simulation.restart(third));
+        run.simulation.runUntil(20 * SECOND);
+        assertEquals(
+                isWithinWindow,
+                run.server(third).storage().keyspace().get("1").values().contains(8L));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
     void lossOfPowerTakesOnlyWritesThatNoServerHasSynced(boolean durable) {
         DynamoRun run = new DynamoRun(1, 3, "durable", String.valueOf(durable)).clients(3, 20);
         run.simulation.at(2 * SECOND, () -> {

@@ -34,7 +34,10 @@ public final class ReleasedNames {
             new Renaming("no copy", "no replica"));
 
     /** The failure modes of an assessment. */
-    public static final ReleasedNames FAILURE_MODES = new ReleasedNames(new Renaming("as it is", "baseline"), new Renaming("the leader is cut off", "the leader is partitioned"), new Renaming("a server is cut off", "a server is partitioned"));
+    public static final ReleasedNames FAILURE_MODES = new ReleasedNames(
+            new Renaming("as it is", "baseline"),
+            new Renaming("the leader is cut off", "the leader is partitioned"),
+            new Renaming("a server is cut off", "a server is partitioned"));
 
     /** The topics of the bundled scenarios. */
     public static final ReleasedNames TOPICS = new ReleasedNames(

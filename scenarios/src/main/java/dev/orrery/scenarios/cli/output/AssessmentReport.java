@@ -78,16 +78,19 @@ public record AssessmentReport(
                 assessment.breaches().stream()
                         .map(breach -> List.of(
                                 breach.mode().name(),
-                                breach.failures().size() + " of " + breach.samples().size(),
+                                breach.failures().size() + " of "
+                                        + breach.samples().size(),
                                 String.join(". ", reasons(breach)),
                                 reproduction.apply(breach)))
                         .toList());
         String conclusion = (assessment.isInterrupted() ? "interrupted: " : "") + text.conclusion();
-        String lead = conclusion.substring(0, 1).toUpperCase(Locale.ROOT) + conclusion.substring(1) + ". " + text.limits();
+        String lead =
+                conclusion.substring(0, 1).toUpperCase(Locale.ROOT) + conclusion.substring(1) + ". " + text.limits();
         return new StudyPage(cluster.name(), lead, reproduce, settings(), tables, plots(run)).html();
     }
 
-    private static void add(List<Table> tables, String name, String title, List<String> columns, List<List<String>> rows) {
+    private static void add(
+            List<Table> tables, String name, String title, List<String> columns, List<List<String>> rows) {
         if (!rows.isEmpty()) {
             tables.add(new Table(name, title, columns, rows));
         }
@@ -117,7 +120,7 @@ public record AssessmentReport(
                                 text.change(effect))));
             }
             if (mitigation.effects(false).isEmpty()) {
-                rows.add(List.of(setting, "worse", "none of the tested failure modes", ""));
+                rows.add(List.of(setting, "worse", "", text.noCost()));
             }
         }
         assessment.rejected().forEach((setting, why) -> rows.add(List.of(setting, "not advised", "", why)));
@@ -150,8 +153,7 @@ public record AssessmentReport(
                 "Longest outage, where the cluster recovers by itself",
                 "seconds",
                 run.stream()
-                        .filter(finding -> finding.worst(Sample::outage) >= 0
-                                && finding.stuck() == 0)
+                        .filter(finding -> finding.worst(Sample::outage) >= 0 && finding.stuck() == 0)
                         .toList(),
                 sample -> sample.outage() / NANOS_PER_SECOND);
         addPlot(
@@ -180,10 +182,14 @@ public record AssessmentReport(
                     List.of(
                             new BarPlot.Group(
                                     "mean",
-                                    findings.stream().map(finding -> finding.mean(metric)).toList()),
+                                    findings.stream()
+                                            .map(finding -> finding.mean(metric))
+                                            .toList()),
                             new BarPlot.Group(
                                     "worst",
-                                    findings.stream().map(finding -> finding.worst(metric)).toList())),
+                                    findings.stream()
+                                            .map(finding -> finding.worst(metric))
+                                            .toList())),
                     null));
         }
     }

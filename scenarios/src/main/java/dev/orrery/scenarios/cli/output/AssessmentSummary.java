@@ -1,12 +1,11 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.assess.Assessment;
 import dev.orrery.scenarios.assess.FailureMode.Evidence;
 import dev.orrery.scenarios.assess.Finding;
 import dev.orrery.scenarios.assess.Mitigation;
 import dev.orrery.scenarios.assess.Mitigation.Effect;
-import dev.orrery.scenarios.language.Overrides;
-import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.sim.time.Durations;
@@ -77,14 +76,20 @@ public record AssessmentSummary(Assessment assessment, Function<Finding, String>
         for (Finding breach : assessment.breaches()) {
             lines.add("");
             lines.add(TextLayout.INDENT + symbols.fail() + " " + text.when(breach) + ", in "
-                    + breach.failures().size() + " of " + Numbers.count(breach.samples().size(), "seed"));
+                    + breach.failures().size() + " of "
+                    + Numbers.count(breach.samples().size(), "seed"));
             breach.failures().get(0).violations().values().forEach(reason -> lines.add(TextLayout.field("", reason)));
             lines.add(TextLayout.field("reproduce", reproduction.apply(breach)));
         }
         assessment.mitigations().forEach(mitigation -> addMitigation(lines, mitigation, text));
         if (!assessment.rejected().isEmpty()) {
             lines.add("");
-            assessment.rejected().forEach((remedy, why) -> lines.add(TextLayout.field("not advised", remedy + ": " + why)));
+            addField(
+                    lines,
+                    "not advised",
+                    assessment.rejected().entrySet().stream()
+                            .map(why -> why.getKey() + ": " + why.getValue())
+                            .toList());
         }
         return lines;
     }
@@ -113,10 +118,11 @@ public record AssessmentSummary(Assessment assessment, Function<Finding, String>
 
     private void addMitigation(List<String> lines, Mitigation mitigation, AssessmentText text) {
         lines.add("");
-        lines.add(TextLayout.field("mitigation", symbols.strong(mitigation.remedy().words())));
+        lines.add(TextLayout.field(
+                "mitigation", symbols.strong(mitigation.remedy().words())));
         addField(lines, "  better", sentences(mitigation.effects(true), text));
         List<String> costs = sentences(mitigation.effects(false), text);
-        addField(lines, "  worse", costs.isEmpty() ? List.of("in none of the tested failure modes") : costs);
+        addField(lines, "  worse", costs.isEmpty() ? List.of(text.noCost()) : costs);
         if (!mitigation.remedy().setting().isEmpty()) {
             lines.add(TextLayout.field("  to try it", mitigation.remedy().options()));
         }

@@ -43,7 +43,9 @@ record AssessmentText(Assessment assessment) {
     }
 
     private static String meanOutage(Finding finding) {
-        return outage(finding.mean(Sample::outage), finding.stuck() == finding.samples().size());
+        return outage(
+                finding.mean(Sample::outage),
+                finding.stuck() == finding.samples().size());
     }
 
     private static String outageWithWorst(Finding finding) {
@@ -56,6 +58,9 @@ record AssessmentText(Assessment assessment) {
     private static String lost(Finding finding) {
         double mean = finding.mean(Sample::lost);
         boolean isPartial = finding.samples().stream().anyMatch(sample -> Double.isNaN(sample.lost()));
+        if (isPartial && finding.broken().stream().anyMatch(Sample::isLoss)) {
+            return "some";
+        }
         return isPartial || Double.isNaN(mean) ? "unknown" : Numbers.count((long) Math.ceil(mean));
     }
 
@@ -64,7 +69,9 @@ record AssessmentText(Assessment assessment) {
     }
 
     private static String percent(double value) {
-        return String.format(Locale.ROOT, value < 0.05 || value >= 1 ? "%.0f%%" : "%.1f%%", value);
+        return Double.isNaN(value)
+                ? "-"
+                : String.format(Locale.ROOT, value < 0.05 || value >= 1 ? "%.0f%%" : "%.1f%%", value);
     }
 
     /** Describes a change, such as {@code outage 1.3s → 620ms}. */
@@ -84,7 +91,8 @@ record AssessmentText(Assessment assessment) {
             case WRITES_LOST -> "writes lost " + lost(without) + TO + lost(with);
             case OUTAGE ->
                 effect.isGain()
-                        ? "outage " + meanOutage(without) + TO + meanOutage(with) : "outage " + outageWithWorst(without) + TO + outageWithWorst(with);
+                        ? "outage " + meanOutage(without) + TO + meanOutage(with)
+                        : "outage " + outageWithWorst(without) + TO + outageWithWorst(with);
             case FAILOVERS -> "a failover in " + without.failovers() + TO + with.failovers() + ofRuns;
             case LATENCY ->
                 "p99 " + duration(without.mean(Sample::latency)) + TO + duration(with.mean(Sample::latency));
@@ -92,10 +100,17 @@ record AssessmentText(Assessment assessment) {
         };
     }
 
+    /** Returns the words for a mitigation without a cost. They include the number of seeds, because few seeds can miss a rare cost. */
+    String noCost() {
+        return "nothing in " + Numbers.count(assessment.tested().size(), "failure mode") + " with "
+                + Numbers.count(assessment.baseline().samples().size(), "seed") + " each";
+    }
+
     /** Returns a clause such as {@code if the leader loses power}. */
     String when(Finding finding) {
         String name = finding.mode().name();
-        return (finding.equals(assessment.baseline()) ? "in the " : name.contains(" the load") ? "with " : "if ") + name;
+        return (finding.equals(assessment.baseline()) ? "in the " : name.contains(" the load") ? "with " : "if ")
+                + name;
     }
 
     /** Returns the words after the verdict. */
@@ -112,13 +127,16 @@ record AssessmentText(Assessment assessment) {
         } else if (assessment.isInterrupted()) {
             parts.add("no violation in the runs so far");
         } else if (!assessment.timing().outlastsTimeouts()) {
-            parts.add("no run failed, but faults do not outlast timeouts above " + Durations.format(Timing.MAX_TIMEOUT));
+            parts.add(
+                    "no run failed, but faults do not outlast timeouts above " + Durations.format(Timing.MAX_TIMEOUT));
         } else if (assessment.all().stream().anyMatch(Finding::isInconclusive)) {
             parts.add("no run failed, but some had no verdict");
         } else {
             long validated = count(Evidence.VALIDATED);
             parts.add("all guarantees held in " + Numbers.count(known.size(), "failure mode")
-                    + (count(Evidence.MODELLED) > 0 ? " (" + (validated == 0 ? "none" : validated) + " validated)" : ""));
+                    + (count(Evidence.MODELLED) > 0
+                            ? " (" + (validated == 0 ? "none" : validated) + " validated)"
+                            : ""));
         }
         if (count(Evidence.CANNOT_SAY) > 0) {
             parts.add("cannot say for " + count(Evidence.CANNOT_SAY));
@@ -133,9 +151,8 @@ record AssessmentText(Assessment assessment) {
                 .max(Comparator.comparingDouble(finding -> finding.worst(Sample::outage)))
                 .ifPresent(finding ->
                         parts.add("outages of up to " + duration(finding.worst(Sample::outage)) + " " + when(finding)));
-        List<Finding> stuck = known.stream()
-                .filter(finding -> finding.stuck() > 0)
-                .toList();
+        List<Finding> stuck =
+                known.stream().filter(finding -> finding.stuck() > 0).toList();
         if (!stuck.isEmpty()) {
             parts.add("no recovery " + UNTIL_THE_END + " " + when(stuck.get(0))
                     + (stuck.size() == 1 ? "" : ", and in " + (stuck.size() - 1) + " more"));

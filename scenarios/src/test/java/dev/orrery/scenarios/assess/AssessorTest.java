@@ -1,0 +1,128 @@
+package dev.orrery.scenarios.assess;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.orrery.scenarios.config.ProductConfiguration;
+import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.seeds.SeedRange;
+import dev.orrery.sim.Progress;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The verdicts and the advice for clusters that were also measured with the real products. Seeds start at 0. */
+final class AssessorTest {
+    private static final Progress SILENT = (done, total) -> {};
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            redis-sentinel   | 3 | down-after-milliseconds 60000                     | FAIL
+            redis-sentinel   | 3 | min-replicas-to-write 1                           | FAIL
+            postgres-patroni | 3 | ttl: 30                                           | FAIL
+            postgres-patroni | 2 | ttl: 30                                           | FAIL
+            postgres-patroni | 3 | synchronous_mode: true, synchronous_commit: local | FAIL
+            postgres-patroni | 3 | synchronous_mode: true                            | PASS
+            mongodb-7        | 3 | w: 1                                              | FAIL
+            mongodb-7        | 3 | w: majority                                       | PASS
+            """)
+    void clusterFailsIfAPartitionLosesWrites(String product, int servers, String settings, Verdict verdict) {
+        Assessment assessment = assess(product, servers, settings, "", 1, SILENT, "the leader is partitioned");
+
+        assertEquals(verdict, assessment.verdict());
+        assertEquals(verdict == Verdict.FAIL, assessment.modes().get(0).worst(Sample::lost) > 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            postgres-patroni | synchronous_mode: true                        | the leader is partitioned | a follower loses power
+            postgres-patroni | ttl: 20, loop_wait: 10, retry_timeout: 5      | the leader loses power    | the lock service pauses for 8 s
+            etcd-3.5         | election-timeout: 500, heartbeat-interval: 50 | the leader loses power    | the leader pauses for 800ms
+            zookeeper-3.9    | tickTime=1000, syncLimit=2                    | the leader loses power    | the leader pauses for 8s
+            """)
+    void adviceHasTheGainAndTheCostOfTheRealProduct(String product, String setting, String better, String worse) {
+        Mitigation mitigation = assess(product, 3, "", setting, 12, SILENT, better, worse)
+                .mitigations()
+                .get(0);
+
+        assertTrue(modesOf(mitigation, true).contains(better), mitigation::toString);
+        assertTrue(
+                modesOf(mitigation, false).contains(worse),
+                () -> modesOf(mitigation, false).toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"the leader loses power, 0", "the leader loses its majority, 2"})
+    void outageLastsUntilTheFaultEndsOnlyWithoutAMajority(String failureMode, int runs) {
+        assertEquals(
+                runs,
+                assess("etcd-3.5", 3, "", "", 2, SILENT, failureMode)
+                        .modes()
+                        .get(0)
+                        .stuck());
+    }
+
+    @Test
+    void timeoutBeyondTheLongestFaultIsInconclusive() {
+        assertEquals(
+                Verdict.INCONCLUSIVE,
+                assess("redis-sentinel", 3, "down-after-milliseconds 3600000", "", 1, SILENT)
+                        .verdict());
+    }
+
+    @Test
+    void interruptedAssessmentKeepsItsRunsAndDoesNotPass() {
+        AtomicInteger finished = new AtomicInteger();
+        Progress counting = (done, total) -> finished.set((int) done);
+        Assessment assessment = assess(
+                "etcd-3.5",
+                3,
+                "",
+                "",
+                1_000_000,
+                counting.cancelledWhen(() -> finished.get() >= 4),
+                "the leader loses power");
+
+        assertEquals(Verdict.INCONCLUSIVE, assessment.verdict());
+        assertEquals(1, assessment.tested().size());
+    }
+
+    private static List<String> modesOf(Mitigation mitigation, boolean gains) {
+        return mitigation.effects(gains).stream()
+                .map(effect -> effect.without().mode().name())
+                .toList();
+    }
+
+    /** Runs the baseline and some failure modes, and tries one of the product's settings. */
+    private static Assessment assess(
+            String name, int servers, String settings, String tried, int seeds, Progress progress, String... modes) {
+        String text = "{name: c, system: {like: " + name + ", nodes: " + servers
+                + "}, profile: lan, workload: {name: register, clients: 10, rate: 10/s, mix: {write: 1}}}";
+        Subject cluster = Situation.changed(
+                        Subject.of(
+                                Objects.requireNonNull(
+                                        ScenarioReader.read("c", text).scenario()),
+                                text),
+                        ProductConfiguration.valuesOf(name, settings.replace(", ", "\n")))
+                .orElseThrow();
+        Product product = Product.of(name, false);
+        Timing timing = Timing.of(cluster.scenario());
+        return new Assessor(SeedRange.parse(String.valueOf(seeds)), 1, (what, runs) -> runs.accept(progress))
+                .assess(
+                        product,
+                        timing,
+                        Situation.modes(cluster, timing, product).stream()
+                                .filter(mode -> mode.name().equals("baseline")
+                                        || List.of(modes).contains(mode.name()))
+                                .toList(),
+                        Remedy.all(product).stream()
+                                .filter(remedy ->
+                                        !tried.isEmpty() && remedy.setting().equals(tried))
+                                .toList());
+    }
+}

@@ -1,0 +1,28 @@
+package dev.orrery.scenarios.study.calibration;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.orrery.sim.random.Seed;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The profiles, compared with the outages and lost writes that were measured with the real products. */
+@Tag("long")
+final class CalibrationTest {
+
+    @Test
+    void profilesAgreeWithAllButTwoMeasurementsForTheSeeds0To6() {
+        assertEquals(
+                List.of("redis-sentinel: rolling restart", "redis-sentinel: the disk is full for 36 s, with AOF"),
+                Failover.all().stream()
+                        .filter(failover -> failover.open().isEmpty())
+                        .filter(failover ->
+                                !failover.agreesWith(Failover.Result.median(LongStream.range(0, Failover.RUNS)
+                                        .mapToObj(seed -> failover.simulate(new Seed(seed)))
+                                        .toList())))
+                        .map(Failover::toString)
+                        .toList());
+    }
+}
