@@ -164,7 +164,8 @@ final class AssessCommand implements Callable<Integer> {
             Assessment assessment = new Assessor(seeds(), jobs, (what, runs) -> {
                         ProgressDisplay display = output.progress();
                         try {
-                            runs.accept(interruption.cancelling(display.ofSteps(what, 0)));
+                            runs.accept(interruption.cancelling(
+                                    real ? display.ofSteps(what, 0) : display.ofShortJob(what)));
                         } finally {
                             display.end();
                         }

@@ -29,8 +29,9 @@
 "the lock service is down":
   faults: "[{kill: {target: {nodes: [lock-service]}, restart-after: $while}, at: $begin}]"
 
-"the lock service pauses for 8 s":
-  faults: "[{pause: {target: {nodes: [lock-service]}}, at: $begin, for: 8s}]"
+# The effect of a pause depends on when the lease was last renewed, so the pauses start at different phases of the renewals.
+"the lock service pauses for 8 s, repeatedly":
+  faults: "[{pause: {target: {nodes: [lock-service]}}, every: 23s, for: 8s}]"
 
 "zone $zone loses power":
   faults: "[{kill: {target: {zone: $zone}, restart-after: $while}, at: $begin}]"

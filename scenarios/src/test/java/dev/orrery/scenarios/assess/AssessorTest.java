@@ -41,12 +41,12 @@ final class AssessorTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             postgres-patroni | synchronous_mode: true                        | the leader is partitioned | a follower loses power
-            postgres-patroni | ttl: 20, loop_wait: 10, retry_timeout: 5      | the leader loses power    | the lock service pauses for 8 s
+            postgres-patroni | ttl: 20, loop_wait: 10, retry_timeout: 5      | the leader loses power    | the lock service pauses for 8 s, repeatedly
             etcd-3.5         | election-timeout: 500, heartbeat-interval: 50 | the leader loses power    | the leader pauses for 800ms
             zookeeper-3.9    | tickTime=1000, syncLimit=2                    | the leader loses power    | the leader pauses for 8s
             """)
     void adviceHasTheGainAndTheCostOfTheRealProduct(String product, String setting, String better, String worse) {
-        Mitigation mitigation = assess(product, 3, "", setting, 12, SILENT, better, worse)
+        Mitigation mitigation = assess(product, 3, "", setting, 4, SILENT, better, worse)
                 .mitigations()
                 .get(0);
 

@@ -40,7 +40,7 @@ final class SituationTest {
                 List.of(
                         "a follower loses power: there are no followers",
                         "the lock service is down: there is no lock service",
-                        "the lock service pauses for 8 s: there is no lock service",
+                        "the lock service pauses for 8 s, repeatedly: there is no lock service",
                         "a zone loses power: the servers have no zones",
                         "five times the load for 5 s: the workload has no rate"),
                 modes(ring, "").stream()
@@ -61,7 +61,7 @@ final class SituationTest {
             like: etcd-3.5                                                | 10s
             like: redis-sentinel                                          | 1m
             like: redis-sentinel, options: {failover-after: 60s}          | 2m
-            like: redis-sentinel, options: {failover-after: 1s, min-replicas: 1} | 20s
+            like: redis-sentinel, options: {failover-after: 5s, min-replicas: 1} | 20s
             like: consul-1.20                                             | 30s
             """)
     void longFaultOutlastsTheTimeouts(String system, String fault) {
@@ -103,6 +103,18 @@ final class SituationTest {
     void eachProductSaysWhatItOmits(String name) {
         String omissions = Product.of(name, false).omissions();
         assertTrue(omissions.endsWith(" not simulated."), omissions);
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.orrery.scenarios.assess.RemedyTest#products")
+    void faultsAreValidForEachProduct(String name) {
+        String text = "{name: c, system: {like: " + name
+                + "}, profile: aws-three-zones, workload: {name: register, rate: 10/s, mix: {write: 1}}}";
+        assertEquals(
+                List.of(),
+                modes(text, name).stream()
+                        .filter(mode -> mode.reason().equals("the system does not support it"))
+                        .toList());
     }
 
     private static List<FailureMode> modes(String text, String product) {

@@ -113,15 +113,27 @@ final class DynamoKvTest {
     @ValueSource(booleans = {true, false})
     void serverThatWasDownForLongerThanTheHintWindowMissesLaterWrites(boolean isWithinWindow) {
         DynamoRun run = new DynamoRun(
-                1, 3, "hint-window", isWithinWindow ? "1h" : "1s", "anti-entropy", "false", "read-repair", "false");
+                1,
+                3,
+                "hints",
+                "true",
+                "tombstone-grace",
+                "1h",
+                "hint-window",
+                isWithinWindow ? "1h" : "1s",
+                "anti-entropy",
+                "false",
+                "read-repair",
+                "false");
         NodeId third = run.servers.get(2);
         run.simulation.kill(third, CrashPolicy.LOSE_UNSYNCED);
         run.script(SECOND, "write", "write", "write", "write", "write", "write", "write", "write", "read");
-        run.simulation.at(15 * SECOND, () -> run.simulation.restart(third));
-        run.simulation.runUntil(20 * SECOND);
-        assertEquals(
-                isWithinWindow,
-                run.server(third).storage().keyspace().get("1").values().contains(8L));
+        run.simulation.at(60 * SECOND, () -> run.simulation.restart(third));
+        run.simulation.runUntil(70 * SECOND);
+        List<Object> latest =
+                run.server(run.servers.get(0)).storage().keyspace().get("1").values();
+        List<Object> stored = run.server(third).storage().keyspace().get("1").values();
+        assertEquals(isWithinWindow, stored.equals(latest), "seed 1: " + stored + " and " + latest);
     }
 
     @ParameterizedTest
@@ -150,6 +162,8 @@ final class DynamoKvTest {
                 "3",
                 "read-repair",
                 "false",
+                "hints",
+                "true",
                 "tombstone-grace",
                 "1s");
         NodeId second = run.servers.get(1);

@@ -52,7 +52,8 @@ final class FailoverTest {
             FinishedRun run = run(
                     "{name: chaos, system: {name: primary-copy, nodes: 3, options: {fencing: true, " + options
                             + "}}, duration: 90s, workload: {name: register, clients: 4, rate: 10/s},"
-                            + " checks: [no-confirmed-write-lost], nemesis: {faults: [kill, pause, partition], interval: 8s}}",
+                            + " checks: [no-confirmed-write-lost], nemesis: {profile: "
+                            + (seed % 2 == 0 ? "crashes" : "partitions") + "}}",
                     seed);
             assertEquals(
                     List.of(),

@@ -153,7 +153,8 @@ public record AssessmentReport(
                 "Longest outage, where the cluster recovers by itself",
                 "seconds",
                 run.stream()
-                        .filter(finding -> finding.worst(Sample::outage) >= 0 && finding.stuck() == 0)
+                        .filter(finding ->
+                                finding.worst(Sample::outage) >= AssessmentText.NO_OUTAGE && finding.stuck() == 0)
                         .toList(),
                 sample -> sample.outage() / NANOS_PER_SECOND);
         addPlot(

@@ -22,7 +22,7 @@ record AssessmentText(Assessment assessment) {
     private static final String TO = " → ";
 
     /** The length in nanoseconds below which a gap between responses is just latency. */
-    private static final double NO_OUTAGE = 1e8;
+    static final double NO_OUTAGE = 1e8;
 
     List<String> row(Finding finding) {
         return List.of(
@@ -54,14 +54,16 @@ record AssessmentText(Assessment assessment) {
         return mean.equals(worst) ? mean : mean + " (" + worst + ")";
     }
 
-    /** Returns the mean, rounded up so that a rare loss does not read as none. */
+    /** Returns the mean. A rare loss is rounded up, so that it does not read as none. */
     private static String lost(Finding finding) {
         double mean = finding.mean(Sample::lost);
         boolean isPartial = finding.samples().stream().anyMatch(sample -> Double.isNaN(sample.lost()));
         if (isPartial && finding.broken().stream().anyMatch(Sample::isLoss)) {
             return "some";
         }
-        return isPartial || Double.isNaN(mean) ? "unknown" : Numbers.count((long) Math.ceil(mean));
+        return isPartial || Double.isNaN(mean)
+                ? "unknown"
+                : Numbers.count(Math.max(mean > 0 ? 1 : 0, Math.round(mean)));
     }
 
     private static String duration(double nanos) {

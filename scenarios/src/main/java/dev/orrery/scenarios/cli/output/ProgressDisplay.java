@@ -57,6 +57,16 @@ public final class ProgressDisplay {
                         + timeLeft(done, total, nanos));
     }
 
+    /** Returns the progress of one of many short jobs. A log gets only its last line. */
+    public Progress ofShortJob(String steps) {
+        Progress all = ofSteps(steps, 0);
+        return (done, total) -> {
+            if (terminal || done == total) {
+                all.report(done, total);
+            }
+        };
+    }
+
     /**
      * Returns the progress of a job that usually ends before its limit.
      *
