@@ -29,5 +29,5 @@ jobs:
             25
             17
           cache: maven
-      - run: sudo .ci/install redis-server etcd-server postgresql
+      - run: sudo .ci/install redis-server etcd-server postgresql patroni python3-etcd python3-psycopg2
       - run: ORRERY_JDK21=$JAVA_HOME_21_X64 ORRERY_JDK25=$JAVA_HOME_25_X64 .ci/run ${{ matrix.parts }}

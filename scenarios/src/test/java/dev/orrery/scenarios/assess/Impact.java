@@ -17,9 +17,13 @@ import dev.orrery.sim.system.SetupException;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.function.ToLongFunction;
+import java.util.stream.LongStream;
 
 /** What a failure mode costs the clients of a run: the longest outage, and the acknowledged writes that are lost. */
 record Impact(long outageMillis, long writesLost) {
+    private static final int MODEL_SEEDS = 15;
+
     static Subject subject(String text, List<String> values) {
         Overrides overrides = new Overrides(values);
         ScenarioReader.Reading reading = ScenarioReader.read("test", text, overrides, Catalog.onClassPath());
@@ -50,6 +54,16 @@ record Impact(long outageMillis, long writesLost) {
         return new Impact(
                 run.longestOutage(operation -> true, run.warmUp()) / 1_000_000,
                 isCorrectRaft ? 0 : writesLost(run).orElseThrow());
+    }
+
+    /** Measures the medians of several runs. In a model, the seed determines how long before a fault each timer was last reset. */
+    static Impact median(Subject model) {
+        List<Impact> impacts = LongStream.rangeClosed(1, MODEL_SEEDS).mapToObj(seed -> of(run(model, seed))).toList();
+        return new Impact(median(impacts, Impact::outageMillis), median(impacts, Impact::writesLost));
+    }
+
+    private static long median(List<Impact> impacts, ToLongFunction<Impact> metric) {
+        return impacts.stream().mapToLong(metric).sorted().toArray()[impacts.size() / 2];
     }
 
     /** Requires agreement within 30%, or for the outage within one second. A model must lose writes exactly if the product does. */

@@ -19,7 +19,7 @@ final class RealComparisonTest {
             name: redis
             system: {like: redis-sentinel, nodes: %d, options: {failover-after: 5s, %s}}
             profile: %s
-            duration: 58s
+            duration: 48s
             workload: {name: register, clients: 10, rate: 10/s, mix: {write: 1}}
             """;
 
@@ -27,7 +27,7 @@ final class RealComparisonTest {
             name: etcd
             system: {like: etcd-3.5, nodes: %d, options: {%s}}
             profile: %s
-            duration: 18s
+            duration: 14s
             workload: {name: register, clients: 10, rate: 20/s, mix: {write: 1}}
             """;
 
@@ -35,7 +35,7 @@ final class RealComparisonTest {
         boolean isRedis = product.equals("redis-sentinel");
         return Impact.subject(
                 String.format(Locale.ROOT, isRedis ? REDIS : ETCD, servers, Objects.requireNonNullElse(options, ""), environment),
-                fault == null ? List.of() : List.of("faults=[{" + fault + ", at: " + (isRedis ? "20s" : "6s") + "}]"));
+                fault == null ? List.of() : List.of("faults=[{" + fault + ", at: " + (isRedis ? "18s" : "5s") + "}]"));
     }
 
     @ParameterizedTest(name = "{0}: {1}")
@@ -46,6 +46,6 @@ final class RealComparisonTest {
         Subject model = model(product, servers, environment, options, fault);
         Subject real = Impact.subject(model.text(), RealProduct.values(product, model));
 
-        Impact.assertAgree(Impact.of(Impact.run(real, SEED)), Impact.of(Impact.run(model, SEED)), SEED);
+        Impact.assertAgree(Impact.of(Impact.run(real, SEED)), Impact.median(model), SEED);
     }
 }

@@ -21,10 +21,10 @@ import tools.jackson.databind.json.JsonMapper;
 final class RealPatroniTest {
     private static final long SEED = 1;
     private static final int WARM_UP_SECONDS = 15;
-    private static final int END_SECONDS = 85;
+    private static final int END_SECONDS = 75;
 
     /** A fault starts halfway between two renewals of the lease. */
-    private static final String AT = ", at: 25s}]";
+    private static final String AT = ", at: 26500ms}]";
 
     static Subject model(int servers, boolean isSynchronous, String fault) {
         return Impact.subject(
@@ -56,7 +56,7 @@ final class RealPatroniTest {
         return Impact.subject(
                 "{name: patroni, profile: lan, workload: {name: register, clients: 1, rate: 1/s}, system: {name: real-etcd, nodes: "
                         + JsonMapper.shared().writeValueAsString(nodes) + "}}",
-                List.of("duration=" + (END_SECONDS + 8) + "s", "faults=[{" + sameFault + AT));
+                List.of("duration=" + (END_SECONDS + 2) + "s", "faults=[{" + sameFault + AT));
     }
 
     private static String file(String name) {
@@ -78,6 +78,6 @@ final class RealPatroniTest {
     void profileAgreesWithTheProduct(String failureMode, int servers, boolean isSynchronous, String fault) {
         Impact real = measured(Impact.run(real(servers, isSynchronous, fault), SEED));
 
-        Impact.assertAgree(real, Impact.of(Impact.run(model(servers, isSynchronous, fault), SEED)), SEED);
+        Impact.assertAgree(real, Impact.median(model(servers, isSynchronous, fault)), SEED);
     }
 }

@@ -1,5 +1,10 @@
 """Starts Patroni. A node has no /proc, so this replaces the functions with which Patroni looks for PostgreSQL's process."""
 
+import importlib._bootstrap_external
+
+# A node sees constant file times, so Python would consider all cached bytecode stale, and compile 300 modules at each start.
+importlib._bootstrap_external._validate_timestamp_pyc = lambda *arguments: None
+
 import glob
 import os
 import pathlib

@@ -38,8 +38,11 @@ def write(server):
                 write_id = next(ids)
                 cursor.execute("insert into writes values (%s)", [write_id])
                 acknowledged[write_id] = time.monotonic()
+                continue
         except psycopg2.Error:
             cursor = None
+        # Each connection attempt forks a server process, which is slow under the supervisor.
+        time.sleep(0.3)
 
 
 def stored_ids(server):
