@@ -27,7 +27,11 @@ record Impact(long outageMillis, long writesLost) {
     static Subject subject(String text, List<String> values) {
         Overrides overrides = new Overrides(values);
         ScenarioReader.Reading reading = ScenarioReader.read("test", text, overrides, Catalog.onClassPath());
-        return Subject.of(Objects.requireNonNull(reading.scenario(), () -> reading.errors().toString()), text, overrides);
+        return Subject.of(
+                Objects.requireNonNull(
+                        reading.scenario(), () -> reading.errors().toString()),
+                text,
+                overrides);
     }
 
     /** Runs a cluster to its end. Skips the test if this machine cannot run native programs. */
@@ -58,7 +62,9 @@ record Impact(long outageMillis, long writesLost) {
 
     /** Measures the medians of several runs. In a model, the seed determines how long before a fault each timer was last reset. */
     static Impact median(Subject model) {
-        List<Impact> impacts = LongStream.rangeClosed(1, MODEL_SEEDS).mapToObj(seed -> of(run(model, seed))).toList();
+        List<Impact> impacts = LongStream.rangeClosed(1, MODEL_SEEDS)
+                .mapToObj(seed -> of(run(model, seed)))
+                .toList();
         return new Impact(median(impacts, Impact::outageMillis), median(impacts, Impact::writesLost));
     }
 
@@ -67,10 +73,12 @@ record Impact(long outageMillis, long writesLost) {
     }
 
     /** Requires agreement within 30%, or for the outage within one second. A model must lose writes exactly if the product does. */
-    static void assertAgree(Impact real, Impact model, long seed) {
+    static void assertAgree(Impact real, Impact model) {
+        String results = "real " + real + ", simulated " + model;
+        System.out.println(results);
         assertTrue(
                 Math.abs(real.outageMillis - model.outageMillis) <= Math.max(1000, real.outageMillis * 3 / 10)
                         && Math.abs(real.writesLost - model.writesLost) <= real.writesLost * 3 / 10,
-                "seed " + seed + ": real " + real + ", simulated " + model);
+                results);
     }
 }

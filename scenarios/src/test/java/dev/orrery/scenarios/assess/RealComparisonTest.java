@@ -31,21 +31,32 @@ final class RealComparisonTest {
             workload: {name: register, clients: 10, rate: 20/s, mix: {write: 1}}
             """;
 
-    static Subject model(String product, int servers, String environment, @Nullable String options, @Nullable String fault) {
+    private static Subject model(
+            String product, int servers, String environment, @Nullable String options, @Nullable String fault) {
         boolean isRedis = product.equals("redis-sentinel");
         return Impact.subject(
-                String.format(Locale.ROOT, isRedis ? REDIS : ETCD, servers, Objects.requireNonNullElse(options, ""), environment),
+                String.format(
+                        Locale.ROOT,
+                        isRedis ? REDIS : ETCD,
+                        servers,
+                        Objects.requireNonNullElse(options, ""),
+                        environment),
                 fault == null ? List.of() : List.of("faults=[{" + fault + ", at: " + (isRedis ? "18s" : "5s") + "}]"));
     }
 
     @ParameterizedTest(name = "{0}: {1}")
     @CsvFileSource(resources = "real-comparisons.csv", delimiter = '|')
     void profileAgreesWithTheProduct(
-            String product, String failureMode, int servers, String environment, @Nullable String options, @Nullable String fault)
+            String product,
+            String failureMode,
+            int servers,
+            String environment,
+            @Nullable String options,
+            @Nullable String fault)
             throws RealProduct.UnsupportedException {
         Subject model = model(product, servers, environment, options, fault);
         Subject real = Impact.subject(model.text(), RealProduct.values(product, model));
 
-        Impact.assertAgree(Impact.of(Impact.run(real, SEED)), Impact.median(model), SEED);
+        Impact.assertAgree(Impact.of(Impact.run(real, SEED)), Impact.median(model));
     }
 }
