@@ -50,7 +50,7 @@ final class LineSyntax {
         LineSyntax syntax = new LineSyntax(source.file(), scope);
         List<Word> words = new ArrayList<>();
         for (Tree argument : arguments) {
-            if (!words.isEmpty() && words.get(words.size() - 1).raw().matches("-[a-z]{0,3}c[a-z]?")
+            if ((!words.isEmpty() && words.get(words.size() - 1).raw().matches("-[a-z]{0,3}c[a-z]?"))
                     || argument.value().contains("\n")) {
                 syntax.lines(source.embedded(argument));
             } else {
