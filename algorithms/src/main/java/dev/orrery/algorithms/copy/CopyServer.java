@@ -62,7 +62,7 @@ final class CopyServer implements Process {
     private long switchesAt;
 
     /** Whether the latest background sync or snapshot has failed. */
-    private boolean cannotSave;
+    boolean cannotSave;
 
     /** The responses that wait until enough servers have all entries before them. */
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();

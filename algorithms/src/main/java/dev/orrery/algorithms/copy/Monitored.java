@@ -56,7 +56,10 @@ final class Monitored implements Failover {
                 latest = view;
                 obey(view, log);
             }
-            host.send(from, server.position(log));
+            // Redis responds to a ping with an error while it cannot save, which Sentinel counts as no response.
+            if (!server.cannotSave) {
+                host.send(from, server.position(log));
+            }
         }
     }
 

@@ -2,13 +2,16 @@
 #
 # settings    Settings to try, in the product's own syntax. List only values that the product accepts. For example, Patroni rejects a ttl below 20,
 #             and requires loop_wait + 2 * retry_timeout <= ttl.
-# validated   The failure modes in which the profile agrees with the real product, in the calibration study or in RealProductsTest.
+# validated   The failure modes in which the profile agrees with the real product, in the calibration study or in a test. ValidatedTest checks this.
 # cannot-say  The failure modes whose result depends on behaviour that the profile omits, with the reason. `load` stands for those with extra load.
 
 etcd-3.5:
   settings: ["election-timeout: 500, heartbeat-interval: 50"]
   validated:
     - the leader loses power
+    - the leader is partitioned
+    - the leader crashes and restarts in 1 s
+    - the leader pauses for $briefly
     - the leader pauses for $while
     - a follower loses power
     - the leader loses its majority
@@ -39,7 +42,9 @@ postgres-patroni:
     - the leader is partitioned
     - a follower loses power
     - the leader loses its majority
+    - the lock service is down
   cannot-say:
+    "the leader pauses for $while": a resumed Patroni 3.0 took its lock back and lost the new primary's writes, which is not simulated
     "the leader's disk is full": PostgreSQL exits and Patroni restarts it, which is not simulated
     load: the CPU time of a request is unknown, so set `cpu` in the scenario
 
@@ -49,6 +54,11 @@ redis-sentinel:
     - the leader loses power
     - the leader is partitioned
     - the leader crashes and restarts in 1 s
+    - the leader pauses for $briefly
+    - the leader pauses for $while
+    - a follower loses power
+    - the leader loses its majority
+    - zone $zone loses power
   cannot-say:
     "clocks are wrong by up to 10 s": Sentinel's TILT mode is not simulated
     load: the CPU time of a request is unknown, so set `cpu` in the scenario

@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 final class CalibrationTest {
 
     @Test
-    void profilesAgreeWithAllButTwoMeasurementsForTheSeeds0To6() {
+    void profilesAgreeWithAllButOneMeasurementForTheSeeds0To6() {
         assertEquals(
-                List.of("redis-sentinel: rolling restart", "redis-sentinel: the disk is full for 36 s, with AOF"),
+                List.of("redis-sentinel: rolling restart"),
                 Failover.all().stream()
                         .filter(failover -> failover.open().isEmpty())
                         .filter(failover ->
