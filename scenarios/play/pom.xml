@@ -149,6 +149,12 @@
             </exclusion>
           </exclusions>
         </dependency>
+        <!-- Runs the real PostgreSQL, to check what an article says about it. -->
+        <dependency>
+          <groupId>dev.orrery</groupId>
+          <artifactId>native</artifactId>
+          <scope>test</scope>
+        </dependency>
         <!-- Runs the tests that figures are saved as. -->
         <dependency>
           <groupId>dev.orrery</groupId>

@@ -1,90 +1,96 @@
-title: {en: "How do servers agree?", zh: 服务器如何达成一致？}
+title: {en: "How do servers agree?", zh: 服务器如何达成共识？}
 summary:
-  en: Kill servers, spoil an election, cut the leader off, and see which writes survive.
-  zh: 杀掉服务器，搅黄一场选举，切断领导者的网络，看看哪些写入能留下来。
+  en: "Raft, step by step: crash servers, split an election, partition the leader, and see which writes survive."
+  zh: 一步步理解 Raft：让服务器宕机，让选票分裂，把领导者隔离，看看哪些写入能保留下来。
 sections:
   - name: majority
     before:
       en: |
-        Five servers keep copies of the same data, so that it outlives any one of them. One is the [leader](thing:leader). A program,
-        [A](thing:c1), sends it requests, and the leader [answers](thing:answers) only when the others have agreed. Their rules are called *Raft*.
+        Five servers each store a replica of the value x. They use the *Raft* consensus algorithm to keep the replicas consistent. Client
+        [A](thing:c1) sends its writes to the [leader](thing:leader), which passes them on to the four [followers](thing:follower).
       zh: |
-        五台服务器各存一份同样的数据，坏掉哪台都不怕。其中一台是[领导者](thing:leader)。程序 [A](thing:c1) 向它发请求，
-        它要等其他服务器同意之后才[应答](thing:answers)。它们遵守的这套规则叫作 Raft。
+        五台服务器各保存 x 的一个副本，并用 Raft 共识算法保持副本一致。客户端 [A](thing:c1) 把写请求发给[领导者](thing:leader)，
+        领导者再把它复制给四个[跟随者](thing:follower)。
     figure:
       scenario: |
         name: majority
-        system: {name: raft-kv, nodes: 5, options: {election-timeout: 600ms..1200ms, heartbeat: 200ms, pre-vote: false}}
+        system: {name: raft-kv, nodes: 5, options: {election-timeout: 1200ms..2s, heartbeat: 400ms, pre-vote: false, check-quorum: false, client-retry: 5s}}
         seed: 1
-        duration: 5s
-        network: {latency: 40ms..60ms}
-        workload: {name: register, clients: 1, think: 50ms}
-        faults: [{timeout: {target: {nodes: [n1]}, timer: election}, at: 10ms}, {kill: {target: {nodes: [${nodes}]}}, at: 1500ms}]
+        duration: 2600ms
+        network: {latency: 50ms..60ms}
+        workload:
+          name: register
+          clients: 1
+          think: 1h
+          timeout: 5s
+          operations: [{client: c1, f: write, key: 1, value: 1, at: 1s}, {client: c1, f: write, key: 1, value: 2, at: 1900ms}]
+        faults: [{timeout: {target: {nodes: [n1]}, timer: election}, at: 10ms}, {kill: {target: {nodes: [${nodes}]}}, at: 1550ms}]
       knobs:
         - name: dead
-          label: {en: Servers that die after 1.5 s, zh: 1.5 秒时死掉几台}
+          label: {en: Servers that crash, zh: 宕机的服务器台数}
           slider: true
           choices:
             - {value: 1, label: "1", with: {nodes: n5}}
             - {value: 2, label: "2", with: {nodes: "n4, n5"}}
             - {value: 3, label: "3", with: {nodes: "n3, n4, n5"}}
             - {value: 4, label: "4", with: {nodes: "n2, n3, n4, n5"}}
-      views: [network, {view: timeline, answers: true}]
-      time: {until: 5, takes: 10}
+      views: [{view: raft, values: true}]
+      time: {from: 0.95, until: 2.5, takes: 5}
       question:
-        text: {en: "How many of the five must die before A gets no more answers?", zh: 五台里要死掉几台，A 才得不到应答？}
+        text: {en: "How many of the five servers must crash before writes stop succeeding?", zh: 五台服务器要宕机几台，写入才会无法完成？}
         answers: [1, 2, 3, 4]
         right: 2
         claim: stops
-        task: {en: Now kill more of them., zh: 现在多杀几台。}
       says:
-        - {if: {lastAnswer: "< 2"}, bad: true, text: {en: "With ${dead} dead, the answers stop.", zh: "死掉 ${dead} 台，应答停止了。"}}
-        - text: {en: "With ${dead} dead, the answers go on.", zh: "死掉 ${dead} 台，应答照常。"}
-      caption: {en: Lines join servers that reach each other. Dots are messages., zh: 连线表示两台服务器互相连得上，小圆点是消息。}
+        - {if: {outcomeA: ok}, text: {en: "With ${dead} down, writes succeed.", zh: "宕机 ${dead} 台，写入照常完成。"}}
+        - {bad: true, text: {en: "With ${dead} down, writes hang.", zh: "宕机 ${dead} 台，写入无法完成。"}}
+      caption:
+        en: Small dots are the leader's heartbeats. Each heartbeat resets a follower's timer, which is drawn as a ring.
+        zh: 小圆点是领导者的心跳。每次心跳都会重置跟随者的计时器，即它外面的圆环。
     claims:
-      works: {when: {dead: 1..2}, then: {silence: "< 0.6", lastAnswer: "> 4.5"}}
-      stops: {when: {dead: 3..4}, then: {lastAnswer: "< 2"}}
+      works: {when: {dead: 1..2}, then: {completed: 2, latency: "< 250"}}
+      stops: {when: {dead: 3..4}, then: {completed: 1, outcomeA: open}}
     after:
       en: |
-        [One or two may die, and A hardly notices](claim:works). [With three dead, the answers stop](claim:stops), although the
-        leader is alive and has all the data. It needs a *majority*: three of five, itself included.
+        [A does not notice one or two crashes](claim:works). But [with three servers down, its write never completes](claim:stops), even though the
+        leader is up and has all the data. The leader responds only after a *majority* has stored the write: three of five servers, including itself.
 
-        Why so strict? The two that are left cannot tell whether the others are [dead](thing:down) or only out of reach. If they are out of
-        reach, they may be deciding things of their own. But any two majorities have a server in common, so two groups can never both decide.
+        Why so strict? The two survivors cannot know whether the others are [down](thing:down) or just unreachable, and perhaps accepting writes of their own.
+        Any two majorities share at least one server, so two separate groups can never both make progress.
 
-        The figures are not drawings: a simulator in this page runs Raft each time you move a slider. Words marked ✓ are tested against
-        such runs; click them to see the run.
+        These figures are not scripted animations. Whenever you move a control, a simulator in this page runs a complete Raft implementation.
+        Sentences marked ✓ are tested against those runs. Click a sentence to see its run.
       zh: |
-        [死掉一两台，A 几乎察觉不到](claim:works)。[死掉三台，应答就停了](claim:stops)，尽管领导者还活着，数据也都在。
-        它需要的是“多数”：五台中的三台，包括它自己。
+        [宕机一两台，A 察觉不到](claim:works)。可是[宕机三台，写入就永远无法完成](claim:stops)，尽管领导者还在运行，数据也都在。
+        领导者要等“多数派”保存了写入才会响应，也就是五台中的三台，包括它自己。
 
-        为什么这么严格？剩下的两台分不清别人是[死了](thing:down)，还是只是连不上。如果只是连不上，那边也许正在自己做决定。
-        而任意两个多数至少有一台服务器是共同的，所以两伙服务器绝不可能各做各的决定。
+        为什么这么严格？剩下的两台无法判断其他服务器是[宕机](thing:down)了，还是仅仅连不上，而且也许正在接受别的写入。
+        任意两个多数派至少有一台服务器重合，所以两组互不相通的服务器不可能同时取得进展。
 
-        这些图不是画出来的：你每拖一次滑块，页面里的模拟器就把 Raft 运行一遍。带对勾的句子都经过这种运行的检验，点一下就能看到。
+        这些图不是预先做好的动画。你每次调整控件，页面里的模拟器都会运行一遍完整的 Raft 实现。带对勾的句子都经过这些运行的检验，点击即可查看。
 
   - name: election
-    heading: {en: "Who leads?", zh: 谁来当领导者？}
+    heading: {en: Electing a leader, zh: 领导者选举}
     before:
       en: |
-        At first there is no leader. Each server has a timer. If it runs out before the server has heard from a leader, the server becomes a
-        [candidate](thing:candidate): it votes for itself, and asks the others for their votes. Each server has one vote in each round, and a
-        majority wins. The rounds are numbered, and called *terms*.
+        A new cluster has no leader. Each server runs an [election timer](thing:timer). If it expires before the server hears from a leader, the server
+        becomes a [candidate](thing:candidate): it starts a new numbered *term*, votes for itself, and asks the others for their [votes](thing:vote).
+        A server votes only once per term, and a candidate needs a majority to win.
       zh: |
-        一开始没有领导者。每台服务器都有一个计时器，到点了还没听到领导者的消息，它就成为[候选人](thing:candidate)：先投自己一票，再向别人拉票。
-        每一轮里每台服务器只有一票，得多数者当选。每一轮都有编号，叫作“任期”。
+        新集群没有领导者。每台服务器都有一个[选举计时器](thing:timer)。如果超时之前没有收到领导者的消息，它就成为[候选者](thing:candidate)：
+        进入一个新的“任期”，先投自己一票，再向其他服务器请求[选票](thing:vote)。每台服务器在一个任期内只能投一票，获得多数派选票的候选者当选。
     figure:
       scenario: |
         name: election-timers
         system: {name: raft-kv, nodes: 5, options: {election-timeout: 600ms..${longest}ms, heartbeat: 200ms, pre-vote: false}}
-        duration: 3s
+        duration: 2s
         network: {latency: 40ms..60ms}
         workload: {name: register, clients: 1, think: 1h}
         checks: [election-safety]
       seeds: 10
       knobs:
         - name: spread
-          label: {en: The timers differ at random by up to, zh: 各计时器随机相差至多}
+          label: {en: Timeouts vary by up to, zh: 超时时间的随机范围}
           slider: true
           value: 600
           choices:
@@ -94,41 +100,42 @@ sections:
             - {value: 100, label: {en: 100 ms, zh: 100 毫秒}, with: {longest: 700}}
             - {value: 300, label: {en: 300 ms, zh: 300 毫秒}, with: {longest: 900}}
             - {value: 600, label: {en: 600 ms, zh: 600 毫秒}, with: {longest: 1200}}
-      views: [{view: timeline, roles: servers}, dots]
-      time: {until: 3, takes: 4}
+      views: [{view: raft, clients: false}, dots]
+      time: {until: 1.99, at: 0.71, takes: 8}
       question:
-        text: {en: "To be fair, give all servers the same timer. Then a leader is found …", zh: 为了公平，让所有计时器一样长。那么领导者会……}
-        answers: [{en: Sooner, zh: 更早选出}, {en: A little later, zh: 稍晚选出}, {en: Not at all, zh: 选不出来}]
+        text: {en: "Suppose that all servers have almost the same timeout. When is a leader elected?", zh: 假设所有服务器的超时时间几乎相同。领导者何时选出？}
+        answers: [{en: Sooner, zh: 更早}, {en: A little later, zh: 稍晚}, {en: "Much later, if ever", zh: 迟迟选不出来}]
         right: 2
         claim: none
-        task: {en: Now drag the difference down to 1 ms., zh: 现在把差别拖到 1 毫秒。}
       says:
-        - {if: {elected: 10}, text: {en: "All ${runs} runs have a leader after ${slowest} s.", zh: "${runs} 次运行都在 ${slowest} 秒内选出了领导者。"}}
-        - {bad: true, text: {en: "${elected} of ${runs} runs have a leader after 3 s.", zh: "3 秒过去，${runs} 次运行里有 ${elected} 次选出了领导者。"}}
-      caption: {en: "Above: one run, with a candidate's rounds in orange. Below: ten runs with other random choices.", zh: 上：一次运行，橙色是候选人的一轮轮拉票。下：随机选择各不相同的十次运行。}
+        - {if: {elected: 10}, text: {en: "All ${runs} runs elect a leader in ${slowest} s.", zh: "${runs} 次运行都在 ${slowest} 秒内选出领导者。"}}
+        - {bad: true, text: {en: "${elected} of ${runs} runs elect a leader in 2 s.", zh: "两秒内，${runs} 次中有 ${elected} 次选出领导者。"}}
+      caption:
+        en: The five dots next to a candidate count its votes. The chart below the cluster shows ten runs with different seeds.
+        zh: 候选者旁边的五个圆点记录它的得票。集群下方的图表是种子不同的十次运行。
     claims:
-      none: {when: {spread: 1}, then: {elected: 0}}
-      all: {when: {spread: 600}, then: {elected: 10, slowest: 0.9}}
+      none: {when: {spread: 1}, then: {elected: 0}, at: 1.27}
+      all: {when: {spread: 600}, then: {elected: 10, slowest: 1}}
     after:
       en: |
-        [With equal timers, no run finds a leader](claim:none). All five become candidates at once, each votes for itself, and the next round
-        goes the same way. The cure is chance. [With random timers, all ${elected} runs have a leader within ${slowest} s](claim:all):
-        one server wakes first, and has its votes before the others have begun.
+        [With nearly equal timeouts, no run elects a leader within two seconds](claim:none). All five servers become candidates together, and each votes for itself. This is
+        a *split vote*, and it repeats term after term. Raft breaks the tie with randomness.
+        [With random timeouts, all ${elected} runs elect a leader within ${slowest} s](claim:all), because one server usually
+        collects its votes before the others wake up.
       zh: |
-        [计时器一样长，就没有一次能选出领导者](claim:none)。五台同时成为候选人，各投各的票，下一轮还是如此。
-        解药是随机。[计时器长短随机时，${elected} 次运行都在 ${slowest} 秒内选出了领导者](claim:all)：总有一台先醒，别人还没开始，它已经拿够了票。
+        [超时时间几乎相同时，没有一次运行能在两秒内选出领导者](claim:none)。五台服务器同时成为候选者，各自投给自己。这叫“选票分裂”，而且会一个任期接一个任期地重演。
+        Raft 用随机性打破僵局。[超时时间随机时，${elected} 次运行都在 ${slowest} 秒内选出了领导者](claim:all)，因为通常有一台服务器会抢先拿够选票。
 
   - name: log
-    heading: {en: The journey of one write, zh: 一次写入的旅程}
+    heading: {en: Replicating the log, zh: 日志复制}
     before:
       en: |
-        Each server keeps a *log*: a numbered list of all changes. The same changes in the same order give the same data. A new leader
-        begins with an empty entry for its term, here T1. Now [A](thing:c1) asks it to write the number 7. The leader adds that to its log, and
-        sends it to the others. Once a majority has it, the entry is *committed*: it will never be taken back.
+        Each server keeps a [log](thing:log) of numbered entries. Servers that apply the same entries in the same order end up with the same data. A new leader
+        starts its term with an empty entry, shown as a dash. When [A](thing:c1) writes 7, the leader appends an entry and sends it to the followers.
+        An entry is drawn hollow until it is *committed*, which means that it can never be lost.
       zh: |
-        每台服务器都有一份“日志”，也就是按顺序编号的修改清单。同样的修改按同样的顺序执行，得到的数据就一样。
-        新领导者上任时，先为自己的任期记一条空记录，图中是 T1。现在 [A](thing:c1) 请它写入数字 7。领导者把这一条记进自己的日志，再发给其他服务器。
-        多数服务器都有了，这条记录就算“已提交”，再也不会被撤销。
+        每台服务器都有一份[日志](thing:log)，由按顺序编号的条目组成。按相同顺序应用相同的条目，得到的数据就相同。新领导者上任时先追加一个空条目，图中用短横线表示。
+        [A](thing:c1) 写入 7 时，领导者追加一个条目并复制给跟随者。条目在“提交”之前画成空心，提交之后就再也不会丢失。
     figure:
       scenario: |
         name: one-write
@@ -141,47 +148,46 @@ sections:
         checks: [log-matching]
       knobs:
         - name: away
-          label: {en: Servers that the leader cannot reach, zh: 领导者连不上几台}
+          label: {en: Unreachable followers, zh: 连不上的跟随者}
           slider: true
           choices:
             - {value: 0, label: "0", with: {cut: ""}}
             - {value: 1, label: "1", with: {cut: ", {partition: {shape: groups, groups: [[n5]]}, at: 900ms}"}}
             - {value: 2, label: "2", with: {cut: ", {partition: {shape: groups, groups: [[n4, n5]]}, at: 900ms}"}}
             - {value: 3, label: "3", with: {cut: ", {partition: {shape: groups, groups: [[n3, n4, n5]]}, at: 900ms}"}}
-      views: [network, {view: logs, columns: 2}, {view: timeline, operations: [c1]}]
-      time: {from: 0.9, until: 2, takes: 8}
+      views: [{view: raft, logs: 3}]
+      time: {from: 0.95, until: 1.95, takes: 6}
       question:
-        text: {en: "The leader and one other server have the 7 in their logs. Is it committed?", zh: 领导者和另外一台服务器的日志里都有了 7。它算已提交吗？}
-        answers: [{en: "Yes", zh: 算}, {en: "No", zh: 不算}]
+        text: {en: "The leader and one follower have the 7 in their logs. Is it committed?", zh: 领导者和一个跟随者的日志里都有了 7。它提交了吗？}
+        answers: [{en: "Yes", zh: 已提交}, {en: "No", zh: 未提交}]
         right: 1
         claim: open
-        task: {en: Now put three servers out of reach., zh: 现在让领导者连不上三台。}
       says:
-        - {if: {outcomeA: ok}, text: {en: "${copies} servers have the 7. It is committed, and A has its answer.", zh: "${copies} 台服务器有了 7。它已提交，A 得到了应答。"}}
-        - {bad: true, text: {en: "Only ${copies} servers have the 7. It stays hollow, and A waits.", zh: "只有 ${copies} 台服务器有 7。它一直是空心的，A 还在等。"}}
+        - {if: {outcomeA: ok}, text: {en: "On ${replicas} servers: committed.", zh: "${replicas} 台服务器保存了 7：已提交。"}}
+        - {bad: true, text: {en: "On ${replicas} servers: not committed.", zh: "只有 ${replicas} 台服务器保存了 7：未提交。"}}
       caption:
-        en: Each row is a log. An entry is hollow until its server knows that it is committed.
-        zh: 每一行是一份日志。服务器得知某条记录已提交之前，它是空心的。
+        en: Each row is one server's log. An entry is filled in once that server knows that it is committed.
+        zh: 每一行是一台服务器的日志。服务器得知条目已提交后，条目变为实心。
     claims:
       committed: {when: {away: 0..2}, then: {committed: "7", outcomeA: ok}}
-      open: {when: {away: 3}, then: {copies: 2, committed: "", outcomeA: open}}
+      open: {when: {away: 3}, then: {replicas: 2, committed: "", outcomeA: open}}
     after:
       en: |
-        Press Play, and watch the 7 fill: first at the leader, which counts the replies, and then at the others, which hear of it with its next message.
-        [Three copies are enough](claim:committed). [With ${copies} copies, the entry is written down, but A gets no answer](claim:open).
-        What becomes of such an entry?
+        The leader counts the acknowledgements, so its entry fills in first. The followers learn about the commit from its next message.
+        [Three replicas are enough to commit](claim:committed). [With only ${replicas}, the entry stays uncommitted, and A gets no response](claim:open).
+        What happens to such an entry later?
       zh: |
-        按下播放，看 7 怎样变成实心：先是在领导者那里，因为是它在清点回复；其他服务器要等它的下一条消息才知道。
-        [有三份就够了](claim:committed)。[只有 ${copies} 份时，记录虽然写下了，A 却得不到应答](claim:open)。这样的记录后来会怎样呢？
+        领导者负责清点确认消息，所以它的条目最先变成实心。跟随者要从它的下一条消息得知条目已提交。
+        [三个副本就足以提交](claim:committed)。[只有 ${replicas} 个副本时，条目一直未提交，A 也得不到响应](claim:open)。这样的条目后来会怎样？
 
   - name: survivor
     heading: {en: Two leaders, zh: 两个领导者}
     before:
       en: |
-        The leader S1 is [cut off](thing:partition) from the other servers, and does not know it. [A](thing:c1) can still reach it, and writes 7.
-        Later, [B](thing:c2) writes 9. In the end, the network heals.
+        A [network partition](thing:partition) separates the leader S1 from its followers. [A](thing:c1) can still reach S1, and writes 7.
+        Later, [B](thing:c2) writes 9 on the other side. Eventually, the partition heals.
       zh: |
-        领导者 S1 和其他服务器[失联](thing:partition)了，它自己却不知道。[A](thing:c1) 还连得上它，写入了 7。过了一会儿，[B](thing:c2) 写入 9。最后网络恢复。
+        [网络分区](thing:partition)把领导者 S1 和它的跟随者隔开了。[A](thing:c1) 仍能连接 S1，并写入 7。随后 [B](thing:c2) 在另一侧写入 9。最后网络恢复。
     figure:
       scenario: |
         name: two-leaders
@@ -199,46 +205,44 @@ sections:
           - {timeout: {target: {nodes: [n1]}, timer: election}, at: 10ms}
           - {partition: {shape: groups, groups: [[n1, c1], [n2, n3, n4, n5, c2]]}, at: 1s, for: ${cut}s}
       knobs:
-        - {name: cut, label: {en: S1 is cut off for, zh: S1 失联的时间}, min: 0.2, max: 3, step: 0.4, unit: {en: s, zh: 秒}}
-      views: [{view: timeline, roles: servers, operations: [c1, c2]}, {view: logs, columns: 4}]
-      time: {until: 5, takes: 9}
+        - {name: cut, label: {en: The partition lasts, zh: 分区持续的时间}, min: 0.2, max: 3, step: 0.4, unit: {en: s, zh: 秒}}
+      views: [{view: raft, logs: 4}]
+      time: {from: 0.9, until: 4.6, takes: 8}
       question:
-        text: {en: "S1 is cut off for three seconds. Which write is in the logs at the end?", zh: S1 失联三秒。最后日志里留下的是哪次写入？}
-        answers: [{en: The 7, zh: "7"}, {en: The 9, zh: "9"}, {en: Both, zh: 两个都在}]
+        text: {en: "The partition lasts three seconds. Which write is in the logs at the end?", zh: 分区持续三秒。最后日志里留下的是哪次写入？}
+        answers: [{en: Only the 7, zh: 只有 7}, {en: Only the 9, zh: 只有 9}, {en: Both, zh: 两个都在}]
         right: 1
         claim: deleted
-        task: {en: Now make the cut longer., zh: 现在让它失联得久一些。}
       says:
-        - {if: {committed: "9"}, bad: true, text: {en: "S1 deletes the 7. A was never told that it was stored.", zh: S1 删掉了 7。A 从未被告知写入成功。}}
-        - if: {overwritten: "> 0"}
-          text: {en: "S1 deletes the 7, but A is still trying, and the new leader takes it.", zh: S1 删掉了 7，但 A 还在重试，新领导者收下了它。}
-        - text: {en: S1 is back in time. Both writes are committed., zh: S1 及时回来了，两次写入都已提交。}
-      caption: {en: "Blue entries are from term 1, green ones from term 2. \"?\" means that no answer came.", zh: 蓝色记录来自任期 1，绿色来自任期 2。“?”表示没有等到应答。}
+        - {if: {committed: "9"}, bad: true, text: {en: S1 discards the uncommitted 7., zh: S1 丢弃了未提交的 7。}}
+        - {if: {overwritten: "> 0"}, text: {en: "S1 discards the 7, but A's retry succeeds.", zh: S1 丢弃了 7，但 A 重试成功。}}
+        - text: {en: Both writes are committed., zh: 两次写入都已提交。}
+      caption: {en: "Servers and entries have the colour of their term: blue for term 1, green for term 2.", zh: 服务器和条目的颜色表示任期：蓝色是任期 1，绿色是任期 2。}
     claims:
       both: {when: {cut: 0.2}, then: {committed: "7 9", leaders: 1}}
       two: {when: {cut: 3}, then: {twoLeaders: "> 1", overwritten: 1}, at: 3.8}
       deleted: {when: {cut: 2.2..3}, then: {committed: "9", overwritten: "> 0", versions: 1, outcomeA: info, outcomeB: ok}}
     after:
       en: |
-        [After a short cut, both writes survive](claim:both). During a long one, the other four elect a new leader, and
-        [for a while there are two leaders, with different logs](claim:two). Only the new one has a majority. When S1 returns, it sees the higher
-        term and gives in: [its 7 is deleted, and all five logs are equal again](claim:deleted).
+        [After a short partition, both writes survive](claim:both). During a long partition, the other four servers elect a new leader, so
+        [for a while there are two leaders with different logs](claim:two). This is safe, because only the new leader can reach a majority.
+        When S1 reconnects, it sees the higher term and steps down. [Its 7 is overwritten, and all five logs match again](claim:deleted).
 
-        No promise is broken, since A [never got an answer](thing:unanswered). No answer does not mean "no". It means "maybe".
+        Raft has broken no guarantee, because A never got a response. A timeout does not mean that a write failed. It means that the outcome is unknown.
       zh: |
-        [失联的时间短，两次写入都能留下](claim:both)。时间一长，其余四台就会另选领导者，[于是一度有两个领导者，日志各不相同](claim:two)。
-        只有新的那个拥有多数。S1 回来后看到更大的任期，便让了位：[它的 7 被删掉，五份日志重新一致](claim:deleted)。
+        [分区时间很短时，两次写入都能保留](claim:both)。时间一长，其余四台就会选出新领导者，[于是一度存在两个领导者，日志各不相同](claim:two)。
+        这仍然是安全的，因为只有新领导者能联系到多数派。S1 恢复连接后发现更大的任期，便退为跟随者。[它的 7 被覆盖，五份日志重新一致](claim:deleted)。
 
-        这没有违背任何承诺，因为 A [从未得到应答](thing:unanswered)。没有应答不等于“失败”，而是“不知道”。
+        Raft 没有违反任何保证，因为 A 从未收到响应。超时并不表示写入失败，只表示结果未知。
 
   - name: cost
-    heading: {en: What agreement costs, zh: 达成一致的代价}
+    heading: {en: The cost of consensus, zh: 共识的代价}
     before:
       en: |
-        More servers survive more deaths: three survive one, five survive two, nine survive four. Why not take a hundred?
-        Count the messages between the servers for a single write.
+        Larger clusters tolerate more failures: three servers survive one crash, five survive two, and nine survive four. So why not run a hundred?
+        Watch what a single write costs.
       zh: |
-        服务器越多，经得起的损失越大：三台可以死一台，五台可以死两台，九台可以死四台。那为什么不用一百台？数一数写入一次，服务器之间要发多少条消息。
+        集群越大，能容忍的故障越多：三台可以宕机一台，五台可以宕机两台，九台可以宕机四台。那为什么不用一百台？看看一次写入的开销。
     figure:
       scenario: |
         name: cost-of-a-write
@@ -254,49 +258,56 @@ sections:
         faults: [{timeout: {target: {nodes: [n1]}, timer: election}, at: 10ms}]
       knobs:
         - {name: servers, label: {en: Servers, zh: 服务器台数}, min: 1, max: 9, step: 2, value: 3}
-      views: [network]
-      time: {from: 2, until: 2.25, takes: 3, replays: true}
+      views: [{view: raft, values: true}]
+      time: {from: 2, until: 2.22, at: 2.075, takes: 4}
       question:
-        text: {en: "With nine servers in place of three, a write takes …", zh: 用九台代替三台，一次写入花的时间……}
-        answers: [{en: As long, zh: 不变}, {en: Three times as long, zh: 变成三倍}]
+        text: {en: "With nine servers instead of three, how long does a write take?", zh: 用九台代替三台，一次写入要花多久？}
+        answers: [{en: Just as long, zh: 一样久}, {en: Three times as long, zh: 三倍的时间}]
         right: 0
         claim: nine
-        task: {en: Now drag to nine servers., zh: 现在拖到九台。}
       says:
-        - text: {en: "One write: ${messages} messages between servers, and ${latency} ms.", zh: "写入一次：服务器之间 ${messages} 条消息，用时 ${latency} 毫秒。"}
-      caption: {en: Each message takes 50 ms., zh: 每条消息在路上要 50 毫秒。}
+        - text: {en: "${messages} messages, ${latency} ms per write.", zh: "每次写入 ${messages} 条消息，耗时 ${latency} 毫秒。"}
+      caption: {en: Each message takes 50 ms. Only messages between servers are counted., zh: 每条消息耗时 50 毫秒。只统计服务器之间的消息。}
     claims:
       one: {when: {servers: 1}, then: {messages: 0, latency: 101}}
       three: {when: {servers: 3}, then: {messages: 4, latency: 201}}
       nine: {when: {servers: 9}, then: {messages: 16, latency: 201}}
     after:
       en: |
-        [A single server answers in ${latency} milliseconds](claim:one). [Three need ${latency} milliseconds, and ${messages} messages](claim:three).
-        [Nine are just as fast, since the leader asks all at once, but they need ${messages} messages](claim:nine), and each of them is
-        work for the [leader](thing:leader). More servers make a write safer, not faster. That is why most have three or five.
+        [A single server responds in ${latency} ms](claim:one). [Three servers need ${latency} ms and ${messages} messages](claim:three).
+        [Nine are just as fast, because the leader contacts its followers in parallel, but they need ${messages} messages](claim:nine). The
+        [leader](thing:leader) has to handle every message, so adding servers lowers throughput. That is why most clusters have three or five.
       zh: |
-        [单台服务器 ${latency} 毫秒就能应答](claim:one)。[三台需要 ${latency} 毫秒和 ${messages} 条消息](claim:three)。
-        [九台一样快，因为领导者是同时问所有服务器的，但需要 ${messages} 条消息](claim:nine)，每一条都要[领导者](thing:leader)来处理。
-        加服务器让写入更安全，却不会更快。所以大部分系统只用三台或五台。
+        [单台服务器 ${latency} 毫秒就能响应](claim:one)。[三台需要 ${latency} 毫秒和 ${messages} 条消息](claim:three)。
+        [九台一样快，因为领导者并行联系所有跟随者，但需要 ${messages} 条消息](claim:nine)。每条消息都要[领导者](thing:leader)处理，
+        所以增加服务器会降低吞吐量。因此大多数集群只用三台或五台。
 
   - name: search
     heading: {en: Remove one rule, zh: 去掉一条规则}
     before:
       en: |
-        One rule is still missing: a server refuses its vote to a candidate whose log is behind its own. A committed entry is on a majority, and
-        a winner needs a majority, so the winner has that entry. Is the rule really needed? Switch it off, and let the computer cut the network at random,
-        run after run, while it checks each new leader.
+        Raft has one more essential rule: a server never votes for a candidate whose log is behind its own. A committed entry is stored on a majority, and
+        a winner needs votes from a majority, so every new leader has that entry. Is the rule really necessary? Turn it off, and let the simulator
+        partition the network at random while it checks each new leader.
       zh: |
-        还有一条规则没讲：候选人的日志如果比自己的旧，就不投它的票。已提交的记录在多数服务器上，当选也需要多数，所以当选者一定有这条记录。
-        这条规则真的必要吗？把它关掉，让计算机一遍遍地随机切断网络，并检查每一位新领导者。
+        Raft 还有一条关键规则：如果候选者的日志比自己的旧，就不给它投票。已提交的条目保存在多数派上，当选也需要多数派的选票，所以新领导者一定拥有这个条目。
+        这条规则真的必要吗？把它关掉，让模拟器随机制造网络分区，并检查每一位新领导者。
     figure:
       scenario: |
-        name: random-cuts
+        name: random-partitions
         system: {name: raft-kv, nodes: 5, options: {election-timeout: 600ms..1200ms, heartbeat: 200ms, pre-vote: false, mutant: ${mutant}}}
-        duration: 8s
+        duration: 7s
         network: {latency: 40ms..60ms}
-        workload: {name: register, clients: 1, think: 300ms}
-        faults: [{partition: {target: {mode: one}}, every: 2s..4s, for: 200ms..1s}]
+        workload:
+          name: register
+          clients: 1
+          think: 1h
+          operations:
+            - {client: c1, f: write, key: 1, value: 1, at: 1500ms}
+            - {client: c1, f: write, key: 1, value: 2, at: 2500ms}
+            - {client: c1, f: write, key: 1, value: 3, at: 3500ms}
+            - {client: c1, f: write, key: 1, value: 4, at: 4500ms}
+        faults: [{partition: {target: {mode: one}}, every: 2s..3s, for: 200ms..1s}]
         checks: [leader-completeness]
       seeds: 40
       search: true
@@ -304,30 +315,33 @@ sections:
         - name: rule
           label: {en: Voters, zh: 投票时}
           choices:
-            - {value: "off", label: {en: do not compare logs, zh: 不比较日志}, with: {mutant: R01}}
+            - {value: "off", label: {en: ignore logs, zh: 不比较日志}, with: {mutant: R01}}
             - {value: "on", label: {en: compare logs, zh: 比较日志}, with: {mutant: none}}
-      views: [seeds, {view: timeline, roles: servers, violation: true}]
-      time: {until: 8, takes: 10}
+      views: [{view: raft, logs: 6}, seeds]
+      time: {until: 7, takes: 10}
       says:
-        - if: {failed: 1}
-          bad: true
-          text: {en: "In run ${tried}, a leader lacks a committed entry. It is stopped just before: press Play.", zh: "第 ${tried} 次运行里，新领导者缺了一条已提交的记录。画面停在出事之前，请按播放。"}
-        - {if: {tried: 0}, text: {en: Each square will be one run., zh: 每个方格是一次运行。}}
-        - {if: {left: 0}, text: {en: "In all ${tried} runs, each leader has all committed entries.", zh: "${tried} 次运行里，每位领导者都有全部已提交的记录。"}}
+        - {if: {failed: 1}, bad: true, text: {en: "Seed ${tried} fails. Press Play.", zh: "种子 ${tried} 出错了，请按播放。"}}
+        - {if: {tried: 0}, text: {en: Each square is one seed., zh: 每个方格代表一个种子。}}
+        - {if: {left: 0}, text: {en: "All ${tried} seeds pass.", zh: "${tried} 个种子全部通过。"}}
         - text: {en: Searching …, zh: 正在寻找……}
     claims:
-      found: {when: {rule: "off"}, then: {tried: 2, broken: leader-completeness}}
+      found: {when: {rule: "off"}, then: {tried: 9, broken: leader-completeness}}
       none: {when: {rule: "on"}, then: {tried: 40, failed: 0}}
     after:
       en: |
-        [Without the rule, run number ${tried} elects a server that has missed a committed entry](claim:found). It would make the others delete a write that
-        was confirmed. [With the rule, all ${tried} runs pass](claim:none).
+        [Without the rule, seed ${tried} elects a leader that is missing a committed entry](claim:found). That leader would go on to erase an acknowledged
+        write from the other logs. [With the rule, all ${tried} seeds pass](claim:none).
 
-        That is the core of Raft: majorities, random timers, a log, and this rule. Diego Ongaro and John Ousterhout describe the rest in
-        *In Search of an Understandable Consensus Algorithm* (2014). In [the workbench](play.html?lesson=free-play) you can lose single messages, and plant other bugs.
+        That is the core of Raft: majorities, random timeouts, a replicated log, and this voting rule.
+        In [the workbench](play.html?lesson=free-play), you can drop individual messages and plant other bugs.
       zh: |
-        [没有这条规则，第 ${tried} 次运行就选出了一台漏掉已提交记录的服务器](claim:found)。它会让别的服务器删掉一次已经确认过的写入。
-        [有了这条规则，${tried} 次全部通过](claim:none)。
+        [没有这条规则，种子 ${tried} 就选出了缺少已提交条目的领导者](claim:found)。它接下来会从其他日志中抹掉已经确认的写入。
+        [有了这条规则，${tried} 个种子全部通过](claim:none)。
 
-        Raft 的核心就是这些：多数、随机计时器、日志，再加这条规则。其余内容见 Diego Ongaro 和 John Ousterhout 2014 年的论文
-        In Search of an Understandable Consensus Algorithm。在[工作台](play.html?lesson=free-play)里，你可以丢掉任何一条消息，还能植入别的错误。
+        Raft 的核心就是这些：多数派、随机超时、日志复制，再加上这条投票规则。在[工作台](play.html?lesson=free-play)里，你可以丢弃任意一条消息，还能植入别的错误。
+
+  - name: papers
+    heading: {en: Further reading, zh: 延伸阅读}
+    after: |
+      - Diego Ongaro, John Ousterhout, [In Search of an Understandable Consensus Algorithm](https://raft.github.io/raft.pdf), 2014
+      - Diego Ongaro, [Consensus: Bridging Theory and Practice](https://github.com/ongardie/dissertation), 2014

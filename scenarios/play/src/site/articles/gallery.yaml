@@ -6,9 +6,8 @@ sections:
   - name: about
     before:
       en: |
-        These scenarios come with Orrery. Each one runs when it comes into sight; the large ones take some seconds. A row is a server:
-        blue while it leads, orange while it asks for votes, red while it is down, and framed while another fault hits it. The last row
-        has a gap where clients get no answers.
+        These scenarios come with Orrery. Each runs when you scroll to it, and the large scenarios take a few seconds. A row shows one server:
+        blue as leader, orange as candidate, red while it is down, and outlined during any other fault. A gap in the last row is an outage for clients.
       zh: |
         这些是 Orrery 自带的场景，说明文字为英文。滚动到哪个就运行哪个，大的场景需要几秒钟。每一行是一台服务器：
-        蓝色表示领导者，橙色表示正在拉票，红色表示宕机，虚线框表示遇到其他故障。最后一行的缺口表示客户端得不到应答。
+        蓝色表示领导者，橙色表示候选者，红色表示宕机，虚线框表示其他故障。最后一行的缺口表示客户端得不到响应。

@@ -1,5 +1,8 @@
 // The virtual time that a figure shows, with a button and a slider. Times are in nanoseconds.
 class Clock {
+  /** The real time that a beat of the story takes, in milliseconds. */
+  static BEAT = 1300;
+
   /** @param {TimeSpec} spec @param {() => void} draw @param {() => void} moved called when the reader has chosen a moment */
   constructor({ from = 0, until, takes = 6 }, draw, moved) {
     this.from = from * 1e9;
@@ -8,6 +11,7 @@ class Clock {
     this.draw = draw;
     this.isPlaying = this.isVisible = false;
     this.frame = 0;
+    this.slowDownAt([], 0);
     this.button = make("button", "", { type: "button" });
     this.slider = make("input", "", { type: "range", min: from, max: until, step: round((until - from) / 200, 4), "aria-label": say("time") });
     this.shown = make("span", "", { "aria-hidden": "true" });
@@ -21,6 +25,19 @@ class Clock {
       moved();
     });
     this.play(false);
+  }
+
+  /** Plays a span after each of some moments in slow motion, so that the reader can follow a message. @param {number[]} moments @param {number} span */
+  slowDownAt(moments, span) {
+    this.moments = moments;
+    this.span = span;
+  }
+
+  /** Returns the time after some real milliseconds of playing. @param {number} elapsed */
+  after(elapsed) {
+    const isSlow = this.moments.some(moment => moment <= this.time && this.time < moment + this.span);
+    const pace = isSlow ? Math.min(this.pace, this.span / Clock.BEAT) : this.pace;
+    return Math.min(this.time + elapsed * pace, this.moments.find(moment => moment > this.time) ?? Infinity);
   }
 
   /** @param {number} time */
@@ -52,7 +69,7 @@ class Clock {
     cancelAnimationFrame(this.frame);
     let last = null;
     const step = now => {
-      this.seek(this.time + Math.min(100, now - (last ?? now)) * this.pace);
+      this.seek(this.after(Math.min(100, now - (last ?? now))));
       last = now;
       if (this.time < this.until) this.frame = requestAnimationFrame(step);
       else this.play(false);

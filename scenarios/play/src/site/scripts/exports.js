@@ -11,7 +11,7 @@ function exportsOf(figure) {
   }, "quiet");
   if (!figure.spec.scenario && !figure.spec.bundled) return wrap("div", "exports", copy);
   return wrap("div", "exports", copy,
-    button(say("open"), async () => location.assign(await toLink({ scenario: scenario(), changes: [], at: figure.moment() }, "play.html")), "quiet"),
+    button(say("open"), async () => location.assign(await toLink({ scenario: scenario(), changes: [], at: figure.moment(), hasShortNames: !figure.spec.bundled }, "play.html")), "quiet"),
     button(say("asYaml"), () => saveFile(`${name}.yaml`, scenario()), "quiet"),
     figure.spec.bundled ? "" : button(say("asTest"), () => saveFile(`${testName(name)}.java`, javaTest(name, figure.model.run)), "quiet"));
 }

@@ -4,7 +4,10 @@ class Figure extends HTMLElement {
   static queue;
 
   /** @type {Record<string, View>} */
-  static VIEWS = { timeline, accounts, network, logs, seeds: seedGrid, dots, buckets, ring, shares, pairs: sharedPairs, steps: stepCards, board, waits, overview };
+  static VIEWS = { lock, redlock, timeline, raft, seeds: seedGrid, dots, buckets, ring, shares, pairs: sharedPairs, versions, board, waits, twoPhase, overview };
+
+  /** The maximum width that views draw for, in pixels. A wider figure enlarges their drawing. */
+  static MAX_WIDTH = 520;
 
   /** @type {Model} */
   model = null;
@@ -13,6 +16,8 @@ class Figure extends HTMLElement {
   isWanted = false; // Whether its calls are served.
   /** @type {string} the thing that is lit */
   lit = null;
+  /** @type {Beat[]} */
+  story = [];
 
   connectedCallback() {
     if (this.spec) return;
@@ -46,16 +51,18 @@ class Figure extends HTMLElement {
   build() {
     const { name, knobs, question, time, search, caption } = this.spec;
     this.knobs = knobs.map(knob => new Knob(knob, `${name} ${knob.name}`, position => this.set({ ...this.state.values, [knob.name]: position })));
-    this.question = question && new Question(question, guess => this.guess(guess), () => this.showClaim(question.claim));
+    this.question = question && new Question(question, guess => this.guess(guess), skipQuestions);
     this.clock = time && new Clock(time, () => this.draw(), () => this.keep({ at: this.clock.isPlaying ? undefined : this.clock.time }));
     this.picture = wrap("div", "picture", make("p", say("starting"), { class: "starting" }));
     this.sentence = make("p", "", { class: "sentence", role: "status" });
     this.exports = exportsOf(this);
     this.exports.inert = true; // Until there is a run.
     const find = search && button(say("find"), () => this.set(this.state.values, { searches: true }), "main");
-    const parts = [this.question?.element, this.picture, this.clock?.element, ...this.knobs.map(knob => knob.element), find, this.sentence,
-      this.question?.reply, caption && make("figcaption", caption), this.exports];
-    this.replaceChildren(wrap("figure", "", ...parts.filter(Boolean)));
+    // On a phone, only the first line of the sentence is visible until the reader unfolds the rest.
+    const more = wrap("details", "more", wrap("summary", "", this.sentence, make("span", say("more"))), caption ? make("p", caption, { class: "caption" }) : "", this.exports);
+    more.toggleAttribute("open", !matchMedia("(max-width: 560px)").matches);
+    const parts = [this.picture, this.clock?.element, ...this.knobs.map(knob => knob.element), find, more];
+    this.replaceChildren(wrap("figure", "", ...parts.filter(Boolean)), ...this.question ? [this.question.element, this.question.reply] : []);
     this.drawControls();
   }
 
@@ -76,28 +83,28 @@ class Figure extends HTMLElement {
   /** Moves the knobs. The promise is fulfilled once the picture has followed. @param {Facts} values */
   set(values, more = {}) {
     this.keep({ values: this.allowed(values), at: undefined, ...more });
-    this.isTouched = true;
     this.drawControls();
     if (!this.isComputing) this.done = this.refresh();
     return this.done;
   }
 
-  /** Shows a position from the middle of those that a claim is about. @param {string} name */
-  showClaim(name) {
+  /** Shows a position from the middle of those that a claim is about, and stops at the claim's moment unless it is to be played. @param {string} name */
+  showClaim(name, plays = false) {
     const claim = this.spec.claims[name], settings = settingsOf(claim, this.spec.knobs);
-    return this.set(settings[(settings.length - 1) >> 1], { searches: true, at: claim.at && claim.at * 1e9 });
+    this.picture.scrollIntoView({ block: "nearest", behavior: isCalm() ? "auto" : "smooth" });
+    return this.set(settings[(settings.length - 1) >> 1], { searches: true, at: claim.at && !plays ? claim.at * 1e9 : undefined });
   }
 
   /** @param {number} guess */
   guess(guess) {
     this.keep({ guess });
-    this.decide();
+    this.reveal();
+    this.showClaim(this.spec.question.claim, !isCalm());
   }
 
-  decide() {
-    if (!this.question) return;
-    const { when, then } = this.spec.claims[this.spec.question.claim];
-    if (this.state.guess !== undefined && this.facts && meetsAll(this.facts, when) && meetsAll(this.facts, then)) this.keep({ isDecided: true });
+  /** Replaces the question with the explanation. */
+  reveal() {
+    this.keep({ isDecided: true });
     this.drawControls();
   }
 
@@ -123,7 +130,7 @@ class Figure extends HTMLElement {
 
   /** @param {Model} model @param {Facts} values */
   show(model, values) {
-    const isFirst = !this.model, result = model.run?.result ?? model.result;
+    const result = model.run?.result ?? model.result;
     const failed = result?.checks.filter(check => check.verdict === "fail") ?? [];
     this.model = model;
     this.exports.inert = false;
@@ -132,16 +139,17 @@ class Figure extends HTMLElement {
     const sentence = this.spec.says?.find(one => meetsAll(this.facts, one.if));
     setText(this.sentence, sentence ? fill(sentence.text, this.facts) : "");
     this.sentence.classList.toggle("bad", sentence?.bad === true);
-    this.decide();
+    if (this.question && !this.state.isDecided && meetsAll(values, this.spec.claims[this.spec.question.claim].when)) this.reveal();
     if (!this.clock) {
       this.draw();
       return;
     }
-    const { at, until, replays } = this.spec.time;
+    const { at, until } = this.spec.time;
+    this.story = this.views.flatMap(options => Figure.VIEWS[options.view].story?.(model, node => this.nameOf(node), options) ?? []).sort((a, b) => a.at - b.at);
+    this.clock.slowDownAt(this.story.map(beat => beat.at), model.run.latency);
     const beforeFailure = this.spec.search && failed.length > 0 ? (failed[0].at ?? model.run.end) - 4e8 : undefined;
     this.clock.stopAt(this.state.at ?? beforeFailure ?? (at ?? until) * 1e9);
-    const hasNoMoment = this.state.at === undefined && beforeFailure === undefined;
-    if (hasNoMoment && (isFirst && !this.isTouched || replays) && !isCalm()) {
+    if (this.state.at === undefined && beforeFailure === undefined && !isCalm()) {
       this.clock.seek(0);
       this.clock.play(true);
     }
@@ -153,12 +161,19 @@ class Figure extends HTMLElement {
   }
 
   draw() {
-    const width = this.picture.clientWidth;
+    const width = Math.min(Figure.MAX_WIDTH, this.picture.clientWidth);
     if (!this.model || width === 0) return;
     const { from = 0, until = 0 } = this.clock ?? {};
-    const scene = { width, from, until, time: this.clock?.time ?? Infinity, name: node => this.spec.names?.[node] ?? shortName(node) };
-    this.picture.replaceChildren(...this.views.map(options => Figure.VIEWS[options.view].draw(this.model, scene, options)));
+    const scene = { width, from, until, time: this.clock?.time ?? Infinity, name: node => this.nameOf(node) };
+    const beat = this.story.findLast(({ at }) => at <= scene.time);
+    this.picture.replaceChildren(this.story.length > 0 ? make("p", beat?.text ?? "", { class: beat?.bad ? "story bad" : "story" }) : "",
+      ...this.views.map(options => Figure.VIEWS[options.view].draw(this.model, scene, options)));
     this.light(this.lit);
+  }
+
+  /** @param {string} node */
+  nameOf(node) {
+    return this.spec.names?.[node] ?? shortName(node);
   }
 
   /** Lights up a thing in the picture and in the text of its section; null for none. @param {string} thing */
@@ -167,9 +182,9 @@ class Figure extends HTMLElement {
     for (const one of this.closest("section").querySelectorAll("[data-thing]")) one.classList.toggle("lit", one.getAttribute("data-thing") === thing);
   }
 
-  /** Returns the moment that the reader has stopped at; undefined at the end. */
+  /** Returns the moment that the reader has stopped at; undefined at the end, and while the figure plays. */
   moment() {
-    return this.clock && this.clock.time < this.clock.until ? Math.round(this.clock.time) : undefined;
+    return this.clock && !this.clock.isPlaying && this.clock.time < this.clock.until ? Math.round(this.clock.time) : undefined;
   }
 
   address() {
@@ -182,4 +197,8 @@ class Figure extends HTMLElement {
   open({ at, search, ...values }) {
     return this.set(values, { at: Number(at) >= 0 ? Number(at) * 1e9 : undefined, searches: search !== undefined });
   }
+}
+
+function skipQuestions() {
+  for (const figure of document.querySelectorAll("orrery-figure")) figure.reveal();
 }

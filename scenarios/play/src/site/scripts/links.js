@@ -12,7 +12,6 @@ function linkClaims() {
     link.setAttribute("title", say("tested", { runs: settingsOf(claim, figure.spec.knobs).length, facts: listed({ ...claim.when, ...claim.then }) }));
     link.addEventListener("click", event => {
       event.preventDefault();
-      figure.picture.scrollIntoView({ block: "center", behavior: isCalm() ? "auto" : "smooth" });
       figure.showClaim(name);
     });
   }

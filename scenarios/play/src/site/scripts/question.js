@@ -1,26 +1,21 @@
-// The question of a figure. The reader guesses, and learns the answer once the figure shows the claim that decides it.
+// The question below a figure. It takes the place of the section's explanation until the reader guesses, skips it, or finds the answer in the figure.
 class Question {
-  /** @param {QuestionSpec} spec @param {(guess: number) => void} guessed @param {() => void} showClaim */
-  constructor(spec, guessed, showClaim) {
+  /** @param {QuestionSpec} spec @param {(guess: number) => void} guessed @param {() => void} skipped */
+  constructor(spec, guessed, skipped) {
     this.spec = spec;
-    this.buttons = spec.answers.map((answer, index) => button(String(answer), () => guessed(index)));
-    this.show = button(say("showMe"), showClaim, "quiet");
-    this.task = make("span", "", { role: "status" });
-    // The reply is below the knobs, so that they do not move under the finger when it appears.
-    this.reply = make("p", "", { class: "reply", role: "status" });
-    this.element = wrap("div", "question", wrap("p", "", make("b", say("guess")), " ", spec.text), wrap("div", "answers", ...this.buttons),
-      wrap("p", "task", this.task, " ", this.show));
+    this.reply = make("p", "", { class: "reply", role: "status", tabindex: -1 });
+    const answers = spec.answers.map((answer, index) => button(String(answer), () => {
+      guessed(index);
+      this.reply.focus({ preventScroll: true }); // The button is gone.
+    }));
+    this.element = wrap("div", "question", wrap("p", "", make("b", say("guess")), " ", spec.text), wrap("div", "answers", ...answers, button(say("skip"), skipped, "quiet")));
   }
 
   /** @param {number | undefined} guess @param {boolean} isDecided */
   draw(guess, isDecided) {
-    const { answers, right, task } = this.spec, hasGuessed = guess !== undefined;
-    this.buttons.forEach((one, index) => {
-      one.setAttribute("aria-pressed", String(index === guess));
-      one.classList.toggle("right", isDecided && index === right);
-    });
-    setText(this.task, hasGuessed ? task : "");
-    setText(this.reply, isDecided ? say(guess === right ? "right" : "wrong", { answer: answers[right] }) : "");
-    this.show.hidden = !hasGuessed;
+    const { answers, right } = this.spec;
+    this.element.hidden = isDecided;
+    this.element.closest("section").classList.toggle("asking", !isDecided);
+    setText(this.reply, guess === undefined ? "" : say(guess === right ? "right" : "wrong", { answer: answers[right] }));
   }
 }

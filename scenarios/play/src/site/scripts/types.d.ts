@@ -1,4 +1,4 @@
-// The data of figures. docs/play.md explains how articles write it.
+// The data of figures. docs/articles.md explains how articles write it.
 type Facts = Record<string, string | number>;
 type Condition = string | number | (string | number)[];
 type Conditions = Record<string, Condition>;
@@ -6,9 +6,9 @@ type Conditions = Record<string, Condition>;
 interface Claim { when?: Conditions; then: Conditions; at?: number }
 interface Choice { value: string | number; label: string; with?: Facts }
 interface KnobSpec { name: string; label: string; value?: string | number; min?: number; max?: number; step?: number; unit?: string; choices?: Choice[]; slider?: boolean }
-interface QuestionSpec { text: string; answers: (string | number)[]; right: number; claim: string; task: string }
+interface QuestionSpec { text: string; answers: (string | number)[]; right: number; claim: string }
 /** Virtual seconds; "takes" is in real ones. */
-interface TimeSpec { from?: number; until: number; at?: number; takes?: number; replays?: boolean }
+interface TimeSpec { from?: number; until: number; at?: number; takes?: number }
 interface BoardRow { bundled: string; scenario: string; title: string; story: string }
 type ViewOptions = { view: string } & Record<string, any>;
 
@@ -24,6 +24,8 @@ interface FigureSpec {
   board?: BoardRow[];
   set?: string;
   placement?: Facts;
+  /** The isolation level at which PostgreSQL must give the same results. */
+  postgres?: string;
   knobs: KnobSpec[];
   views: (string | ViewOptions)[];
   names?: Record<string, string>;
@@ -52,9 +54,17 @@ interface Job {
 /** The width is in pixels, times are in virtual nanoseconds. */
 interface Scene { width: number; from: number; until: number; time: number; name(node: string): string }
 
+/** A sentence about what happens at a virtual time. */
+interface Beat { at: number; text: string; bad?: boolean }
+
+/** The centre of a node, and the distance from it at which messages start and end. */
+interface Place { x: number; y: number; size: number }
+
 interface View {
   /** Returns what sentences and claims can refer to. The options include the figure's stretch of time. */
   facts?(model: Model, options: ViewOptions): Facts;
+  /** Returns the sentences that narrate the run while it plays. */
+  story?(model: Model, name: Scene["name"], options: ViewOptions): Beat[];
   draw(model: Model, scene: Scene, options: ViewOptions): Element;
 }
 

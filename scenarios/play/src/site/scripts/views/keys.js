@@ -24,20 +24,28 @@ const buckets = {
   draw({ placement: { servers, keys } }, { width, name }, { shown, rows }) {
     const step = Math.min(96, width / servers.length), left = (width - step * servers.length) / 2, some = keys.slice(0, shown);
     const columns = servers.map(server => some.filter(key => key.owners[0] === server));
-    return picture(width, 52 + 26 * Math.max(rows, ...columns.map(column => column.length)), servers.map((server, index) => {
+    // A key that has moved slides from the place that it had before the last server joined.
+    const origin = (key, column, row) => `--from: translate(${(servers.indexOf(key.before) - column) * step}px, ${
+      (some.filter(other => other.before === key.before).indexOf(key) - row) * 32}px)`;
+    return picture(width, 54 + 32 * Math.max(rows, ...columns.map(column => column.length)), servers.map((server, index) => {
       const x = left + index * step;
-      return [thing(server, box(x + 2, 2, step - 4, 42, "tint"), label(x + step / 2, 14, name(server), "strong"), label(x + step / 2, 32, say("remainder", { value: index }))),
-        columns[index].map((key, row) => thing(key.before === server ? "stays" : "moved", box(x + 4, 50 + 26 * row, step - 8, 22, key.before === server ? "hollow" : "solid"),
-          label(x + step / 2, 61 + 26 * row, String(key.hash % 840n), key.before === server ? "" : "inside")))];
+      return [thing(server, box(x + 2, 2, step - 4, 44, "tint"), label(x + step / 2, 15, name(server), "strong large"), label(x + step / 2, 34, say("remainder", { value: index }))),
+        columns[index].map((key, row) => {
+          const stays = key.before === server, tile = thing(stays ? "stays" : "moved", box(x + 4, 54 + 32 * row, step - 8, 27, stays ? "hollow" : "solid edged"),
+            label(x + step / 2, 68.5 + 32 * row, String(key.hash % 840n), stays ? "large" : "inside large"));
+          tile.classList.add("arrives");
+          tile.setAttribute("style", origin(key, index, row));
+          return tile;
+        })];
     }));
   },
 };
 
-/** The ring: an arc for each point of a server, and the keys inside, each with a dot for each of its copies. @type {View} */
+/** The ring: an arc for each point of a server, and the keys inside, each with a dot for each of its replicas. @type {View} */
 const ring = {
   facts: ({ placement }) => keyFacts(placement),
 
-  draw({ placement: { keys, points, dead } }, { width, name }, { shown = 0, size = 280 }) {
+  draw({ placement: { servers, keys, points, dead } }, { width, name }, { shown = 0, size = 350 }) {
     const side = Math.min(width, size), radius = side / 2 - 30, circle = element("g", { transform: `translate(${width / 2} ${side / 2})` });
     const at = (turn, distance) => ({ cx: distance * Math.sin(2 * Math.PI * turn), cy: -distance * Math.cos(2 * Math.PI * turn) });
     // Keys at even steps round the ring, so that dots do not cover each other, and short arcs have some too.
@@ -52,7 +60,8 @@ const ring = {
       const place = Math.max(turn, (labels.at(-1)?.place ?? -1) + 0.032);
       labels.push({ owner, place, turn });
     });
-    circle.append(...[...byOwner].map(([owner, d]) => thing(owner, element("path", { d, class: dead.includes(owner) ? "arc gone" : "arc" }))),
+    const styleOf = owner => dead.includes(owner) ? "arc gone" : owner === servers.at(-1) && keys.some(key => key.before !== key.owners[0]) ? "arc grows" : "arc";
+    circle.append(...[...byOwner].map(([owner, d]) => thing(owner, element("path", { d, pathLength: 1, class: styleOf(owner) }))),
       ...labels.map(({ owner, place, turn }) => thing(owner, element("circle", { ...at(turn, radius), r: 7.5, class: "hollow whole" }),
         label(at(place, radius + 20).cx, at(place, radius + 20).cy, name(owner), dead.includes(owner) ? "muted struck" : "strong"))),
       ...spread.flatMap(({ turn, owners, before }) => {

@@ -14,27 +14,27 @@ function loadsOf(placement) {
   });
 }
 
-/** A bar for each server's share, and a line at the fair one. @type {View} */
+/** A bar for each server's load, and a line at the mean. The options are the percentage at the right edge (scale), and the height of all bars. @type {View} */
 const shares = {
   facts({ placement }) {
     const all = loadsOf(placement).map(({ share }) => share);
     return { most: percent(Math.max(...all), 1), least: percent(Math.min(...all), 1), fair: percent(1, all.length), points: placement.points.length };
   },
 
-  draw({ placement }, { width, name }, { scale, rows = 0 }) {
-    const loads = loadsOf(placement), x = share => 30 + (width - 76) * Math.min(1, 100 * share / scale), bottom = Math.max(rows, loads.length) * 24;
+  draw({ placement }, { width, name }, { scale, height: bottom = 160 }) {
+    const loads = loadsOf(placement), x = share => 30 + (width - 76) * Math.min(1, 100 * share / scale), height = bottom / loads.length;
     return picture(width, bottom + 22, [
       stroke(x(1 / loads.length), 0, x(1 / loads.length), bottom + 2, "now"), label(x(1 / loads.length), bottom + 11, say("fair"), "muted"),
       loads.map(({ server, share, forHotKey }, row) => [
-        thing(server, label(24, 24 * row + 12, name(server), "end strong"), box(30, 24 * row + 3, x(share - forHotKey) - 30, 18, "solid"),
-          label(x(share) + 5, 24 * row + 12, `${percent(share, 1)} %`, "start halo")),
-        forHotKey > 0 && thing("hot", box(x(share - forHotKey), 24 * row + 3, x(share) - x(share - forHotKey), 18, "tint"),
-          x(forHotKey) > 90 && label(x(share - forHotKey / 2), 24 * row + 12, say("hotKey")))]),
+        thing(server, label(24, height * (row + 0.5), name(server), "end strong"), box(30, height * row + 3, x(share - forHotKey) - 30, height - 6, "solid"),
+          label(x(share) + 5, height * (row + 0.5), `${percent(share, 1)}%`, "start halo")),
+        forHotKey > 0 && thing("hot", box(x(share - forHotKey), height * row + 3, x(share) - x(share - forHotKey), height - 6, "tint"),
+          x(forHotKey) > 90 && label(x(share - forHotKey / 2), height * (row + 0.5), say("hotKey")))]),
     ]);
   },
 };
 
-/** Returns each pair of servers, with the share of the keys that have no other copy. @param {KeyPlacement} placement */
+/** Returns each pair of servers, with the share of the keys that have no other replica. @param {KeyPlacement} placement */
 function pairsOf(placement) {
   const { servers } = placement, arcs = arcsOf(placement);
   return servers.flatMap((one, row) => servers.slice(0, row).map((other, column) => ({ row, column,
@@ -50,12 +50,12 @@ const sharedPairs = {
 
   draw({ placement }, { width, name }) {
     const { servers } = placement, step = Math.min(54, (width - 30) / (servers.length - 1)), left = (width - step * (servers.length - 1)) / 2 + 14;
-    return picture(width, 30 * servers.length - 6, [
-      servers.slice(1).map((server, index) => [label(left - 5, 30 * index + 15, name(server), "end strong"),
-        label(left + (index + 0.5) * step, 30 * servers.length - 18, name(servers[index]), "strong")]),
+    return picture(width, 42 * servers.length - 18, [
+      servers.slice(1).map((server, index) => [label(left - 5, 42 * index + 21, name(server), "end strong"),
+        label(left + (index + 0.5) * step, 42 * servers.length - 30, name(servers[index]), "strong")]),
       pairsOf(placement).map(({ row, column, share }) => thing(share > 0 ? "lost" : "passed",
-        box(left + column * step + 1, 30 * row - 29, step - 2, 28, share > 0 ? "solid" : "tint"),
-        label(left + (column + 0.5) * step, 30 * row - 15, share === 0 ? "✓" : share < 0.005 ? "<1%" : `${percent(share, 1)}%`, share > 0 ? "inside" : ""))),
+        box(left + column * step + 1, 42 * row - 41, step - 2, 40, share > 0 ? "solid" : "tint"),
+        label(left + (column + 0.5) * step, 42 * row - 21, share === 0 ? "✓" : share < 0.005 ? "<1%" : `${percent(share, 1)}%`, share > 0 ? "inside" : ""))),
     ]);
   },
 };

@@ -1,4 +1,10 @@
-// The logs of Raft servers as a table: a row for each server, a column for each index. An entry is hollow until its server knows that it is committed.
+// The logs of Raft servers as a table: a row for each server, a column for each index. An entry has the colour of its term, and is hollow until
+// its server knows that it is committed.
+
+/** Returns the thing that gives a term its colour. @param {number} term */
+function termColour(term) {
+  return term > 0 ? `term${(term - 1) % 4 + 1}` : "follower";
+}
 
 /** Returns the values that leaders have sent, by index and term. The first entry of each leader has none. @param {Run} run */
 function entryValues(run) {
@@ -18,33 +24,20 @@ function logsAt(run, time) {
   });
 }
 
-/** @type {View} */
-const logs = {
-  facts({ run }) {
-    const all = logsAt(run, run.end), written = all.map(({ entries }) => entries.filter(({ value }) => value !== ""));
-    return {
-      committed: [...new Set(written.flat().filter(entry => entry.isCommitted).map(({ value }) => value))].join(" "),
-      copies: written.filter(entries => entries.length > 0).length,
-      versions: new Set(all.map(({ entries }) => entries.map(({ term }) => term).join())).size,
-      overwritten: run.events.filter(({ event }) => event === "entry-overwritten").length,
-    };
-  },
+/** Returns a log entry around the origin. @param {string | number} value empty for a no-op @param {number} width @param {number} height */
+function entryTile(value, width, height, isSolid = true) {
+  return [box(-width / 2, -height / 2, width, height, isSolid ? "solid edged" : "hollow"), label(0, 1, value === "" ? "–" : value, isSolid ? "inside large" : "strong large")];
+}
 
-  draw({ run }, { width, time, name }, { columns = 6 }) {
-    const HEIGHT = 32, step = Math.min(52, (width - 110) / columns), left = (width - step * columns - 110) / 2 + 110;
-    return picture(width, 24 + run.servers.length * HEIGHT, [
-      label(left - 10, 9, say("index"), "muted end"),
-      Array.from({ length: columns }, (_, column) => label(left + (column + 0.5) * step - 2, 9, column + 1, "muted")),
-      logsAt(run, time).map(({ server, role, entries }, row) => {
-        const y = 22 + row * HEIGHT;
-        return [stroke(left, y + 30, left + columns * step - 4, y + 30, "grid"), label(left - 10, y + 14, name(server), "end strong"),
-          ["leader", "down"].includes(role) && thing(role, label(left - 36, y + 14, say(role), "end own")),
-          entries.map(({ index, term, value, isCommitted }) => {
-            const x = left + (index - 1) * step;
-            return thing(term % 2 ? "oddTerm" : "evenTerm", box(x, y + 1, step - 4, 26, isCommitted ? "solid" : "hollow"),
-              label(x + step / 2 - 2, y + 14, value === "" ? say("term", { term }) : value, isCommitted ? "inside" : "strong"));
-          })];
-      }),
-    ]);
-  },
-};
+/** Draws the last columns of the table, from the origin on. @param {Run} run @param {Scene} scene @param {{columns: number, step: number, height: number}} cells */
+function logTable(run, { time, name }, { columns, step, height }) {
+  const all = logsAt(run, time), first = Math.max(1, ...all.map(({ entries }) => (entries.at(-1)?.index ?? 0) - columns + 1));
+  const x = index => 30 + (index - first + 0.5) * step;
+  return [label(24, 8, say("log"), "muted end"), Array.from({ length: columns }, (_, column) => label(x(first + column), 8, first + column, "muted")),
+    all.map(({ server, role, entries }, row) => {
+      const y = 18 + (row + 0.5) * height;
+      return thing("log", box(30, y - height / 2 + 1, columns * step, height - 2, "slot"), label(24, y, name(server), role === "leader" ? "end strong" : "end muted"),
+        entries.filter(({ index }) => index >= first).map(({ index, term, value, isCommitted }) =>
+          placed({ x: x(index), y }, thing(termColour(term), entryTile(value, step - 3, height - 4, isCommitted)))));
+    })];
+}

@@ -1,55 +1,45 @@
-// Servers and clients, lines between those that reach each other, and the messages on their way.
-// With the option "stores", only these servers are drawn: in a row between two clients, each in the colour of the client that it has granted a lock to.
+// The parts of views that show nodes at places: links, messages in flight, and clients.
 
-/** @param {Run} run @param {number} width @param {string[]} stores */
-function networkPlaces(run, width, stores) {
-  const height = stores ? 190 : 236, places = new Map();
-  if (stores) {
-    stores.forEach((node, index) => places.set(node, { x: width / 2 + (index - (stores.length - 1) / 2) * Math.min(90, width / stores.length), y: height / 2, size: 21 }));
-    run.clients.forEach((node, index) => places.set(node, { x: places.get(stores.at(index ? -2 : 1)).x, y: index ? height - 20 : 20, size: 16 }));
-    return { height, places };
-  }
-  const radius = Math.min(130, width / 2 - 62), middle = width / 2 + 26;
-  run.servers.forEach((node, index) => {
-    const angle = 2 * Math.PI * index / run.servers.length;
-    places.set(node, { x: middle + radius * Math.sin(angle), y: height / 2 + 4 - 82 * Math.cos(angle), size: run.servers.length > 7 ? 17 : 21 });
-  });
-  run.clients.forEach((node, index) => places.set(node, { x: Math.max(18, middle - radius - 90), y: index ? height - 26 : 26, size: 16 }));
-  return { height, places };
+/** Returns a line for each pair of running nodes that can reach each other. @param {Run} run @param {number} time @param {Map<string, Place>} places @param {string[][]} pairs */
+function linksBetween(run, time, places, pairs) {
+  const state = run.after(run.countAt(time)), reach = run.reachAt(Math.min(time, run.end - 1));
+  return thing("links", pairs.filter(pair => pair.every(node => state.role(node) !== "down") && reach.joins(pair[0], pair[1]))
+    .map(([one, other]) => element("path", { d: line(places.get(one), places.get(other)), class: "link" })));
 }
 
-/** @type {View} */
-const network = {
-  facts({ run }, { from = 0, until }) {
-    const between = run.messages.filter(one => run.servers.includes(one.from) && run.servers.includes(one.to) && one.at >= from * 1e9 && one.at <= until * 1e9);
-    return { messages: between.length, latency: round((run.result.latency[0]?.p50 ?? 0) / 1e6) };
-  },
+/**
+ * Returns the messages in flight. A lost message turns into a cross halfway.
+ * @param {Run} run @param {number} time @param {Map<string, Place>} places
+ * @param {(message: any, body: any) => Element | false} shapeOf draws a message around the origin, or returns false to omit it
+ */
+function messagesBetween(run, time, places, shapeOf) {
+  const flying = time >= run.end ? [] : run.messagesAt(time).filter(({ from, to }) => from !== to && places.has(from) && places.has(to));
+  return flying.flatMap(message => message.fates.filter(fate => time < fate.seen + (fate.lost ? run.latency : 0)).map(fate => {
+    const shape = shapeOf(message, message.event.body);
+    return shape && placed(messagePlace(message, fate, time, places, run.latency), fate.lost && time >= fate.seen ? thing("down", label(0, 0, "×", "own large")) : shape);
+  }));
+}
 
-  draw({ run }, { width, time, name }, { stores }) {
-    const { height, places } = networkPlaces(run, width, stores), state = run.after(run.countAt(time)), reach = run.reachAt(Math.min(time, run.end - 1));
-    const servers = stores ?? run.servers, isUp = node => state.role(node) !== "down";
-    const links = servers.flatMap((one, index) => (stores ? run.clients : servers.slice(index + 1)).map(other => [one, other]))
-      .filter(([one, other]) => isUp(one) && isUp(other) && reach.joins(one, other));
-    const node = (id, { x, y, size }) => {
-      const role = state.role(id), holder = clientIn(state.value(id, "key"));
-      if (run.clients.includes(id)) {
-        return thing(id, box(x - size, y - size, 2 * size, 2 * size, role === "holder" ? "solid" : "tint"), label(x, y, name(id), role === "holder" ? "inside" : "strong"),
-          role === "holder" && label(x + size + 6, y, say("holds"), "start strong"));
-      }
-      const isNamed = ["leader", "candidate", "down"].includes(role), isSolid = role === "leader" || holder;
-      const note = isNamed ? say(role) : "";
-      return thing(holder ?? (isNamed ? role : "follower"), element("circle", { cx: x, cy: y, r: size, class: role === "down" ? "dead" : isSolid ? "solid" : "tint" }),
-        label(x, y, name(id), isSolid ? "inside" : "strong"), note && label(x, y + (y > height / 2 ? 1 : -1) * (size + 10), note, "halo"));
-    };
-    const flying = time >= run.end ? [] : run.messagesAt(time).filter(({ from, to }) => from !== to && places.has(from) && places.has(to));
-    return picture(width, height, [
-      thing("links", links.map(([one, other]) => element("path", { d: line(places.get(one), places.get(other)), class: "link" }))),
-      [...places].map(([id, place]) => node(id, place)),
-      flying.map(message => message.fates.filter(fate => time < fate.seen + (fate.lost ? run.latency : 0)).map(fate => {
-        const { x, y } = messagePlace(message, fate, time, places, run.latency);
-        return fate.lost && time >= fate.seen ? thing("down", label(x, y, "×", "own large"))
-          : thing(run.clients.includes(message.from) ? message.from : message.role, element("circle", { cx: x, cy: y, r: 4.5, class: "solid" }));
-      })),
-    ]);
-  },
-};
+/** Returns a client as a square around the origin. @param {string} name @param {number} size half of its side @param {string} style */
+function clientBox(name, size, style) {
+  return [element("rect", { x: -size, y: -size, width: 2 * size, height: 2 * size, rx: 9, class: style }),
+    label(0, 1, name, `${style === "solid" ? "inside" : "strong"} ${size > 24 ? "huge" : "large"}`)];
+}
+
+/** Returns a server that is down, around the origin. @param {string} name @param {number} size its radius */
+function crashedServer(name, size) {
+  return thing("down", disc(0, 0, size, "dead"), label(0, -8, name, "muted"), label(0, 8, say("down"), "own"));
+}
+
+/** Returns the operations of all clients. The outcome is "ok", "fail", "info" (unknown) or "open". @param {Run} run */
+function operationsOf(run) {
+  const ends = new Map(run.events.filter(({ k }) => /^op\.(ok|fail|info)$/.test(k)).map(event => [event.op, event]));
+  return run.events.filter(({ k }) => k === "op.invoke").map(({ n, t, op, f, value }) =>
+    ({ client: n, f, value, from: t, until: ends.get(op)?.t ?? run.end, outcome: ends.get(op)?.k.slice(3) ?? "open", result: ends.get(op)?.value }));
+}
+
+/** Returns the outcome and the duration in seconds of each client's last operation, as outcomeA, tookA and so on. @param {Run} run @returns {Facts} */
+function lastOperations(run) {
+  return Object.fromEntries(operationsOf(run).flatMap(({ client, outcome, from, until }) =>
+    [[`outcome${shortName(client)}`, outcome], [`took${shortName(client)}`, round((until - from) / 1e9, 1)]]));
+}

@@ -3,14 +3,14 @@
 /** The figure's caption and sentence say in words what a picture shows. @param {number} width @param {number} height @param {any[]} parts */
 function picture(width, height, parts) {
   const svg = element("svg", { viewBox: `0 0 ${width} ${height}`, "aria-hidden": "true" });
-  svg.append(...parts.flat(3).filter(Boolean));
+  svg.append(...parts.flat(Infinity).filter(Boolean));
   return svg;
 }
 
 /** Returns a group that has the colour of a thing, and lights up with it. @param {string} name */
 function thing(name, ...parts) {
   const group = element("g", { "data-thing": name });
-  group.append(...parts.flat(3).filter(Boolean));
+  group.append(...parts.flat(Infinity).filter(Boolean));
   return group;
 }
 
@@ -29,14 +29,44 @@ function stroke(x1, y1, x2, y2, style) {
   return element("line", { x1, y1, x2, y2, class: style });
 }
 
+/** @param {number} cx @param {number} cy @param {number} r @param {string} style */
+function disc(cx, cy, r, style) {
+  return element("circle", { cx, cy, r, class: style });
+}
+
+/** Returns a group whose origin is at a point. @param {{x: number, y: number}} point */
+function placed({ x, y }, ...parts) {
+  const group = element("g", { transform: `translate(${x} ${y})` });
+  group.append(...parts.flat(Infinity).filter(Boolean));
+  return group;
+}
+
+/** Returns a text in a filled box with round ends, around the origin. @param {string | number} text */
+function pill(text) {
+  const width = Math.max(22, widthOf(String(text)) + 12);
+  return [element("rect", { x: -width / 2, y: -11, width, height: 22, rx: 11, class: "solid edged" }), label(0, 0, text, "inside")];
+}
+
+/** Returns a padlock around the origin, about 24 pixels high at scale 1. */
+function padlock(scale = 1) {
+  const icon = element("g", { transform: `scale(${scale})` });
+  icon.append(element("path", { d: "M-6 -2v-4a6 6 0 0 1 12 0v4", class: "arrow" }), box(-10, -3, 20, 15, "solid"), element("path", { d: "M0 2v5", class: "keyhole" }));
+  return icon;
+}
+
+/** Returns a ring around the origin that shows the remaining fraction of a timer. @param {number} radius @param {number} fraction */
+function countdown(radius, fraction) {
+  return [disc(0, 0, radius, "track"), fraction > 0 && element("path", { d: arc(radius, 0, Math.min(1, fraction)), class: "countdown" })];
+}
+
 /** Returns about the width of a text in pixels. @param {string} text */
 function widthOf(text) {
   return [...text].reduce((sum, letter) => sum + (letter > "\u2e7f" ? 13 : 8), 0);
 }
 
-/** Returns the name of a node for readers: clients are A, B and so on, servers S1, S2 and so on. @param {string} node */
-function shortName(node) {
-  return node.replace(/^n(?=\d)/, "S").replace(/^c([1-9])$/, (_, number) => "ABCDEFGHI"[number - 1]);
+/** @param {number[]} numbers */
+function sumOf(numbers) {
+  return numbers.reduce((sum, number) => sum + number, 0);
 }
 
 /** An axis of virtual time. */

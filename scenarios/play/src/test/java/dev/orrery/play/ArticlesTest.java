@@ -48,6 +48,11 @@ class ArticlesTest {
             + ".filter(one => one.getClientRects().length > 0 && one.textContent !== '')"
             + ".map(one => parseFloat(getComputedStyle(one).fontSize)))";
 
+    /** The figures whose picture takes less than two thirds of their height. */
+    private static final String SMALL_PICTURES = """
+        [...document.querySelectorAll("orrery-figure")].filter(({ picture }) => picture.offsetHeight < picture.parentElement.offsetHeight * 2 / 3)
+          .map(({ spec }) => spec.name).join()""";
+
     @TempDir
     private static Path folder;
 
@@ -96,11 +101,20 @@ class ArticlesTest {
         return page.text(FALSE_CLAIMS + "(figureBeside(byId('" + figure + "'))).then(found => found.join('\\n'))");
     }
 
+    @ParameterizedTest
+    @MethodSource("articles")
+    void eachFigureHasOneKnobAndHidesItsAnswerAtFirst(String article) {
+        page.visit(article + ".html");
+        assertEquals("", page.text("""
+            computeAll().then(() => [...document.querySelectorAll("orrery-figure")].filter(figure => figure.knobs.length !== 1
+              || figure.question && figure.closest("section").querySelector(".explanation").checkVisibility()).map(({ spec }) => spec.name).join())"""));
+    }
+
     @Test
     void claimThatStopsBeingTrueIsReported() {
         page.visit("locks.html");
         page.value(
-                "const { spec } = figureBeside(byId('pause')); spec.scenario = spec.scenario.replace('lease: 1s', 'lease: 1200ms')");
+                "const { spec } = figureBeside(byId('pause')); spec.scenario = spec.scenario.replace('lease: 1s', 'lease: 1500ms')");
         assertEquals(
                 "pause, claim twice, {\"pause\":1}: overlap is 0, not > 0",
                 falseClaims("pause").lines().findFirst().orElse(""));
@@ -132,13 +146,13 @@ class ArticlesTest {
                 page.value("document.querySelectorAll('.starting, .sentence:empty').length")
                         .asInt());
         assertEquals(360, page.value("document.documentElement.scrollWidth").asInt());
+        assertEquals("", page.text(SMALL_PICTURES));
         assertEquals(12, page.value(SMALLEST_TEXT).asDouble());
     }
 
     /** The previews in src/site/previews are made here, in the folder of the build. */
     @ParameterizedTest
-    @CsvSource({"locks, pause, twice", "consensus, survivor, two", "hashing, ring, only", "isolation, deadlock, circle"
-    })
+    @CsvSource({"locks, fencing, rejected", "consensus, survivor, two", "hashing, ring, only", "isolation, skew, skew"})
     void previewShowsAClaim(String article, String figure, String claim) throws IOException {
         page.resize(1200, 630);
         page.visit(article + ".html");
@@ -149,11 +163,11 @@ class ArticlesTest {
                 page.value("meetsAll(shown.facts, shown.spec.claims." + claim + ".then)")
                         .asBoolean());
         page.value("""
-            shown.picture.style.width = "440px";
+            shown.picture.style.width = "520px";
             shown.draw();
-            const preview = wrap("div", "picture", ...[...shown.picture.children].slice(-1));
+            const preview = wrap("div", "picture", shown.picture.querySelector("svg"));
             const height = preview.firstChild.viewBox.baseVal.height;
-            preview.style.cssText = `width: ${Math.min(1080, 440 * 560 / height)}px; margin: auto`;
+            preview.style.cssText = `width: ${Math.min(1080, 520 * 580 / height)}px; margin: auto`;
             document.body.replaceChildren(preview);
             document.body.style.cssText = "height: 630px; display: flex; flex-direction: column; overflow: hidden";
             scrollTo(0, 0)""");

@@ -61,45 +61,91 @@ class FigureTest {
         return page.text("figure.done.then(() => figure.sentence.textContent)");
     }
 
+    private boolean isExplained(String section) {
+        return page.value("document.querySelector('#" + section + " .explanation').checkVisibility()")
+                .asBoolean();
+    }
+
     @Test
-    void guessIsAnsweredOnceTheKeysHaveMovedTheKnobFarEnough() {
+    void guessShowsTheDecidingRunAndTheExplanation() {
         visit("locks.html", "pause");
+        assertFalse(isExplained("pause"));
         page.click("#pause .answers button");
-        assertEquals("", page.text("figure.question.reply.textContent"));
+        assertTrue(sentence().startsWith("Two holders"));
+        assertTrue(page.text("document.activeElement.textContent").endsWith("The answer: B gets the lock too."));
+        assertTrue(isExplained("pause"));
+        assertFalse(isExplained("bank"));
+        page.click("#bank .answers .quiet");
+        assertTrue(isExplained("redlock"));
+    }
+
+    @Test
+    void explanationAppearsOnceTheKeysHaveMovedTheKnobFarEnough() {
+        visit("locks.html", "pause");
         page.value("document.querySelector('#pause .knob input').focus()");
         for (int step = 0; step < 3; step++) {
-            assertTrue(sentence().startsWith("A and B take turns."));
+            assertFalse(isExplained("pause"));
             Map<String, Object> right = Map.of("type", "keyDown", "key", "ArrowRight", "windowsVirtualKeyCode", 39);
             page.browser().call("Input.dispatchKeyEvent", right);
+            sentence();
         }
-        assertTrue(sentence().endsWith("both believe that they hold the lock."));
-        assertTrue(page.text("figure.question.reply.textContent").endsWith("The answer: It holds the lock too."));
+        assertTrue(isExplained("pause"));
+    }
+
+    /** Returns the texts in the figure's picture, which starts with the sentence about the moment. */
+    private String picture() {
+        return page.text("[...figure.picture.querySelectorAll('p, text')].map(one => one.textContent).join('|') + '|'");
+    }
+
+    @Test
+    void picturesShowTokensVotesClocksAndVersionsOfTheRun() {
+        visit("locks.html#fencing&tokens=checked&at=2.06", "fencing");
+        assertTrue(picture().startsWith("Token 1 is lower than 2, so A's write is rejected."), picture());
+        assertTrue(picture().contains("|highest token|2|100|100|100|96|104|=|500|"), picture());
+        visit("locks.html#redlock&jump=large&at=2", "redlock");
+        assertTrue(picture().contains("|A|S2 · 2.0 s|B|S3 · 6.0 s|"), picture());
+        visit("consensus.html#election&at=0.71", "election");
+        assertTrue(picture().contains("|S1|term 1|voted S2|"), picture());
+        visit("isolation.html#deposits&start=1&at=1.05", "deposits");
+        assertTrue(picture().contains("|100|current|↑A|↑B|›|110|uncommitted|"), picture());
+    }
+
+    @Test
+    void playingSlowsDownForEachSentenceAndSkipsNone() {
+        visit("locks.html#pause&at=0", "pause");
+        assertEquals("", page.text("""
+            const frames = new Map(figure.story.filter(({ at }) => at < figure.clock.until - figure.clock.span).map(({ at }) => [at, 0]));
+            for (const { clock } = figure; clock.time < clock.until; clock.time = clock.after(100)) {
+              for (const [at, count] of frames) if (at <= clock.time && clock.time < at + clock.span) frames.set(at, count + 1);
+            }
+            [...frames].filter(([, count]) => count < 10).join()"""));
     }
 
     @Test
     void guessAndKnobsSurviveAnotherPageAndAnotherLanguage() {
         visit("locks.html", "pause");
-        page.click("#pause .answers button:last-child");
-        page.click("#pause a[data-claim=twice]");
+        page.click("#pause .answers button:nth-child(2)");
+        page.value("figure.done");
+        page.value("document.querySelector('#pause a[data-claim=short]').click()");
         page.value("figure.done");
         page.visit("hashing.html");
         visit("locks.zh.html", "pause");
-        assertEquals(2, page.value("figure.facts.pause").asInt());
-        assertEquals("✓ 猜对了。", page.text("figure.question.reply.textContent"));
+        assertEquals(0.4, page.value("figure.facts.pause").asDouble());
+        assertEquals("✓ 猜对了：B 也获得了锁。", page.text("figure.question.reply.textContent"));
     }
 
     @Test
     void addressOpensAFigureAtAMoment() {
-        visit("locks.html#fencing&tokens=checked&pause=1.4&at=1.5", "fencing");
+        visit("locks.html#fencing&tokens=checked&at=1.5", "fencing");
         assertEquals(1.5e9, page.value("figure.clock.time").asDouble());
         assertEquals(500, page.value("figure.facts.sum").asInt());
-        assertEquals("#fencing&tokens=checked&pause=1.4&at=1.5", page.text("figure.address()"));
+        assertEquals("#fencing&tokens=checked&at=1.5", page.text("figure.address()"));
     }
 
     @Test
     void addressWithPositionsThatNoKnobHasOpensTheFirstOnes() {
-        visit("locks.html#fencing&tokens=%3Cb%3E&pause=99&at=soon&other=1", "fencing");
-        assertEquals("#fencing&tokens=ignored&pause=2", page.text("figure.address()"));
+        visit("locks.html#fencing&tokens=%3Cb%3E&at=soon&other=1", "fencing");
+        assertEquals("#fencing&tokens=ignored", page.text("figure.address()"));
     }
 
     @Test
@@ -113,7 +159,7 @@ class FigureTest {
 
     @Test
     void wordLightsUpItsThing() {
-        visit("locks.html#pause&pause=2", "pause");
+        visit("locks.html#pause&pause=2&at=0", "pause");
         page.click("#pause a[data-thing=overlap]");
         assertEquals(
                 "overlap overlap",

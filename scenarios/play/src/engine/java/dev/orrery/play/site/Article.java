@@ -56,7 +56,8 @@ record Article(String name, Language language, JsonNode source) {
         String html = "<section id=\"" + id + "\">\n" + heading
                 + prose.html(section.path("before").asString(""))
                 + (section.has("figure") ? figure(section) : "")
-                + prose.html(section.path("after").asString("")) + "</section>\n";
+                + "<div class=\"explanation\">\n"
+                + prose.html(section.path("after").asString("")) + "</div>\n</section>\n";
         if (!prose.unstated().isEmpty()) {
             throw new IllegalArgumentException(
                     "the text (" + language.key + ") of section " + id + " does not state " + prose.unstated());
