@@ -127,7 +127,7 @@ async function begin() {
   else if (await play.load(game)) {
     if (game.at === undefined) play.seekBeforeFailure();
     const { orrery } = play.run.result;
-    if (game.version && game.version !== orrery) play.report(`This game was made with Orrery ${game.version}, and this page has ${orrery}: the run may differ.`);
+    if (game.version && game.version !== orrery) play.report(`This link was made with Orrery ${game.version}, and this page has ${orrery}: the run may differ.`);
     if (!isCalm()) play.play(game.at === undefined);
   }
   if (isDamaged) play.report("The link is damaged, so this is the page's own scenario.");

@@ -25,7 +25,7 @@ class Cluster {
     this.svg.classList.toggle("tall", run.result.ring !== undefined || servers.length > 5);
     const { width, height } = this.svg.getBoundingClientRect();
     // The same nodes stay as they are, also to keep the focus.
-    const key = [width, height, ...servers, "", ...clients].join(" ");
+    const key = [width, height, this.play.hasShortNames, ...servers, "", ...clients].join(" ");
     if (key !== this.key) this.placeNodes(width, height, servers, clients);
     this.key = key;
     this.reach = null;
@@ -51,13 +51,13 @@ class Cluster {
     const group = element("g", { class: "node", transform: `translate(${x} ${y})`, "data-node": node, tabindex: "0", role: "button" });
     if (client) {
       const box = room => ({ x: -size - room, y: -size - room, width: 2 * (size + room), height: 2 * (size + room), rx: 6 + room });
-      group.append(element("rect", { ...box(6), class: "halo" }), element("rect", { ...box(0), class: "body" }), element("text", { class: "name", y: 4.5 }, node),
+      group.append(element("rect", { ...box(6), class: "halo" }), element("rect", { ...box(0), class: "body" }), element("text", { class: "name", y: 4.5 }, this.play.named(node)),
         ...["doing", "role", "trouble"].map((name, index) =>
           element("text", this.layout.isNarrow ? { class: name, y: [-size - 9, size + 14, -size - 23][index] } : { class: name + " beside", x: size + 10, y: 15 * index - 6 })));
     } else {
       const wide = size >= 24;
       group.append(element("circle", { r: size + 9, class: "halo" }), element("circle", { r: size, class: "body" }),
-        element("path", { class: "timer" }), element("text", { class: "name", y: wide ? -3 : 4 }, wide || size > 10 ? node : ""),
+        element("path", { class: "timer" }), element("text", { class: "name", y: wide ? -3 : 4 }, wide || size > 10 ? this.play.named(node) : ""),
         element("text", { class: "role", y: 13 }), element("text", { class: "trouble", y: -size - 13 }), element("g", { class: "log", transform: `translate(0 ${size + 16})` }));
     }
     group.append(element("g", { class: "sides" }));
@@ -91,7 +91,7 @@ class Cluster {
   separation(node) {
     const isolation = this.reach.isolation(node);
     if (isolation) return [isolation];
-    const groups = this.reach.isDivided ? this.reach.groupsOf(node).map(group => String.fromCharCode(65 + group)) : [];
+    const groups = this.reach.isDivided ? this.reach.groupsOf(node).map(group => group + 1) : [];
     return groups.length ? [`group${groups.length > 1 ? "s" : ""} ${groups.join(", ")}`] : [];
   }
 
@@ -164,7 +164,7 @@ class Cluster {
   // Returns what a server shows besides its log, such as the holder of a lock, the queue for it, or the number of blocks.
   facts(fields, hasLog, letters) {
     return Object.entries(fields).filter(([name, [value, , isShown]]) => isShown && name !== "log" && !(hasLog && Cluster.OF_LOGS.has(name)) && !isEmpty(value))
-      .map(([name, [value]]) => brief(`${name} ${this.run.words(name, value)}`, letters));
+      .map(([name, [value]]) => brief(this.play.named(`${name} ${this.run.words(name, value)}`), letters));
   }
 
   // An arrow from one client to another says that it waits for a lock of the other, and at which key. Servers report this as "n1#7 for n2#3 at key 1".

@@ -52,7 +52,7 @@ class Lanes {
 
   lane(node, y) {
     const middle = y + 13;
-    const drawn = [element("text", { x: Lanes.LEFT - 10, y: middle + 4, class: "lane-name" }, node)];
+    const drawn = [element("text", { x: Lanes.LEFT - 10, y: middle + 4, class: "lane-name" }, this.play.named(node))];
     const life = this.run.lives.get(node) ?? [];
     for (const stretch of life) drawn.push(...this.stretch(stretch, middle, 20));
     if (this.parting) {
@@ -68,7 +68,7 @@ class Lanes {
     for (const fault of this.run.faults.filter(fault => fault.nodes.includes(node))) {
       const x = this.x(fault.at), width = Math.max(3, this.x(fault.until ?? this.run.end) - x);
       const mark = element("rect", { x, y: y + 1, width, height: 24, rx: 3, class: "fault " + family(fault.kind) });
-      mark.append(element("title", {}, `${seconds(fault.at)} s: ${fault.what}`));
+      mark.append(element("title", {}, `${seconds(fault.at)} s: ${this.play.named(fault.what)}`));
       drawn.push(mark);
     }
     return drawn;

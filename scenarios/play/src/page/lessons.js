@@ -1,7 +1,7 @@
 // The lessons: scenarios with a goal, which is reached when the run ends as the scenario expects.
 //
-// Comments at the top of a lesson have a hint, what to read, how long faults last unless the reader chooses, and a solution: the words and the
-// line of each change.
+// Comments at the top of a lesson have a hint, an explanation for the reached goal, what to read, how long faults last unless the reader chooses, and
+// a solution: the words and the line of each change.
 class Lessons {
   static STORE = "orrery-lessons";
   static GAMES = "orrery-games";
@@ -12,7 +12,8 @@ class Lessons {
       const [name] = part.split("\n", 1), scenario = part.slice(name.length + 1);
       const comment = key => [...scenario.matchAll(new RegExp(`^# ${key}: (.*)$`, "gm"))].map(found => found[1]);
       const solution = comment("solution").map(one => one.split(" | ")).map(([words, line]) => ({ words, line, at: momentOf(line) }));
-      return { name, scenario, length: { "the rest of the run": "" }[comment("faults last")[0]] ?? "2s", hint: comment("hint")[0] ?? "", read: comment("read")[0] ?? "", solution };
+      return { name, scenario, length: { "the rest of the run": "" }[comment("faults last")[0]] ?? "2s", hint: comment("hint")[0] ?? "",
+        explanation: comment("explanation").join(" "), read: comment("read")[0] ?? "", solution };
     });
     this.current = null;
     this.won = new Set(recall(Lessons.STORE) ?? []);
@@ -22,7 +23,7 @@ class Lessons {
   // Begins a lesson, by default the first one, with the changes that were made to it before.
   async begin(name = this.all[0].name) {
     const { scenario } = this.all.find(lesson => lesson.name === name), kept = this.games[name];
-    if (!kept || !await this.play.load({ ...kept, at: undefined })) await this.play.load({ scenario });
+    if (!kept || !await this.play.load({ ...kept, at: undefined, hasShortNames: true })) await this.play.load({ scenario, hasShortNames: true });
     if (!isCalm()) this.play.play(true);
   }
 
@@ -46,7 +47,7 @@ class Lessons {
     const goals = result.thresholds.map(({ name, limit, value, verdict }) => ({ done: verdict === "pass", words: `${spelled(name)} ${inWords(limit)}`, value: rounded(value) }));
     if (result.expect !== "pass") {
       const isBroken = result.checks.some(check => check.name === result.expect && check.verdict === "fail");
-      goals.push({ done: isBroken, words: `break the check ${result.expect}`, value: isBroken ? "broken" : "it holds" });
+      goals.push({ done: isBroken, words: `violate the check ${result.expect}`, value: isBroken ? "violated" : "it holds" });
     }
     const isWon = goals.length > 0 && result.expected;
     if (isWon && current && !this.won.has(current.name)) {
@@ -59,7 +60,8 @@ class Lessons {
     byId("won").hidden = byId("next").hidden = !isWon;
     byId("next").hidden ||= !this.next();
     byId("show-hint").hidden = byId("solve").hidden = isWon || !current?.hint;
-    byId("read").textContent = isWon && current?.read ? `To read: ${current.read}` : "";
+    byId("explanation").textContent = isWon && current ? current.explanation : "";
+    byId("read").textContent = isWon && current?.read ? `Further reading: ${current.read}` : "";
     this.drawList();
   }
 

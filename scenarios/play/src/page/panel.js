@@ -30,9 +30,9 @@ class Panel {
     byId("request").hidden = play.facts.operations.length === 0 || nodes.length !== 1 || !this.run.clients.includes(nodes[0]);
     if (message) {
       byId("selected").textContent = message.type;
-      byId("about").textContent = `from ${message.from} to ${message.to}, sent at ${seconds(message.at)} s. ${this.fates(message)}`;
+      byId("about").textContent = play.named(`from ${message.from} to ${message.to}, sent at ${seconds(message.at)} s. ${this.fates(message)}`);
     } else {
-      byId("selected").textContent = nodes.length ? list(nodes) : "Touch something";
+      byId("selected").textContent = nodes.length ? play.named(list(nodes)) : "Nothing selected";
       byId("about").textContent = "";
     }
     for (const [name, action] of Object.entries(SERVER_ACTIONS)) {
@@ -85,7 +85,7 @@ class Panel {
     this.fieldsKey = key;
     byId("fields").replaceChildren(...fields.slice(0, 12).map(([name, value]) => {
       const field = make("div", "");
-      field.append(make("dt", name), make("dd", brief(this.run.words(name, value), 90) || "none"));
+      field.append(make("dt", play.named(name)), make("dd", brief(play.named(this.run.words(name, value)), 90) || "none"));
       return field;
     }));
   }
@@ -112,15 +112,15 @@ class Panel {
   }
 
   tell(event, words = this.words) {
-    return event.k === "note" ? `${event.n}: ${spelled(event.event)}${event.d ? ", " + pairs(event.d) : ""}` : event.k === "fault" ? event.what
-      : this.run.nameCommands(words.of(event));
+    return this.play.named(event.k === "note" ? `${event.n}: ${spelled(event.event)}${event.d ? ", " + pairs(event.d) : ""}` : event.k === "fault" ? event.what
+      : this.run.nameCommands(words.of(event)));
   }
 
   // --- the checks ---
 
   drawChecks(run) {
     this.checks = run.result.checks.map(check => {
-      const item = make("li", "", { title: check.notExercised ? `not exercised: ${check.notExercised}` : run.nameCommands(check.message) });
+      const item = make("li", "", { title: check.notExercised ? `not exercised: ${check.notExercised}` : this.play.named(run.nameCommands(check.message)) });
       item.append(make("span", "", { class: "sign" }), make("span", check.name));
       return { ...check, item, when: check.verdict === "fail" ? check.at ?? run.end : run.end };
     });
@@ -145,7 +145,7 @@ class Panel {
       verdict.textContent = text;
       verdict.className = "badge " + (broken.length ? "fail" : "pass");
       byId("broken").classList.toggle("later", broken.length === 0);
-      byId("broken").textContent = broken.length ? `${broken[0].name} is violated: ${this.run.nameCommands(broken[0].message.split("\n", 1)[0])}`
+      byId("broken").textContent = broken.length ? `${broken[0].name} is violated: ${this.play.named(this.run.nameCommands(broken[0].message.split("\n", 1)[0]))}`
         : later ? `${later.name} will be violated at ${(later.when / 1e9).toFixed(2)} s. Press V to go there.` : "";
     }
   }
@@ -166,11 +166,12 @@ class Panel {
     this.play.search.draw();
     byId("changes").replaceChildren(...changes.map((change, index) => {
       const item = make("li", "");
-      const missed = change.message && unmet.some(words => words.includes(change.message)) ? "this message is not sent any more"
-        : change.at > run.end ? "the run ends before" : "";
-      const undo = make("button", "×", { type: "button", class: "undo", "aria-label": `Take back: ${change.words}`, title: "Take back" });
+      const missed = change.message && unmet.some(words => words.includes(change.message)) ? "this message is no longer sent"
+        : change.at > run.end ? "the run ends before this change" : "";
+      const text = change.words.replace(/^.*?(?=, (?:key|value) |$)/, start => this.play.named(start)); // The reader's own arguments stay as typed.
+      const undo = make("button", "×", { type: "button", class: "undo", "aria-label": `Undo: ${text}`, title: "Undo" });
       undo.addEventListener("click", () => this.play.takeBack(index));
-      const words = make("button", change.words, { type: "button", class: "event" });
+      const words = make("button", text, { type: "button", class: "event" });
       words.addEventListener("click", () => this.play.seek(change.at ?? 0));
       item.append(make("time", change.at === undefined ? "" : seconds(change.at)), words, undo);
       if (missed) item.append(make("em", missed));
@@ -206,6 +207,6 @@ class Panel {
     const first = Math.max(0, now.findIndex((text, place) => text !== then[place]));
     const jump = make("button", `${seconds(at)} s`, { type: "button", class: "event" });
     jump.addEventListener("click", () => this.play.seek(at));
-    note.replaceChildren("The two runs part at ", jump, `: now ${now[first] ?? "the run has ended"}; before, ${then[first] ?? "it had ended"}.`);
+    note.replaceChildren("The runs diverge at ", jump, `. Now: ${now[first] ?? "the run has ended"}. Before: ${then[first] ?? "the run had ended"}.`);
   }
 }

@@ -11,6 +11,7 @@ class Play {
     this.paused = true;
     this.speed = null;
     this.several = false; // Whether each further node is added to the selected ones.
+    this.hasShortNames = false; // Lessons and figures use the names of the articles. Other scenarios keep the names that `orrery run` prints.
     this.ticket = 0;
     this.cluster = new Cluster(byId("cluster"), this);
     this.lanes = new Lanes(byId("lanes"), byId("scrub"), this);
@@ -20,13 +21,14 @@ class Play {
   }
 
   // Begins with a scenario. Returns false, and reports its errors, if it is invalid.
-  async load({ scenario, changes = [], at = undefined }) {
+  async load({ scenario, changes = [], at = undefined, hasShortNames = false }) {
     const original = await this.compute(scenario, []);
     const run = original && changes.length > 0 ? await this.compute(scenario, changes) : original;
     if (!run) return false;
     const facts = JSON.parse((await this.engine.call("facts", scenario)).result);
     this.scenario = scenario;
     this.facts = facts;
+    this.hasShortNames = hasShortNames;
     this.changes = changes;
     this.original = original.scenario;
     this.message = null;
@@ -75,9 +77,10 @@ class Play {
     this.lessons.draw(run);
     byId("name").textContent = spelled(run.result.scenario, true);
     byId("description").textContent = run.result.description;
+    byId("short-names").hidden = !this.hasShortNames;
     byId("seed").textContent = "seed " + run.result.seed.replace(/^0x0*(?=.)/, "0x");
     document.title = `${spelled(run.result.scenario, true)} · Orrery`;
-    if (run.isCut) this.report(`This run is too long for the page, which shows its first ${(run.end / 1e9).toFixed(1)} s. The checks are about all of it.`);
+    if (run.isCut) this.report(`This run is too long for the page, which shows only its first ${(run.end / 1e9).toFixed(1)} s. The checks cover the whole run.`);
     this.drawSpeed();
     this.draw();
   }
@@ -93,6 +96,11 @@ class Play {
   report(problem) {
     byId("problem").hidden = problem === "";
     byId("problem").textContent = problem;
+  }
+
+  /** Returns a text about the run with the names that the reader knows. @param {string} text */
+  named(text) {
+    return this.hasShortNames ? shortName(text) : text;
   }
 
   // Returns the rank of a role, which decides how it is drawn.
@@ -268,7 +276,7 @@ class Play {
   }
 
   game() {
-    return { version: this.run.result.orrery, scenario: this.scenario, changes: this.changes, at: Math.round(this.time) };
+    return { version: this.run.result.orrery, scenario: this.scenario, changes: this.changes, at: Math.round(this.time), hasShortNames: this.hasShortNames };
   }
 }
 

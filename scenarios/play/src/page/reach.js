@@ -33,6 +33,6 @@ class Reach {
   isolation(node) {
     if (!this.groups.some(group => group.length === 1 && group[0] === node)) return null;
     const others = this.named.filter(other => other !== node);
-    return others.some(other => this.carries(node, other)) ? "only sends" : others.some(other => this.carries(other, node)) ? "only receives" : "cut off";
+    return others.some(other => this.carries(node, other)) ? "only sends" : others.some(other => this.carries(other, node)) ? "only receives" : "isolated";
   }
 }

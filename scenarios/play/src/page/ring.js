@@ -60,10 +60,10 @@ class KeyRing {
     const gap = Math.min(0.6, length / 4) / radius;
     const style = this.play.selected.has(owner) ? "own" : isDown ? "lost" : this.run.servers.indexOf(owner) % 2 ? "odd" : "even";
     const arc = element("path", { d: this.arc(radius, from + gap, until - gap), class: style, "stroke-width": this.height - 1.5 });
-    arc.append(element("title", {}, owner));
+    arc.append(element("title", {}, this.play.named(owner)));
     if (length < 8 * owner.length || this.height < 13) return [arc];
     const [x, y] = this.at((from + until) / 2, radius);
-    return [arc, element("text", { x, y: y + 4.2, class: style }, owner)];
+    return [arc, element("text", { x, y: y + 4.2, class: style }, this.play.named(owner))];
   }
 
   // Draws the keys of the clients' present operations, each with lines to its owners.

@@ -70,7 +70,7 @@ class BugSearch {
   }
 
   async show(game) {
-    if (!await this.play.load(game)) return;
+    if (!await this.play.load({ ...game, hasShortNames: this.play.hasShortNames })) return;
     this.play.play(false);
     this.play.seekBeforeFailure();
     byId("cluster").scrollIntoView({ block: "center" });

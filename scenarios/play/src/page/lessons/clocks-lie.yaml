@@ -1,8 +1,10 @@
-# hint: Only n3 is within reach of both clients. What if its clock jumps ahead while one of them holds the lock?
+# hint: S3 is the only lock server that both clients can reach. What if its clock jumps ahead while a client holds the lock?
+# explanation: Both majorities include S3. If its clock jumps ahead, it expires the first client's lease early and grants a new lease, so each client counts three of five.
+# explanation: Redlock is safe only while every server keeps its leases for their full duration.
 # read: Martin Kleppmann, How to do distributed locking, 2016
 # solution: set the clock of n3 10 s ahead | faults.+={clock-jump: {target: {nodes: [n3]}, by: 10s}, at: 1s}
 name: clocks-lie
-description: Five stores keep a key for its holder, and drop it after a time, by their own clocks. Each client sees only three of them. Make two clients hold the lock at once.
+description: In Redlock, five servers each grant a lease and expire it by their own clock. Each client can reach only three of them. Make two clients hold the lock at the same time.
 system: {name: redlock, nodes: 6, options: {ttl: 8s}}
 seed: 1
 duration: 12s

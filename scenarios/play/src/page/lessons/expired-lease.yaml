@@ -1,8 +1,10 @@
-# hint: The blue client holds the lock. Pause it until its lease is over and another client has the lock.
+# hint: The blue client holds the lock. Pause it until its lease expires and another client gets the lock.
+# explanation: The holder's lease expired without the holder noticing, and the lock server granted the lock to another client. The first client then carried on,
+# explanation: and the storage accepted its stale write. The next lesson prevents this with fencing tokens.
 # read: Martin Kleppmann, How to do distributed locking, 2016
 # solution: pause c1 for 3 s | faults.+={pause: {target: {nodes: [c1]}}, at: 300ms, for: 3s}
 name: expired-lease
-description: Clients take turns to change the resource n2 while they hold the lock. A lease ends on its own, in case its holder has crashed. Make two clients change the resource at once.
+description: Clients take turns to update the storage server S2 while they hold the lock. The lease expires if its holder stops renewing it. Make two clients update the storage at the same time.
 system: {name: central-lock, nodes: 2, options: {lease: 1s, mutant: L01}}
 seed: 1
 duration: 8s

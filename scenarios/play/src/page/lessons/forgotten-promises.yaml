@@ -1,10 +1,12 @@
-# hint: Two of three replicas decide. Cut off n3, so that it misses values. Then empty the disk of one of the others, and cut off the last one that knows them.
+# hint: Two of three replicas are a majority. Isolate S3, so that it misses some values. Then wipe the disk of S2, and isolate S1, the last replica that has them.
+# explanation: Paxos is safe because any two majorities share a replica that remembers what it accepted. Here, that replica had lost its disk,
+# explanation: so a new majority chose a different value for a slot that was already decided.
 # read: Michael et al., Recovering Shared Objects Without Stable Storage, 2017
-# solution: cut off n3 for 2 s | faults.+={partition: {target: {nodes: [n3]}}, at: 1500ms, for: 2s}
-# solution: empty the disk of n2, back after 0.5 s | faults.+={kill: {target: {nodes: [n2]}, restart-after: 500ms, disk: wipe}, at: 3s}
-# solution: cut off n1 for 4 s | faults.+={partition: {target: {nodes: [n1]}}, at: 3s, for: 4s}
+# solution: isolate n3 for 2 s | faults.+={partition: {target: {nodes: [n3]}}, at: 1500ms, for: 2s}
+# solution: wipe the disk of n2, back after 0.5 s | faults.+={kill: {target: {nodes: [n2]}, restart-after: 500ms, disk: wipe}, at: 3s}
+# solution: isolate n1 for 4 s | faults.+={partition: {target: {nodes: [n1]}}, at: 3s, for: 4s}
 name: forgotten-promises
-description: A replica of Multi-Paxos promises what it will refuse, and writes that down. Here, one with an empty disk votes again as if nothing had happened. Make the replicas disagree.
+description: A Multi-Paxos replica stores its promises and accepted values on disk. With this bug, a replica that has lost its disk votes again as if nothing had happened. Make the replicas disagree.
 system: {name: multi-paxos-kv, nodes: 3, options: {mutant: P14}}
 seed: 1
 duration: 10s

@@ -1,5 +1,5 @@
 name: free-play
-description: Five servers agree on a log. Kill the leader, cut the network, lose a message, and see what the others do.
+description: Five Raft servers replicate a log. Kill the leader, partition the network or drop a message, and watch how the cluster responds.
 system: {name: raft-kv, nodes: 5, options: {election-timeout: 600ms..1200ms, heartbeat: 200ms}}
 seed: 7
 duration: 10s

@@ -1,8 +1,10 @@
-# hint: Cut off the leader. Clients can still reach it and write to it, but it has no majority. Then let it return.
+# hint: Isolate the leader. Clients can still write to it, but it cannot reach a majority. Then let the partition heal.
+# explanation: An old leader appended entries that never reached a majority. The new leader's log takes precedence, so those entries were overwritten.
+# explanation: Raft broke no guarantee, because it had not acknowledged them to any client.
 # read: Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, §5.3 and Fig. 7
-# solution: cut off n5 for 4 s | faults.+={partition: {target: {nodes: [n5]}}, at: 2500ms, for: 4s}
+# solution: isolate n5 for 4 s | faults.+={partition: {target: {nodes: [n5]}}, at: 2500ms, for: 4s}
 name: not-committed
-description: An entry in a log is hollow until a majority has it. Until then no client has an answer, and it may be lost. Make a server delete an entry that it had written.
+description: A log entry is drawn hollow until it is committed. Until then, the client gets no response, and the entry can be lost. Make a server discard an entry.
 system: {name: raft-kv, nodes: 5, options: {election-timeout: 600ms..1200ms, heartbeat: 200ms}}
 seed: 2
 duration: 10s

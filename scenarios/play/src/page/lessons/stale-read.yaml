@@ -1,8 +1,10 @@
-# hint: A leader that is cut off does not know that there is another one. Its clients can still reach it.
+# hint: An isolated leader does not know that it has been replaced, and clients can still reach it.
+# explanation: A deposed leader kept serving reads while the new leader accepted writes. For linearizable reads, a leader must first confirm with a majority
+# explanation: that it is still the leader.
 # read: Kyle Kingsbury, Jepsen: etcd and Consul, 2014
-# solution: cut off n3 for 5 s | faults.+={partition: {target: {nodes: [n3]}}, at: 2s, for: 5s}
+# solution: isolate n3 for 5 s | faults.+={partition: {target: {nodes: [n3]}}, at: 2s, for: 5s}
 name: stale-read
-description: To save time, these leaders answer reads from their own memory, without asking the others. Make a client read a value that was overwritten before it asked.
+description: To save time, these leaders serve reads from memory, without contacting their followers. Make a client read a stale value.
 system: {name: raft-kv, nodes: 5, options: {election-timeout: 600ms..1200ms, heartbeat: 200ms, mutant: R59}}
 seed: 4
 duration: 10s

@@ -2,6 +2,7 @@ package dev.orrery.play;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.play.engine.PlayEngine;
 import java.io.IOException;
@@ -48,6 +49,7 @@ class LessonsTest {
                 .collect(Collectors.joining("\n"));
         assertFalse(isReached(scenario, ""), "reached without a click");
         assertEquals(true, isReached(scenario, solution));
+        assertTrue(scenario.contains("\n# explanation: "), "the reached goal is not explained");
     }
 
     @Test

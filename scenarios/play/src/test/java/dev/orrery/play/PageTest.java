@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -219,11 +220,28 @@ class PageTest {
     }
 
     @Test
+    void lessonUsesTheNamesOfTheArticlesAndExplainsItsGoalOnceReached() {
+        assertEquals("c1", page.text("document.querySelector('[data-node=c1] .name').textContent"));
+        page.value("play.lessons.begin('why-fencing')");
+        assertEquals("", page.text("byId('explanation').textContent"));
+        page.value("play.lessons.solve().then(() => { play.play(false); play.seek(3.4e9); play.select('n2'); })");
+        assertTrue(page.text("byId('explanation').textContent").contains("an old token"));
+        page.go(page.text("location.hash"));
+        page.value("play.seek(3.4e9); play.select('n2')");
+        String shown = page.text(
+                "['.table', '#lanes', '#changes'].map(one => document.querySelector(one).textContent).join()");
+        assertTrue(shown.contains("pause A for 3 s") && shown.contains("highest token"), shown);
+        assertFalse(Pattern.compile("[nc][1-3]|[fF]ence").matcher(shown).find(), shown);
+        page.value("play.lessons.reset()");
+        page.go("");
+    }
+
+    @Test
     void faultThatLastsToTheViolationIsShownThere() {
         page.value("play.lessons.begin('stale-read').then(() => play.lessons.solve())");
         page.value("play.play(false)");
         page.press("v");
-        assertEquals("cut off", troubleOf("n3"));
+        assertEquals("isolated", troubleOf("n3"));
     }
 
     @Test
@@ -320,9 +338,9 @@ class PageTest {
     @Test
     void overlappingPartitionShowsWhichNodesReachEachOther() {
         page.value("play.lessons.begin('clocks-lie')");
-        assertEquals("group A", troubleOf("n1"));
-        assertEquals("groups A, B", troubleOf("n3"));
-        assertEquals("group B", troubleOf("c2"));
+        assertEquals("group 1", troubleOf("n1"));
+        assertEquals("groups 1, 2", troubleOf("n3"));
+        assertEquals("group 2", troubleOf("c2"));
         assertEquals(0, lines("one === 'n1' && other === 'n4'"));
         assertEquals(1, lines("one === 'n3' && other === 'n4'"));
     }
