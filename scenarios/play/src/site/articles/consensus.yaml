@@ -108,7 +108,7 @@ sections:
         right: 2
         claim: none
       says:
-        - {if: {elected: 10}, text: {en: "All ${runs} runs elect a leader in ${slowest} s.", zh: "${runs} 次运行都在 ${slowest} 秒内选出领导者。"}}
+        - {if: {elected: 10}, text: {en: "Every run elects a leader within ${slowest} s.", zh: "${runs} 次运行都在 ${slowest} 秒内选出领导者。"}}
         - {bad: true, text: {en: "${elected} of ${runs} runs elect a leader in 2 s.", zh: "两秒内，${runs} 次中有 ${elected} 次选出领导者。"}}
       caption:
         en: The five dots next to a candidate count its votes. The chart below the cluster shows ten runs with different seeds.
