@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record FailureMode(String name, @Nullable Subject subject, long faultEnd, Evidence evidence, String reason) {
 
-    /** How far a result can be trusted. */
+    /** The degree to which a result can be trusted. */
     public enum Evidence {
         /** The real servers ran. */
         REAL("real servers"),

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What an assessment knows about a product's profile.
+ * The knowledge that an assessment has about a product's profile.
  *
  * @param name the profile's name; empty if the cluster is not like a product
  * @param settings the settings to try, in the product's own syntax
