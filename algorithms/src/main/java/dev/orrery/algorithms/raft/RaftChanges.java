@@ -1,5 +1,6 @@
 package dev.orrery.algorithms.raft;
 
+import dev.orrery.algorithms.statemachine.Replica;
 import dev.orrery.sim.check.TrackedProcess.ChangeTracker;
 import dev.orrery.sim.node.NodeId;
 import org.jspecify.annotations.Nullable;
@@ -7,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** The changes of a server's state, for invariants. */
 public final class RaftChanges implements ChangeTracker {
     /** The role and the current term. */
-    public static final int ROLE = 1;
+    public static final int ROLE = Replica.ROLE_CHANGED;
     /** The vote in the current term, and the term and the vote that the server has announced. */
     public static final int VOTE = 1 << 1;
     /** The log. */
@@ -18,6 +19,10 @@ public final class RaftChanges implements ChangeTracker {
     public static final int APPLIED = 1 << 4;
     /** The reads answered under a lease. */
     public static final int LEASE = 1 << 5;
+    /** The log of a leader. Most changes of logs happen on followers, which an invariant of leaders can skip. */
+    public static final int LEADER_LOG = 1 << 6;
+    /** The commit index of a leader. */
+    public static final int LEADER_COMMIT = 1 << 7;
 
     private final RaftServer server;
     private boolean first = true;
@@ -63,13 +68,14 @@ public final class RaftChanges implements ChangeTracker {
         RaftLog log = persistent.log();
         if (log.lastIndex() != lastIndex || log.truncations() != truncations || log.firstIndex() != firstIndex) {
             changes |= log.firstIndex() == firstIndex ? LOG : LOG | APPLIED;
+            changes |= server.isLeader() ? LEADER_LOG : 0;
             firstIndex = log.firstIndex();
             lastIndex = log.lastIndex();
             truncations = log.truncations();
         }
         if (server.commitIndex() != commitIndex) {
             commitIndex = server.commitIndex();
-            changes |= COMMIT;
+            changes |= server.isLeader() ? COMMIT | LEADER_COMMIT : COMMIT;
         }
         if (server.lastApplied() != lastApplied || persistent.snapshot() != snapshot) {
             lastApplied = server.lastApplied();

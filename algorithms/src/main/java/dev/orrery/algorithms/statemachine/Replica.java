@@ -5,6 +5,9 @@ import dev.orrery.sim.node.NodeId;
 
 /** A read-only view of a state machine's replica, independent of the consensus algorithm. Indices begin at 1. */
 public interface Replica {
+    /** The bit that a replica sets when its role or term changes, if it is a {@link dev.orrery.sim.check.TrackedProcess}. */
+    int ROLE_CHANGED = 1;
+
     /** Whether it has recovered its synced state and has not halted. */
     boolean isRunning();
 

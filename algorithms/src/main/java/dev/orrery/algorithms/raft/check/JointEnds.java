@@ -20,7 +20,7 @@ final class JointEnds extends RaftInvariant<JointEnds.Memory> {
     }
 
     JointEnds() {
-        super("joint-consensus-completes", RaftChanges.ROLE | RaftChanges.COMMIT, Memory::new);
+        super("joint-consensus-completes", RaftChanges.ROLE | RaftChanges.LEADER_COMMIT, Memory::new);
     }
 
     @Override

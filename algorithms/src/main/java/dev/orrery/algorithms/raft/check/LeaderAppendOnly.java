@@ -20,7 +20,7 @@ final class LeaderAppendOnly extends RaftInvariant<LeaderAppendOnly.Memory> {
     }
 
     LeaderAppendOnly() {
-        super("leader-append-only", RaftChanges.ROLE | RaftChanges.LOG, Memory::new);
+        super("leader-append-only", RaftChanges.ROLE | RaftChanges.LEADER_LOG, Memory::new);
     }
 
     @Override

@@ -52,7 +52,7 @@ final class LeaderCompleteness extends RaftInvariant<LeaderCompleteness.Memory> 
     }
 
     LeaderCompleteness() {
-        super("leader-completeness", RaftChanges.ROLE | RaftChanges.COMMIT, Memory::new);
+        super("leader-completeness", RaftChanges.ROLE | RaftChanges.LEADER_COMMIT, Memory::new);
     }
 
     @Override

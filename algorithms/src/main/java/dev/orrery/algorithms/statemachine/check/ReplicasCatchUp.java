@@ -25,7 +25,7 @@ final class ReplicasCatchUp extends HealedReplicas {
 
     @Override
     public int parts() {
-        return ALL_PARTS;
+        return Replica.ROLE_CHANGED;
     }
 
     @Override
