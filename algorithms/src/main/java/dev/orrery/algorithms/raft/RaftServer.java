@@ -120,7 +120,15 @@ public final class RaftServer implements Process, RaftState, TrackedProcess {
             blockingStorage.defer(() -> receive(from, message));
             return;
         }
-        if (message instanceof RaftMessage rpc) {
+        // The two frequent messages are recognized by their classes. The JVM caches only one interface test for each
+        // class, and the
+        // simulator has just tested for Message, so a test for RaftMessage would make all threads of a sweep rewrite
+        // that cache.
+        if (message instanceof RaftMessage.AppendEntries request) {
+            inbox.receive(from, request);
+        } else if (message instanceof RaftMessage.AppendEntriesReply reply) {
+            inbox.receive(from, reply);
+        } else if (message instanceof RaftMessage rpc) {
             inbox.receive(from, rpc);
         } else if (message instanceof ClientRequest request
                 && !watches.take(from, request.command())
