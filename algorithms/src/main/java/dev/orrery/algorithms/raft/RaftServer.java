@@ -120,10 +120,8 @@ public final class RaftServer implements Process, RaftState, TrackedProcess {
             blockingStorage.defer(() -> receive(from, message));
             return;
         }
-        // The two frequent messages are recognized by their classes. The JVM caches only one interface test for each
-        // class, and the
-        // simulator has just tested for Message, so a test for RaftMessage would make all threads of a sweep rewrite
-        // that cache.
+        // The JVM caches one interface test per class, and the simulator has just tested for Message.
+        // Testing the two frequent messages by class keeps the threads of a sweep from rewriting that cache.
         if (message instanceof RaftMessage.AppendEntries request) {
             inbox.receive(from, request);
         } else if (message instanceof RaftMessage.AppendEntriesReply reply) {

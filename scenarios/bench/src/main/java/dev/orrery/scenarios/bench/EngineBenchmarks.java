@@ -37,7 +37,11 @@ final class EngineBenchmarks {
         benchmarks.add(new BenchmarkCase(
                 "trace in memory on ping 5", () -> MessageRing.traced(5), () -> MessageRing.simulated(5)));
         benchmarks.add(new BenchmarkCase(
-                "heartbeats of 10000 nodes, vs. 5", () -> HeartbeatRing.among(10_000), () -> HeartbeatRing.among(5)));
+                "heartbeats of 10000 nodes, vs. 5",
+                FigureUnit.EVENTS_PER_SECOND,
+                () -> HeartbeatRing.among(10_000),
+                () -> HeartbeatRing.among(5),
+                new Goal("ratio", 4)));
         return benchmarks;
     }
 

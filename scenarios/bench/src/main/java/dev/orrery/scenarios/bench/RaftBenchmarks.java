@@ -51,7 +51,12 @@ final class RaftBenchmarks {
 
     static List<BenchmarkCase> all() {
         return List.of(
-                new BenchmarkCase("raft", () -> runs(Extra.NONE), () -> MessageRing.minimal(SERVERS)),
+                new BenchmarkCase(
+                        "raft",
+                        FigureUnit.EVENTS_PER_SECOND,
+                        () -> runs(Extra.NONE),
+                        () -> MessageRing.minimal(SERVERS),
+                        new Goal("ratio", 12)),
                 new BenchmarkCase(
                         "raft operations, against MicroRaft",
                         FigureUnit.OPERATIONS_PER_SECOND,
