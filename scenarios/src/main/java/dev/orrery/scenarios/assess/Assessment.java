@@ -36,12 +36,21 @@ public record Assessment(
         return all().stream().filter(finding -> !finding.failures().isEmpty()).toList();
     }
 
+    /** Returns whether no write was acknowledged even without faults, so that none could be lost. */
+    public boolean lacksWrites() {
+        return !baseline.samples().isEmpty() && baseline.samples().stream().allMatch(Sample::lacksWrites);
+    }
+
     /** Returns the verdict. A failure mode that was not run does not count towards a pass. */
     public Verdict verdict() {
         if (!breaches().isEmpty()) {
             return Verdict.FAIL;
         }
-        return isInterrupted || !timing.outlastsTimeouts() || all().stream().anyMatch(Finding::isInconclusive)
+        return isInterrupted
+                        || !product.voids().isEmpty()
+                        || lacksWrites()
+                        || !timing.outlastsTimeouts()
+                        || all().stream().anyMatch(Finding::isInconclusive)
                 ? Verdict.INCONCLUSIVE
                 : Verdict.PASS;
     }

@@ -62,7 +62,13 @@ public final class Assessor {
             if (objection.isPresent()) {
                 rejected.put(remedy.words(), objection.get());
             } else {
-                attempt(remedy, tested).ifPresent(mitigations::add);
+                attempt(remedy, tested).ifPresent(mitigation -> {
+                    if (mitigation.disrupts(baseline)) {
+                        rejected.put(remedy.words(), "requests fail even without a fault");
+                    } else {
+                        mitigations.add(mitigation);
+                    }
+                });
             }
         }
         return new Assessment(
@@ -132,10 +138,12 @@ public final class Assessor {
                         }
                     });
         };
-        batches.execute(what, progress -> {
-            new ParallelRuns(0, count, one, progress).execute(jobs, Long.MAX_VALUE, () -> {});
-            isInterrupted |= progress.isCancelled();
-        });
+        if (count > 0) {
+            batches.execute(what, progress -> {
+                new ParallelRuns(0, count, one, progress).execute(jobs, Long.MAX_VALUE, () -> {});
+                isInterrupted |= progress.isCancelled();
+            });
+        }
         synchronized (samples) {
             return modes.stream()
                     .map(mode -> new Finding(

@@ -39,6 +39,13 @@ public record Mitigation(Remedy remedy, List<Effect> effects) {
         return effects.stream().filter(effect -> effect.isGain() == gains).toList();
     }
 
+    /** Returns whether the remedy causes an outage or errors without any fault. */
+    boolean disrupts(Finding baseline) {
+        return effects(false).stream()
+                .anyMatch(cost -> cost.without().equals(baseline)
+                        && (cost.metric() == Metric.OUTAGE || cost.metric() == Metric.ERRORS));
+    }
+
     /**
      * Returns the differences that a remedy makes in a failure mode. A gain must be consistent across the seeds. A cost need not be, so that a rare
      * cost is not hidden.

@@ -4,9 +4,12 @@ import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlNode.Scalar;
 import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.language.keys.Profile;
+import dev.orrery.sim.time.Durations;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The knowledge that an assessment has about a product's profile.
@@ -15,8 +18,18 @@ import java.util.Map;
  * @param settings the settings to try, in the product's own syntax
  * @param validated the situations in which the profile agrees with the real product
  * @param cannotSay the situations whose result depends on behaviour that the profile omits, each with the reason
+ * @param minTimeouts the situations in which the profile is accurate only from some failover timeout on, each with that timeout in nanoseconds
+ * @param assumption a sentence about what the profile assumes; may be empty
+ * @param voids the cluster's settings that the profile omits although the result depends on them
  */
-public record Product(String name, List<String> settings, List<String> validated, Map<String, String> cannotSay) {
+public record Product(
+        String name,
+        List<String> settings,
+        List<String> validated,
+        Map<String, String> cannotSay,
+        Map<String, Long> minTimeouts,
+        String assumption,
+        List<String> voids) {
     /** The key of {@link #cannotSay} for all situations with extra load. */
     static final String LOAD = "load";
 
@@ -28,7 +41,7 @@ public record Product(String name, List<String> settings, List<String> validated
     public static Product of(String name, boolean hasOwnCpu) {
         Mapping all = (Mapping) YamlReader.parse(YamlReader.resource(Product.class, "settings.yaml"));
         if (!(all.find(name) instanceof Mapping known)) {
-            return new Product(name, List.of(), List.of(), Map.of());
+            return new Product(name, List.of(), List.of(), Map.of(), Map.of(), "", List.of());
         }
         Map<String, String> cannotSay = new LinkedHashMap<>();
         if (known.find("cannot-say") instanceof Mapping reasons) {
@@ -37,8 +50,35 @@ public record Product(String name, List<String> settings, List<String> validated
         if (hasOwnCpu) {
             cannotSay.remove(LOAD);
         }
+        Map<String, Long> minTimeouts = new LinkedHashMap<>();
+        if (known.find("min-timeout") instanceof Mapping timeouts) {
+            timeouts.entries()
+                    .forEach(entry ->
+                            minTimeouts.put(entry.key().text(), Durations.parse(((Scalar) entry.value()).text())));
+        }
         return new Product(
-                name, Situation.texts(known.find("settings")), Situation.texts(known.find("validated")), cannotSay);
+                name,
+                Situation.texts(known.find("settings")),
+                Situation.texts(known.find("validated")),
+                cannotSay,
+                minTimeouts,
+                known.find("assumes") instanceof Scalar assumption ? assumption.text() : "",
+                List.of());
+    }
+
+    /** Returns this product for a cluster with settings that void the result. */
+    public Product voidedBy(Collection<String> settingNames) {
+        return new Product(name, settings, validated, cannotSay, minTimeouts, assumption, List.copyOf(settingNames));
+    }
+
+    /** Returns the reason why the profile cannot predict a situation with a failover timeout in nanoseconds, or null. */
+    @Nullable
+    String doubt(String situation, long timeout) {
+        long min = minTimeouts.getOrDefault(situation, 0L);
+        return timeout < min
+                ? "with a failover timeout below " + Durations.format(min)
+                        + ", a real restart can trigger a failover that loses writes, which the model misses; use --real"
+                : cannotSay.get(situation);
     }
 
     /** Returns the sentence of the profile's description that lists what it does not simulate; empty if there is no profile. */

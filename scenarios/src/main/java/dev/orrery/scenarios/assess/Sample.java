@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  * @param lost the number of acknowledged writes that were lost
  * @param latency the 99th percentile latency in nanoseconds
  * @param errors the percentage of operations after the warm-up that failed or have an unknown outcome
+ * @param lacksWrites whether the run checks for lost writes, but no write was acknowledged
  * @param failedOver whether another server became the leader
  * @param violations the checks and thresholds that failed, each with a description of the violation
  */
@@ -42,11 +43,15 @@ public record Sample(
         double lost,
         double latency,
         double errors,
+        boolean lacksWrites,
         boolean failedOver,
         Map<String, String> violations) {
 
     /** The checks that fail for any lost write, in systems that do not count them. */
     private static final List<String> DURABILITY = List.of("leader-completeness", "no-lost-writes");
+
+    /** A check whose failure proves a lost write, even if the other checks pass because a later write replaced the lost value. */
+    private static final String REPLICAS_DURABLE = "replicas-durable";
 
     /** The minimum length of an outage that counts as lasting until the end of a fault, in nanoseconds. */
     private static final long LAST_MOMENTS = 2_000_000_000L;
@@ -70,13 +75,19 @@ public record Sample(
                         run.longestOutage(operation -> true, run.warmUp()),
                         run.longestOutage(Sample::isWrite, run.warmUp()))
                 : Double.NaN;
+        boolean lacksWrites = (run.writesLost().isPresent()
+                        || result.checks().stream().anyMatch(check -> DURABILITY.contains(check.name())))
+                && run.history().operations().stream()
+                        .noneMatch(each -> isWrite(each) && each.outcome() == Operation.Outcome.OK);
         return Optional.of(new Sample(
                 seed,
                 result.outcome().verdict(),
                 outage,
                 outage >= LAST_MOMENTS
                         && isUnavailableAt(mode.faultEnd(), run.history().operations()),
-                run.writesLost().map(Long::doubleValue).orElse(isDurable(result) ? 0 : Double.NaN),
+                lacksWrites
+                        ? Double.NaN
+                        : run.writesLost().map(Long::doubleValue).orElse(isDurable(result) ? 0 : Double.NaN),
                 LatencyFigures.of(WaitedLatency.of(
                                 run.history().operations(),
                                 subject.scenario(),
@@ -87,13 +98,14 @@ public record Sample(
                         .findFirst()
                         .orElse(Double.NaN),
                 errors(run),
+                lacksWrites,
                 failovers.happened,
                 violations(result)));
     }
 
     /** Returns whether a key of {@link #violations} proves that a write was lost. */
     public static boolean isLoss(String violation) {
-        return DURABILITY.stream().anyMatch(violation::startsWith);
+        return violation.startsWith(REPLICAS_DURABLE) || DURABILITY.stream().anyMatch(violation::startsWith);
     }
 
     private static double errors(FinishedRun run) {
@@ -120,10 +132,11 @@ public record Sample(
     }
 
     private static boolean isDurable(RunResult result) {
-        return result.checks().stream()
-                .anyMatch(check -> DURABILITY.contains(check.name())
-                        && check.verdict() == Verdict.PASS
-                        && check.notExercised() == null);
+        return violations(result).keySet().stream().noneMatch(Sample::isLoss)
+                && result.checks().stream()
+                        .anyMatch(check -> DURABILITY.contains(check.name())
+                                && check.verdict() == Verdict.PASS
+                                && check.notExercised() == null);
     }
 
     private static Map<String, String> violations(RunResult result) {

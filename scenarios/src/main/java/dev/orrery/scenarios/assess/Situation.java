@@ -36,6 +36,8 @@ public record Situation(String name, String faults, int load, long peak, List<St
     private static final String FILE = "situations.yaml";
     private static final String ZONE = "$zone";
     private static final String WHILE = "$while";
+    private static final String SECOND = "$then";
+    private static final String REPLICAS = "$replicas";
     private static final String LOCK_SERVICE = "lock-service";
 
     /** The roles of the server whose loss affects clients most, and the roles of the other servers. */
@@ -77,7 +79,7 @@ public record Situation(String name, String faults, int load, long peak, List<St
     /** Returns the baseline without faults, followed by each situation for a cluster; empty if the cluster plans something after the runs end. */
     public static List<FailureMode> modes(Subject cluster, Timing timing, Product product) {
         boolean isReal = cluster.scenario().system().provider() instanceof NativeSystem;
-        Optional<Subject> baseline = with(cluster, timing, List.of());
+        Optional<Subject> baseline = with(cluster, timing, timing.end(), List.of());
         if (baseline.isEmpty()) {
             return List.of();
         }
@@ -109,24 +111,38 @@ public record Situation(String name, String faults, int load, long peak, List<St
         }
         String unknown = isReal
                 ? load > 1 ? "real servers take no virtual time to compute" : null
-                : product.cannotSay().get(load > 1 ? Product.LOAD : name);
+                : product.doubt(load > 1 ? Product.LOAD : name, Timing.failoverTimeout(cluster.scenario()));
         if (unknown != null) {
             return FailureMode.skipped(sentence, Evidence.CANNOT_SAY, unknown);
         }
         String planned = fill(faults, zone, timing)
                 .replace("$leader", leader.map(role -> "{role: " + role + "}").orElse("{mode: one}"))
+                .replace(
+                        "$servers",
+                        "{nodes: "
+                                + system.nodes().stream()
+                                        .map(SystemSpec.Node::name)
+                                        .toList() + "}")
+                .replace(REPLICAS, followers(system, system.nodes().size() - 1))
                 .replace("$followers", followers(system, (system.nodes().size() + 1) / 2))
                 .replace("$follower", followers(system, 1));
-        Optional<Subject> subject =
-                with(cluster, timing, load > 1 ? grown(cluster, timing) : List.of("faults=" + planned));
+        long lastStart = faults.contains(SECOND) ? timing.second() : timing.begin();
+        Optional<Subject> subject = with(
+                cluster,
+                timing,
+                timing.end() + lastStart - timing.begin(),
+                load > 1 ? grown(cluster, timing) : List.of("faults=" + planned));
         if (subject.isEmpty()) {
             return FailureMode.skipped(sentence, Evidence.CANNOT_SAY, "the system does not support it");
         }
-        Evidence modelled = product.validated().contains(name) ? Evidence.VALIDATED : Evidence.MODELLED;
+        Evidence modelled =
+                product.validated().contains(name) && product.voids().isEmpty()
+                        ? Evidence.VALIDATED
+                        : Evidence.MODELLED;
         return new FailureMode(
                 sentence,
                 subject.get(),
-                faults.contains(WHILE) ? timing.begin() + timing.fault() : 0,
+                faults.contains(WHILE) ? lastStart + timing.fault() : 0,
                 isReal ? Evidence.REAL : modelled,
                 "");
     }
@@ -134,6 +150,7 @@ public record Situation(String name, String faults, int load, long peak, List<St
     private static String fill(String text, String zone, Timing timing) {
         return text.replace(ZONE, zone)
                 .replace("$begin", Durations.format(timing.begin()))
+                .replace(SECOND, Durations.format(timing.second()))
                 .replace("$briefly", Durations.format(timing.pause()))
                 .replace(WHILE, Durations.format(timing.fault()));
     }
@@ -144,12 +161,12 @@ public record Situation(String name, String faults, int load, long peak, List<St
         int servers = system.nodes().size();
         if (name.contains(ZONE) && zone.isEmpty()) {
             return "the servers have no zones";
-        } else if (faults.contains(LOCK_SERVICE)
+        } else if ((faults.contains(LOCK_SERVICE) || faults.contains(REPLICAS))
                 && !system.provider()
                         .fallibleServices(servers, system.options())
                         .contains(LOCK_SERVICE)) {
             return "there is no lock service";
-        } else if (servers == 1 && faults.contains("$follower")) {
+        } else if (servers == 1 && (faults.contains("$follower") || faults.contains("partition"))) {
             return "there is only one server";
         } else if (servers < 3 && faults.contains("minority")) {
             return "there are fewer than three servers";
@@ -201,7 +218,7 @@ public record Situation(String name, String faults, int load, long peak, List<St
     }
 
     /** Returns a cluster with some values and without its own plans; empty if a value is invalid. */
-    private static Optional<Subject> with(Subject cluster, Timing timing, List<String> values) {
+    private static Optional<Subject> with(Subject cluster, Timing timing, long end, List<String> values) {
         Mapping keys = (Mapping) YamlReader.parse(cluster.text());
         List<String> all = new ArrayList<>();
         OWN_PLANS.stream()
@@ -209,7 +226,7 @@ public record Situation(String name, String faults, int load, long peak, List<St
                 .map(key -> key + "=null")
                 .forEach(all::add);
         all.add("warm-up=" + Durations.format(timing.warmUp()));
-        all.add("duration=" + Durations.format(timing.end()));
+        all.add("duration=" + Durations.format(end));
         all.addAll(values);
         return changed(cluster, all);
     }

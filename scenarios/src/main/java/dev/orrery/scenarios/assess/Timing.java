@@ -29,16 +29,26 @@ public record Timing(long warmUp, long fault, long pause, long recovery) {
                         .mapToLong(DurationRange::max)
                         .max()
                         .orElse(0);
-        long failover = durations(options, "election-timeout|failover-after").stream()
-                .mapToLong(DurationRange::min)
-                .min()
-                .orElse(SECOND);
+        long failover = failoverTimeout(cluster);
+        // The first election starts after one timeout, and a split vote takes another.
+        long election = durations(options, "election-timeout").stream()
+                .mapToLong(range -> 2 * Math.min(range.max(), MAX_TIMEOUT))
+                .max()
+                .orElse(0);
         long timeout = Math.min(longest, MAX_TIMEOUT + 1);
         return new Timing(
-                cluster.warmUp() == 0 ? 3 * SECOND : cluster.warmUp(),
+                Math.max(election, cluster.warmUp() == 0 ? 3 * SECOND : cluster.warmUp()),
                 Math.max(10 * SECOND, 2 * timeout),
                 Math.min(10 * SECOND, failover / 5 * 4),
                 Math.max(15 * SECOND, timeout + timeout / 2));
+    }
+
+    /** Returns the shortest timeout that starts a failover, in nanoseconds. */
+    static long failoverTimeout(Scenario cluster) {
+        return durations(cluster.system().options().texts(), "election-timeout|failover-after").stream()
+                .mapToLong(DurationRange::min)
+                .min()
+                .orElse(SECOND);
     }
 
     private static List<DurationRange> durations(Map<String, String> options, String names) {
@@ -59,6 +69,11 @@ public record Timing(long warmUp, long fault, long pause, long recovery) {
     /** Returns the time at which a failure mode starts. */
     long begin() {
         return warmUp + 5 * SECOND;
+    }
+
+    /** Returns the time at which a second fault starts, just before the first long fault ends. */
+    long second() {
+        return begin() + fault - SECOND;
     }
 
     long end() {

@@ -67,7 +67,7 @@ import picocli.CommandLine.Spec;
             " 0:no check or threshold failed in any failure mode",
             " 1:a check or a threshold failed",
             " 2:the command line or the scenario is invalid, or a file cannot be written",
-            " 3:inconclusive: no run failed, but some had no verdict",
+            " 3:inconclusive: no run failed, but some had no verdict, or the result depends on a setting that is not simulated",
             "130:interrupted"
         },
         footer = {
@@ -144,7 +144,8 @@ final class AssessCommand implements Callable<Integer> {
         if (argument == null) {
             return ExitCode.USAGE;
         }
-        Product product = Product.of(Profile.product(file.text(), overrides), specifiesCpu(file, overrides));
+        Product product = Product.of(Profile.product(file.text(), overrides), specifiesCpu(file, overrides))
+                .voidedBy(override.configuration().voids().keySet());
         Timing timing = Timing.of(argument.subject().scenario());
         Subject subject = real ? onRealServers(product, argument.subject()) : argument.subject();
         List<FailureMode> modes = Situation.modes(subject, timing, product);
@@ -218,8 +219,7 @@ final class AssessCommand implements Callable<Integer> {
         words.addAll(real ? List.of("--real") : List.of());
         words.addAll(List.of("--seeds", seeds().toString()));
         List<String> notes = new ArrayList<>(override.configuration().notes());
-        notes.addAll(override.configuration().warnings());
-        notes.addAll(override.configuration().unused());
+        notes.addAll(override.configuration().allWarnings());
         AssessmentReport report = new AssessmentReport(
                 assessment, argument.subject().scenario(), Reproduction.anywhere(words), this::reproduction, notes);
         // The results come first, in case the files cannot be written.
@@ -232,7 +232,7 @@ final class AssessCommand implements Callable<Integer> {
             }
             output.print(List.of(summary.verdict()));
         }
-        override.warnOfUnusedFiles(spec.commandLine());
+        override.repeatWarnings(spec.commandLine());
         Path page = directory(argument).resolve(RunFolder.REPORT);
         NewFile.write(directory(argument).resolve(FILE), report.json());
         NewFile.write(page, report.page());

@@ -1,9 +1,12 @@
 package dev.orrery.scenarios.config;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** The settings that a file has for a product, including those in Kubernetes manifests, Compose files, Helm values and embedded files. */
 final class Deployment {
@@ -12,15 +15,18 @@ final class Deployment {
             "(?m)^[ \\t]*+(\\[?[ \\t]*+\\{|(const |let |var )?[\\w.-]++( \"[\\w.-]*+\")?[ \\t]*+[=:]?[ \\t]*+\\{|\\w++[ \\t]*+=[ \\t]*+\\[|\"\\w++\"[ \\t]*+:)");
     private static final Pattern REPLICA_SET =
             Pattern.compile("(?m)^(?![ \\t]*(#|//)).*?rs\\.(initiate|reconfig)\\(\\s*(?=\\{)");
-    private static final Pattern EMBEDDED =
-            Pattern.compile("(?i).*(config|configuration|conf|cfg|content|\\.(ya?ml|json|hcl|properties|sh|js|env))");
+    private static final Pattern EMBEDDED = Pattern.compile(
+            "(?i).*(config|configmap|configuration|conf|cfg|content|\\.(ya?ml|json|hcl|properties|sh|js|env))");
 
     private static final int MAX_CALLS = 20;
+    private static final int MAX_FOLDED_LINES = 500;
     private static final int MAX_SETTINGS = 20_000;
 
     private final Product product;
     private final List<Setting> settings = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+    private final Map<String, Tree> configMaps = new HashMap<>();
+    private final List<String> lines;
     private final Servers servers;
     private boolean isNamed;
     private int scopes;
@@ -29,7 +35,11 @@ final class Deployment {
     Deployment(Source source, Product product) {
         this.product = product;
         servers = new Servers(product, source.file());
+        lines = source.text().lines().toList();
         read(source, source.file());
+        if (product.isServer("mongodb")) {
+            settings.addAll(MongoScript.parse(source));
+        }
         if (settings.size() > MAX_SETTINGS) {
             throw new ConfigurationException(source.file() + " has more than " + MAX_SETTINGS
                     + " settings; specify a file with only the product's configuration");
@@ -73,7 +83,12 @@ final class Deployment {
                         && !name.matches(".*(Procfile|\\.(properties|cfg|json|hcl|js))")
                         && !first.endsWith(",");
         if (isYaml && !first.startsWith("{")) {
-            YamlSyntax.parse(source).forEach(document -> document(source, document));
+            List<Tree> documents = YamlSyntax.parse(source);
+            documents.stream()
+                    .filter(document -> document.get("kind").value().equals("ConfigMap"))
+                    .forEach(map ->
+                            configMaps.put(map.get("metadata").get("name").value(), map.get("data")));
+            documents.forEach(document -> document(source, document));
         } else if (source.isTemplate()) {
             throw source.error(0, "");
         } else if (name.matches("(?i).*\\.(json|hcl)")
@@ -107,6 +122,7 @@ final class Deployment {
     }
 
     private void document(Source source, Tree root) {
+        checkIndentation(source, root);
         String kind = root.get("kind").value();
         List<Tree> pods = root.get("spec")
                 .all()
@@ -161,6 +177,21 @@ final class Deployment {
         }
     }
 
+    /** Warns about a file that has lost its indentation, which is often still valid YAML. */
+    private void checkIndentation(Source source, Tree root) {
+        if (root.children().stream().anyMatch(each -> each.name().matches("image|build|containers"))) {
+            root.children().stream()
+                    .filter(each -> each.name().matches("services|spec")
+                            && each.value().isEmpty()
+                            && each.children().isEmpty())
+                    .findFirst()
+                    .ifPresent(
+                            empty -> warnings.add(
+                                    source.file() + ":" + empty.line() + ": " + empty.name()
+                                            + " is empty, so the servers are not counted and settings may be missed; indent the lines that belong to it"));
+        }
+    }
+
     private static boolean isService(Tree service) {
         return service.children().stream()
                 .anyMatch(key -> key.name().matches("image|build|environment|command|extends"));
@@ -196,8 +227,15 @@ final class Deployment {
         String name = node.name();
         boolean isList = !node.children().isEmpty() && node.children().get(0).isElement();
         if (node.isElement() && !node.get("name").value().isEmpty() && prefix.matches("(?i).*(env|args)\\w*\\.")) {
-            Tree value = node.get("value");
-            String text = node.get("valueFrom").children().isEmpty() ? value.value() : Source.TEMPLATE;
+            Tree reference = node.get("valueFrom").get("configMapKeyRef");
+            Tree mapped = configMaps
+                    .getOrDefault(reference.get("name").value(), reference)
+                    .get(reference.get("key").value());
+            Tree value = mapped.value().isEmpty() ? node.get("value") : mapped;
+            String text =
+                    value.value().isEmpty() && !node.get("valueFrom").children().isEmpty()
+                            ? Source.TEMPLATE
+                            : value.value();
             scalar(
                     source,
                     new Tree(node.get("name").value(), text, value.line(), value.isBlock(), List.of()),
@@ -209,20 +247,42 @@ final class Deployment {
             String[] parts = node.value().split("=", 2);
             String text = parts[1].replaceFirst("(?s)^([\"'])(.*)\\1$", "$2");
             scalar(source, new Tree(parts[0], text, node.line(), node.isBlock(), List.of()), prefix, scope);
+        } else if (node.isElement()
+                && prefix.endsWith("customConfig.")
+                && node.children().isEmpty()) {
+            settings.addAll(LineSyntax.parse(source.embedded(node), scope));
         } else if (name.matches("command|entrypoint|args|\\w*(Flags|Args)")
                 && node.children().stream()
                         .allMatch(each -> each.isElement() && each.children().isEmpty())) {
             if (node.all().noneMatch(each -> replicaSet(source.embedded(each)))) {
+                int start = settings.size();
                 settings.addAll(
                         isList
                                 ? LineSyntax.arguments(source, node.children(), scope)
                                 : LineSyntax.parse(source.embedded(node), scope));
+                locate(start);
             }
         } else if (node.children().isEmpty()) {
             scalar(source, node, prefix, scope);
         } else {
             children(source, node, prefix + name + ".", scope);
         }
+    }
+
+    /** Corrects the lines of the settings from an index on. YAML folds a string of several lines, so its settings all have the string's first line. */
+    private void locate(int start) {
+        settings.subList(start, settings.size()).replaceAll(setting -> {
+            if (product.key(setting).isEmpty() && product.notSimulated(setting).isEmpty()) {
+                return setting;
+            }
+            Pattern name = Pattern.compile("(?:(?<![\\w.])|-D|\\\\n)" + Pattern.quote(setting.name()) + "(?![\\w.-])");
+            int line = IntStream.rangeClosed(
+                            Math.max(1, setting.line()), Math.min(lines.size(), setting.line() + MAX_FOLDED_LINES))
+                    .filter(each -> name.matcher(lines.get(each - 1)).find())
+                    .findFirst()
+                    .orElse(setting.line());
+            return new Setting(setting.name(), setting.value(), setting.file(), line, setting.scope());
+        });
     }
 
     private void scalar(Source source, Tree node, String prefix, int scope) {
@@ -233,7 +293,11 @@ final class Deployment {
         }
         try {
             if (EMBEDDED.matcher(name).matches() && !product.isOther(name) && product.mayBeIn(value)) {
+                int start = settings.size();
                 read(source.embedded(node), name);
+                if (!node.isBlock()) {
+                    locate(start);
+                }
             } else if (!replicaSet(source.embedded(node))) {
                 String path = Setting.isVariable(name) ? name : prefix + name;
                 settings.addAll(LineSyntax.expanded(new Setting(path, value, source.file(), node.line(), scope)));

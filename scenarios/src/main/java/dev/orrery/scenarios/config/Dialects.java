@@ -31,7 +31,10 @@ final class Dialects {
         switch (product.name().replaceFirst("-.*", "")) {
             case "etcd" -> file.initialCluster();
             case "zookeeper" -> file.ensemble();
-            case "mongodb" -> file.replicaSet();
+            case "mongodb" -> {
+                file.replicaSet();
+                file.mongoChart();
+            }
             case "postgres" -> file.localPatroniFile();
             case "kafka" -> file.kafkaChart();
             case "redis" -> {
@@ -103,15 +106,31 @@ final class Dialects {
                     Product.MEMBERS,
                     hosts.stream().map(Setting::name).distinct().count() - nonVoting));
         }
-        settings.stream()
-                .filter(each -> each.word().equals("true")
-                        && (product.sets(each, "members.arbiterOnly") || product.sets(each, "arbiter.enabled")))
-                .findFirst()
-                .ifPresent(
-                        arbiter -> report.warn(
-                                arbiter.place()
-                                        + ": arbiters are not simulated, so all simulated members hold data, and the default"
-                                        + " write concern stays majority; with an arbiter it is usually 1, so add --set system.options.confirm=alone"));
+    }
+
+    /** Counts the members of a Helm chart, whose replica count omits the arbiter. */
+    private void mongoChart() {
+        List<Setting> arbiters = remove(each ->
+                        product.sets(each, "arbiter.enabled") || product.sets(each, "replicaSet.replicas.arbiter"))
+                .stream()
+                .filter(each -> !each.word().matches("false|0"))
+                .map(each -> each.word().equals("true") ? each.as(each.name(), 1) : each)
+                .toList();
+        List<Setting> secondaries = remove(each -> product.sets(each, "replicaSet.replicas.secondary"));
+        if (settings.stream()
+                .anyMatch(each ->
+                        product.sets(each, "replicaSet.enabled") && each.word().equals("false"))) {
+            secondaries.forEach(each -> settings.add(each.as(Product.MEMBERS, 1)));
+            return;
+        }
+        secondaries.forEach(each -> settings.add(
+                each.as("replicaCount", Servers.sum(each, each.as("primary", 1)).value())));
+        for (Setting arbiter : arbiters) {
+            settings.add(arbiter.as("members.arbiterOnly", true));
+            remove(each -> product.sets(each, "replicaCount"))
+                    .forEach(count -> settings.add(
+                            count.as(count.name(), Servers.sum(count, arbiter).value())));
+        }
     }
 
     /** Drops the cluster-wide settings at the top of a {@code patroni.yml}. They are valid there only in the output of {@code patronictl show-config}. */

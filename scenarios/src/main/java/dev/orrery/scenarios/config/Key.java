@@ -23,7 +23,7 @@ record Key(String name, Mapping definition) {
 
     /** Returns whether the key is a number of servers, which any product's file may have. */
     boolean isCount() {
-        return name.equals(Product.MEMBERS) || name.equals("sentinels");
+        return name.equals(Product.MEMBERS) || name.matches("sentinels|replicaCount|slaveCount");
     }
 
     Optional<String> fallback() {

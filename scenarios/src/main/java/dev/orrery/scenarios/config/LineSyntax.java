@@ -17,7 +17,6 @@ final class LineSyntax {
     private static final Pattern PAIR = Pattern.compile("([A-Za-z_][\\w.-]*+)\\s*+[=:]\\s*+(.*)", Pattern.DOTALL);
     private static final Pattern FLAG = Pattern.compile("(?:--|-D|-)([A-Za-z][\\w.-]*+)(?:=(.*))?", Pattern.DOTALL);
     private static final Pattern SEPARATOR = Pattern.compile(";|&&?|\\|\\|?|[0-9]?>.*");
-    private static final Pattern WRITE_CONCERN = Pattern.compile("mongodb(?:\\+srv)?://\\S*[?&]w=(\\w+)");
 
     /** A shell with a quoted script, which may have several lines. */
     private static final Pattern SHELL = Pattern.compile("(?s)(\\s*+)[\\w/]*sh -[a-z]*c\\s*+(['\"])(.*)\\2\\s*");
@@ -96,9 +95,8 @@ final class LineSyntax {
         int line = words.get(0).line();
         String text = joined(words);
         Matcher pair = PAIR.matcher(text);
-        Matcher concern = WRITE_CONCERN.matcher(text);
-        if (concern.find()) {
-            add("w", concern.group(1), line);
+        if (isUnquotedVariable(words) && pair.matches()) {
+            add(pair.group(1), pair.group(2), line);
         } else if (first.startsWith("Environment=")) {
             List<Word> variables = new ArrayList<>(words);
             variables.set(0, new Word(words.get(0).raw().replaceFirst("Environment=", ""), line));
@@ -121,6 +119,22 @@ final class LineSyntax {
         } else {
             add("", text, line);
         }
+    }
+
+    /** Returns whether a line is one variable whose value has spaces but no quotes, as an environment file allows. The value is flags or a list. */
+    private static boolean isUnquotedVariable(List<Word> words) {
+        String[] parts = words.get(0).raw().split("=", 2);
+        List<String> rest = words.stream()
+                .skip(1)
+                .map(Word::raw)
+                .filter(word -> !word.equals(";"))
+                .toList();
+        return parts.length == 2
+                && Setting.isVariable(parts[0])
+                && !rest.isEmpty()
+                && (parts[1].matches("--?[A-Za-z].*")
+                        || (parts[1].matches("[^\"'].*[=:].*")
+                                && rest.stream().allMatch(word -> word.matches("[0-9]+|[a-z0-9].*[=:].*"))));
     }
 
     private void command(List<Word> words) {
@@ -182,7 +196,9 @@ final class LineSyntax {
 
     /** Returns a setting, or the flags in it if it is a variable such as {@code ETCD_OPTS}. */
     static List<Setting> expanded(Setting setting) {
-        if (!setting.isVariable() || !setting.value().matches("(?s)(\\$\\S+\\s+)?--?[A-Za-z].*")) {
+        if (!setting.isVariable()
+                || !(setting.value().matches("(?s)(\\$\\S+\\s+)?--?[A-Za-z].*")
+                        || setting.name().endsWith("_CFG_EXTRA"))) {
             return List.of(setting);
         }
         LineSyntax syntax = new LineSyntax(setting.file(), setting.scope());

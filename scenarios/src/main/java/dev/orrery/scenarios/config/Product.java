@@ -94,6 +94,11 @@ final class Product {
                 .findFirst();
     }
 
+    /** Returns the entries under {@code voids}. */
+    List<Entry> voids() {
+        return definition.find("voids") == null ? List.of() : entries("voids");
+    }
+
     /** Returns whether a setting has a name, at a path or in a variable where the product reads it. */
     boolean sets(Setting setting, String key) {
         if (setting.isVariable()) {
@@ -142,6 +147,10 @@ final class Product {
     }
 
     private String text(String field) {
+        return text(definition, field);
+    }
+
+    static String text(Mapping definition, String field) {
         return ((Scalar) Objects.requireNonNull(definition.find(field))).text();
     }
 

@@ -1,7 +1,10 @@
 package dev.orrery.scenarios.config;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -12,12 +15,17 @@ import java.util.stream.Stream;
  * @param notes lines that list what was taken and what is not simulated, and count the rest
  * @param warnings lines about settings that were not taken or that the product rejects, each with its location and a fix
  * @param unused a warning for each file from which nothing was taken, to print next to the verdict
+ * @param voids the settings that the model omits although the result depends on them, each with a warning to print next to the verdict
  */
 public record ProductConfiguration(
-        List<String> values, List<String> notes, List<String> warnings, List<String> unused) {
+        List<String> values,
+        List<String> notes,
+        List<String> warnings,
+        List<String> unused,
+        Map<String, String> voids) {
     /** The result without files. */
     public static final ProductConfiguration NONE =
-            new ProductConfiguration(List.of(), List.of(), List.of(), List.of());
+            new ProductConfiguration(List.of(), List.of(), List.of(), List.of(), Map.of());
 
     /** Copies the lists. */
     public ProductConfiguration {
@@ -25,6 +33,7 @@ public record ProductConfiguration(
         notes = List.copyOf(notes);
         warnings = List.copyOf(warnings);
         unused = List.copyOf(unused);
+        voids = Collections.unmodifiableMap(new LinkedHashMap<>(voids));
     }
 
     /** Returns the {@code --set} values for a few lines in a product's own syntax, such as {@code ttl: 20}. */
@@ -54,7 +63,11 @@ public record ProductConfiguration(
             String warning = files + ": found no simulated setting for " + names(Product.ALL)
                     + "; set system.like to read the file for one product";
             return new ProductConfiguration(
-                    List.of(), List.of(), List.of(warning), List.of(unused(files, "the scenario's settings")));
+                    List.of(),
+                    List.of(),
+                    List.of(warning),
+                    List.of(unused(files, "the scenario's settings")),
+                    Map.of());
         }
         return read(candidates.get(0), product.isEmpty(), sources);
     }
@@ -81,18 +94,24 @@ public record ProductConfiguration(
         }
         Reading reading = new Reading(product, files, report);
         values.addAll(reading.options());
+        Topology.check(product, files, report);
         List<String> unused = new ArrayList<>();
         for (ProductFile file : files) {
             if (!reading.describe(file)) {
                 unused.add(unused(file.name(), "the defaults of " + product.name()));
             }
         }
-        return new ProductConfiguration(values, report.notes(), report.warnings(), unused);
+        return new ProductConfiguration(values, report.notes(), report.warnings(), unused, report.voids());
     }
 
-    /** Returns the warnings, followed by the warnings about unused files. */
+    /** Returns the warnings, followed by the {@link #verdictWarnings}. */
     public List<String> allWarnings() {
-        return Stream.concat(warnings.stream(), unused.stream()).toList();
+        return Stream.concat(warnings.stream(), verdictWarnings().stream()).toList();
+    }
+
+    /** Returns the warnings that mean that a verdict is not about the files. */
+    public List<String> verdictWarnings() {
+        return Stream.concat(voids.values().stream(), unused.stream()).toList();
     }
 
     private static List<Product> recognized(List<Source> sources) {

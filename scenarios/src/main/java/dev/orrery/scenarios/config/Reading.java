@@ -2,6 +2,7 @@ package dev.orrery.scenarios.config;
 
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlNode.Entry;
+import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlNode.Sequence;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -152,6 +153,7 @@ final class Reading {
         Map<String, String> notSimulated = new LinkedHashMap<>();
         int others = 0;
         for (Setting setting : file.settings()) {
+            checkVoids(setting);
             if (product.key(setting).isPresent() || variables.isReferenced(setting)) {
                 continue;
             }
@@ -173,6 +175,24 @@ final class Reading {
                         .anyMatch(key -> usedKeys.contains(key.getKey())
                                 && key.getValue().contains(file.name()))
                 || (!usedKeys.isEmpty() && file.settings().stream().anyMatch(variables::isReferenced));
+    }
+
+    private void checkVoids(Setting setting) {
+        // A later value may have replaced a simulated setting.
+        Optional<Setting> taken = product.key(setting).map(key -> settings.get(key.name()));
+        for (Entry entry : product.voids()) {
+            String name = entry.key().text();
+            Mapping rule = (Mapping) entry.value();
+            if (taken.isPresent()
+                    ? product.key(setting).orElseThrow().name().equals(name)
+                    : product.sets(setting, name)) {
+                Setting actual = taken.orElseGet(() -> variables.resolve(setting, report));
+                if (actual.word().matches(Product.text(rule, "when"))) {
+                    report.voidResult(
+                            actual, taken.isPresent() ? name + "=" + actual.word() : name, Product.text(rule, "why"));
+                }
+            }
+        }
     }
 
     private void list(ProductFile file, String label, List<String> items) {

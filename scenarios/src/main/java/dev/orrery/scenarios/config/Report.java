@@ -1,13 +1,26 @@
 package dev.orrery.scenarios.config;
 
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** The messages about the files. A message may have a name that Orrery knows or a value that it took, but no other text from a file. */
 final class Report {
     private final Set<String> notes = new LinkedHashSet<>();
     private final Set<String> warnings = new LinkedHashSet<>();
+
+    private final Map<String, String> voids = new LinkedHashMap<>();
+
+    /** Records something that the model omits although the result depends on it. */
+    void voidResult(Setting place, String what, String why) {
+        voids.putIfAbsent(what, place.place() + ": " + what + " is not simulated: " + why);
+    }
+
+    Map<String, String> voids() {
+        return voids;
+    }
 
     void note(String note) {
         notes.add(note);

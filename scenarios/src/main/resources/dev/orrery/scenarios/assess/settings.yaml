@@ -4,6 +4,8 @@
 #             and requires loop_wait + 2 * retry_timeout <= ttl.
 # validated   The failure modes in which the profile agrees with the real product, in the calibration study or in a test. ValidatedTest checks this.
 # cannot-say  The failure modes whose result depends on behaviour that the profile omits, with the reason. `load` stands for those with extra load.
+# min-timeout The failure modes that count as cannot-say if the failover timeout is shorter than a duration.
+# assumes     A sentence for the limits of the assessment.
 
 etcd-3.5:
   settings: ["election-timeout: 500, heartbeat-interval: 50"]
@@ -25,9 +27,11 @@ consul-1.20:
     "the leader's disk is full": Consul's handling of disk errors is not simulated
 
 zookeeper-3.9:
-  settings: ["tickTime=1000, syncLimit=2"]
+  settings: ["tickTime=2000, syncLimit=2"]   # the default tickTime, because initLimit and the session limits are also counted in ticks
   validated: [the leader loses power]
   cannot-say:
+    "the leader crashes and restarts in 1 s": a real ensemble took 2.2 s to recover, and the model takes 0.2 s
+    all servers lose power: a restarted ZooKeeper server starts an election immediately, but the model waits for syncLimit
     "the leader's disk is full": ZooKeeper preallocates its log, and exits when it cannot
 
 cassandra-4.1:
@@ -36,7 +40,7 @@ cassandra-4.1:
     "the leader's disk is full": commit_failure_policy is not simulated
 
 postgres-patroni:
-  settings: ["ttl: 20, loop_wait: 10, retry_timeout: 5", "synchronous_mode: true"]
+  settings: ["ttl: 20, loop_wait: 10, retry_timeout: 5", "synchronous_mode: true, synchronous_commit: on"]
   validated:
     - the leader loses power
     - the leader is partitioned
@@ -59,6 +63,10 @@ redis-sentinel:
     - a follower loses power
     - the leader loses its majority
     - zone $zone loses power
+  # Sentinel counts from the last response, up to a ping interval before the server stops. The model counts from the next ping.
+  min-timeout:
+    "the leader crashes and restarts in 1 s": 2s
+    an upgrade restarts all servers: 4s
   cannot-say:
     "clocks are wrong by up to 10 s": Sentinel's TILT mode is not simulated
     load: the CPU time of a request is unknown, so set `cpu` in the scenario
@@ -71,7 +79,8 @@ mongodb-7:
     load: the CPU time of a request is unknown, so set `cpu` in the scenario
 
 kafka-3.9:
-  settings: ["broker.session.timeout.ms=4000, broker.heartbeat.interval.ms=1000", "acks=all", "min.insync.replicas=2"]
+  settings: ["broker.session.timeout.ms=4000, broker.heartbeat.interval.ms=1000", "acks=all", "min.insync.replicas=2", "unclean.leader.election.enable=false", "log.flush.interval.messages=1"]
+  assumes: The topic is assumed to be replicated to all simulated brokers, although Kafka's default replication factor is 1.
   cannot-say:
     "the leader's disk is full": a broker takes its log directory offline, which is not simulated
     "the leader's disk is 100 times slower": the throttling of dirty pages is not simulated

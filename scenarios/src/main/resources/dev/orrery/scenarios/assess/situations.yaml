@@ -3,6 +3,9 @@
 # $begin is the start time. $while outlasts the cluster's timeouts, and $briefly is too short to trigger them (see Timing). $leader is the leader or
 # the primary, or any server if there is neither. $follower is one of its followers, and $followers are enough of them to leave the leader without a
 # majority. $zone is each zone in turn. A load is a factor that applies for the rest of the run or for the specified time.
+#
+# $then is just before the end of a long fault that starts at $begin. $servers are all servers. $replicas are all followers, and require a lock service:
+# without a lock service, partitioned followers elect a leader, which is the failure mode "the leader is partitioned".
 
 "the leader loses power":
   faults: "[{kill: {target: $leader, restart-after: $while}, at: $begin}]"
@@ -25,6 +28,12 @@
 
 "the leader loses its majority":
   faults: "[{kill: {target: $followers, restart-after: $while}, at: $begin}]"
+
+"followers drop out, then the leader dies":
+  faults: "[{partition: {target: $replicas}, at: $begin, for: $while}, {kill: {target: $leader, restart-after: $while}, at: $then}]"
+
+"all servers lose power":
+  faults: "[{kill: {target: $servers, restart-after: 5s}, at: $begin}]"
 
 "the lock service is down":
   faults: "[{kill: {target: {nodes: [lock-service]}, restart-after: $while}, at: $begin}]"

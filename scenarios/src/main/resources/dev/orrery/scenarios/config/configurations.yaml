@@ -10,6 +10,8 @@
 #                value), or a list whose first applicable rule is used. A rule applies if the file has a key that it uses, and the other keys have a `default`.
 # warnings       Rules that yield a message: a problem, a semicolon and a fix. A table may also select by a comparison with <.
 # not-simulated  Settings that affect failovers or durability, each with a pattern for the values that need no mention.
+# voids          Settings that the model omits although the result depends on them, so that an assessment cannot pass. `when` matches the value, and `why` has
+#                the consequence, a semicolon and a fix.
 
 etcd-3.5:
   names: etcd
@@ -31,6 +33,9 @@ etcd-3.5:
     - election-timeout < 5 * heartbeat-interval: {true: "etcd does not start with an election-timeout below five heartbeat intervals; raise election-timeout or lower heartbeat-interval"}
     - 50000 < election-timeout: {true: "etcd does not start with an election-timeout above 50000; lower it"}
   not-simulated: {unsafe-no-fsync: "false", quota-backend-bytes: "0", initial-election-tick-advance: "true", force-new-cluster: "false", config-file: ""}
+  voids:
+    unsafe-no-fsync: {when: "true", why: "a power loss can lose acknowledged writes; remove the setting"}
+    force-new-cluster: {when: "true", why: "a member that restarts forms a separate cluster; remove the setting"}
 
 consul-1.20:
   names: consul
@@ -68,6 +73,9 @@ zookeeper-3.9:
     election-timeout: 1ms * tickTime * syncLimit..1.1ms * tickTime * syncLimit
     snapshot-after: snapCount
   not-simulated: {initLimit: "10", forceSync: "true", peerType: participant, observers: "", group: "", weight: "1", leaderServes: "true", dynamicConfigFile: ""}
+  voids:
+    forceSync: {when: "false", why: "a power loss can lose acknowledged writes; remove the setting"}
+    group: {when: ".+", why: "hierarchical quorums survive other failures than majorities; test them on the real servers"}
 
 cassandra-4.1:
   names: cassandra
@@ -150,14 +158,21 @@ postgres-patroni:
     tags.failover_priority: "1"
     postgresql.parameters.fsync: "true"
     postgresql.parameters.synchronous_standby_names: ""
+  voids:
+    pause: {when: "true", why: "a paused cluster never fails over; run patronictl resume"}
+    tags.nofailover: {when: "true", why: "this server is never promoted, but every simulated replica can be; remove the tag, or assess only the other servers"}
+    tags.failover_priority: {when: "0|-[0-9]+", why: "this server is never promoted, but every simulated replica can be; raise the priority, or assess only the other servers"}
+    postgresql.parameters.fsync: {when: "false", why: "a power loss can corrupt the database; set fsync to on"}
 
 redis-sentinel:
   names: redis|sentinel|valkey
   sections: '(redis(-ha)?\.)?(redis\.|sentinel\.|master\.|replica\.|slave\.)?(config\.)?'
   variables: REDIS_SENTINEL_|SENTINEL_|REDIS_
   keys:
-    members: {also: [replicaCount, replicas]}
-    sentinels: {max: 99}
+    sentinels: {max: 99, also: [sentinel.replicas, sentinel.replicaCount]}
+    members: {also: [replicas]}
+    replicaCount: {}
+    slaveCount: {also: [cluster.slaveCount]}
     sentinel.enabled: {words: [true, false]}
     quorum: {max: 99}
     down-after-milliseconds: {also: [downAfterMilliseconds, DOWN_AFTER]}
@@ -167,8 +182,8 @@ redis-sentinel:
     appendfsync: {default: everysec, words: [always, everysec, false]}
     save: {duration: true, min: 0}
   options:
-    nodes: [{sentinel.enabled: {false: members + 1}}, members]   # without Sentinel, the chart counts only the replicas
-    monitors: sentinels
+    nodes: [{sentinel.enabled: {false: replicaCount + 1}}, slaveCount + 1, replicaCount, members]   # without Sentinel, the chart counts only the replicas
+    monitors: [sentinels, {sentinel.enabled: {true: [slaveCount + 1, replicaCount]}}]   # the chart runs a Sentinel in each pod
     quorum: quorum
     failover-after: 1ms * down-after-milliseconds
     min-replicas: {min-replicas-max-lag: {0: 0, "*": min-replicas-to-write}}
@@ -178,7 +193,7 @@ redis-sentinel:
     save-every: {appendonly: {false: 1ns * save, true: {appendfsync: {everysec: 1s, false: 30s}}}}
   warnings:
     - sentinels < quorum: {true: "there are fewer Sentinels than the quorum, so they never fail over; add Sentinels, or lower the quorum"}
-    - sentinel.enabled: {false: "the chart runs no Sentinel, so the real cluster never fails over, but the simulated cluster does; enable Sentinel"}
+    - 0 < slaveCount: {true: {sentinel.enabled: {true: "with Sentinel, slaveCount includes the primary in some versions of the chart; count your pods, and set system.nodes and system.options.monitors if they differ"}}}
   not-simulated:
     failover-timeout: "180000"
     failoverTimeout: "180000"
@@ -189,6 +204,11 @@ redis-sentinel:
     stop-writes-on-bgsave-error: "true"
     cluster-enabled: "false"
     include: ""
+  voids:
+    sentinel.enabled: {when: "false", why: "without Sentinel the real cluster never fails over, but the simulated cluster does; enable Sentinel"}
+    cluster-enabled: {when: "true", why: "Redis Cluster fails over without Sentinel, by other rules; test it on the real servers"}
+    replica-priority: {when: "0", why: "this replica is never promoted, but every simulated replica can be; raise the priority, or assess only the other servers"}
+    slave-priority: {when: "0", why: "this replica is never promoted, but every simulated replica can be; raise the priority, or assess only the other servers"}
 
 mongodb-7:
   names: mongo|mongod|mongodb
@@ -197,11 +217,11 @@ mongodb-7:
   keys:
     members: {also: [replicaCount, replicas]}
     electionTimeoutMillis: {}
-    w: {words: [majority, 1], also: [defaultWriteConcern.w, writeConcern.w]}
+    w: {words: [majority, 1, 0], also: [defaultWriteConcern.w, writeConcern.w]}
     writeConcernMajorityJournalDefault: {words: [true, false]}
   options:
     nodes: members
-    confirm: {w: {majority: majority, 1: alone}}
+    confirm: {w: {majority: majority, 1: alone, 0: alone}}
     durable: writeConcernMajorityJournalDefault
     heartbeat: 0.2ms * electionTimeoutMillis   # as in the defaults; a simulated replica needs four heartbeats within the timeout
     failover-after: 1ms * electionTimeoutMillis..1.15ms * electionTimeoutMillis
@@ -212,11 +232,17 @@ mongodb-7:
     members.votes: "1"
     members.secondaryDelaySecs: "0"
     members.slaveDelay: "0"
-    arbiter.enabled: "false"
+    readPreference: primary
+    journal: "true"
     heartbeatIntervalMillis: "2000"
     catchUpTimeoutMillis: "-1"
     chainingAllowed: "true"
     getLastErrorDefaults.w: "1"   # MongoDB ignores it since version 5
+  voids:
+    members.arbiterOnly: {when: "true", why: "an arbiter holds no data, but every simulated member does, and with an arbiter the default write concern is usually 1; replace the arbiter with a secondary"}
+    members.priority: {when: "0", why: "a member with priority 0 is never elected, but every simulated member can be; raise the priority, or test the real servers"}
+    members.votes: {when: "0", why: "a member without a vote does not count towards a majority; assess only the voting members"}
+    w: {when: "0", why: "the simulation uses w: 1, which loses fewer writes than w: 0; use w: majority"}
 
 kafka-3.9:
   names: kafka
@@ -229,22 +255,28 @@ kafka-3.9:
     min.insync.replicas: {max: 100}
     replica.lag.time.max.ms: {}
     unclean.leader.election.enable: {words: [true, false]}
-    acks: {words: [all, -1, 1]}
+    acks: {words: [all, -1, 1, 0]}
+    default.replication.factor: {max: 100, also: [defaultReplicationFactor]}
+    log.flush.interval.messages: {min: 0, means: {9223372036854775807: 0}, also: [logFlushIntervalMessages]}
   options:
-    nodes: members
+    nodes: [{members < default.replication.factor: {true: members}}, default.replication.factor, members]
+    durable: {log.flush.interval.messages: {1: true, "*": false}}
     failover-after: 1ms * broker.session.timeout.ms
     renew-every: 1ms * broker.heartbeat.interval.ms
     min-replicas: min.insync.replicas - 1
     max-lag: 1ms * replica.lag.time.max.ms
-    confirm: {acks: {1: alone, "*": in-sync}}
+    confirm: {acks: {0: alone, 1: alone, "*": in-sync}}
     promote: {unclean.leader.election.enable: {true: any, false: latest}}
   warnings:
     - broker.heartbeat.interval.ms < broker.session.timeout.ms: {false: "the broker's session expires between heartbeats; raise broker.session.timeout.ms above broker.heartbeat.interval.ms"}
+    - members < default.replication.factor: {true: "there are fewer brokers than default.replication.factor, so Kafka cannot create topics with it; add brokers, or lower the factor"}
+    - 1 < log.flush.interval.messages: {true: "only a flush after every message is simulated, so a real broker may lose fewer writes; set log.flush.interval.messages=1 to lose none"}
   not-simulated:
-    default.replication.factor: ""
+    process.roles: broker|controller
     controller.quorum.voters: ""
     zookeeper.connect: ""
     zookeeper.session.timeout.ms: ""
-    log.flush.interval.messages: ""
     log.flush.interval.ms: ""
     controlled.shutdown.enable: "true"
+  voids:
+    acks: {when: "0", why: "the simulation uses acks=1, which loses fewer writes than acks=0; use acks=all"}

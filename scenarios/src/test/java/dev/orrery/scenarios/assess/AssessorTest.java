@@ -40,10 +40,10 @@ final class AssessorTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            postgres-patroni | synchronous_mode: true                        | the leader is partitioned | a follower loses power
+            postgres-patroni | synchronous_mode: true, synchronous_commit: on | the leader is partitioned | a follower loses power
             postgres-patroni | ttl: 20, loop_wait: 10, retry_timeout: 5      | the leader loses power    | the lock service pauses for 8 s, repeatedly
             etcd-3.5         | election-timeout: 500, heartbeat-interval: 50 | the leader loses power    | the leader pauses for 800ms
-            zookeeper-3.9    | tickTime=1000, syncLimit=2                    | the leader loses power    | the leader pauses for 8s
+            zookeeper-3.9    | tickTime=2000, syncLimit=2                    | the leader loses power    | the leader pauses for 8s
             """)
     void adviceHasTheGainAndTheCostOfTheRealProduct(String product, String setting, String better, String worse) {
         Mitigation mitigation = assess(product, 3, "", setting, 4, SILENT, better, worse)
@@ -65,6 +65,62 @@ final class AssessorTest {
                         .modes()
                         .get(0)
                         .stuck());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            etcd-3.5         | pre-vote: true                                        | PASS
+            consul-1.20      | raft_multiplier = 1                                   | PASS
+            mongodb-7        | w: majority                                           | PASS
+            postgres-patroni | synchronous_mode: true                                | PASS
+            postgres-patroni | synchronous_commit: off                               | FAIL
+            redis-sentinel   | appendonly yes, appendfsync always                    | PASS
+            redis-sentinel   | appendonly no                                         | FAIL
+            kafka-3.9        | log.flush.interval.messages=1                         | PASS
+            kafka-3.9        | min.insync.replicas=2                                 | FAIL
+            """)
+    void powerLossOfAllServersLosesUnflushedWrites(String product, String settings, Verdict verdict) {
+        Assessment assessment = assess(product, 3, settings, "", 1, SILENT, "all servers lose power");
+        assertEquals(1, assessment.tested().size());
+        assertEquals(verdict, assessment.verdict());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            kafka-3.9        | min.insync.replicas=1                                              | FAIL
+            kafka-3.9        | log.flush.interval.messages=1, unclean.leader.election.enable=true | FAIL
+            kafka-3.9        | log.flush.interval.messages=1                                      | PASS
+            kafka-3.9        | min.insync.replicas=2                                              | PASS
+            postgres-patroni | synchronous_mode: false                                            | FAIL
+            postgres-patroni | synchronous_mode: true, synchronous_mode_strict: true              | PASS
+            """)
+    void leaderWithoutFollowersMustNotLoseItsWrites(String product, String settings, Verdict verdict) {
+        Assessment assessment = assess(product, 3, settings, "", 1, SILENT, "followers drop out, then the leader dies");
+        assertEquals(1, assessment.tested().size());
+        assertEquals(verdict, assessment.verdict());
+    }
+
+    @Test
+    void settingThatStopsAllWritesIsNotAdvised() {
+        Assessment assessment =
+                assess("kafka-3.9", 1, "", "min.insync.replicas=2", 1, SILENT, "the leader loses power");
+        assertEquals(List.of(), assessment.mitigations());
+        assertEquals("requests fail even without a fault", assessment.rejected().get("min.insync.replicas=2"));
+    }
+
+    @Test
+    void warmUpOutlastsTheFirstElection() {
+        Finding baseline =
+                assess("etcd-3.5", 3, "election-timeout: 20000", "", 2, SILENT).baseline();
+        assertTrue(baseline.worst(Sample::outage) < Finding.NOTICEABLE, baseline::toString);
+    }
+
+    @Test
+    void remedyWithoutAnAffectedFailureModeStartsNoEmptyBatch() {
+        Progress strict = (done, total) -> assertTrue(total > 0);
+        assertEquals(
+                List.of(),
+                assess("kafka-3.9", 3, "", "min.insync.replicas=2", 1, strict).mitigations());
     }
 
     @Test

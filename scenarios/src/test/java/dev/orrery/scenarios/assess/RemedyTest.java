@@ -43,7 +43,7 @@ final class RemedyTest {
         assertEquals(
                 List.of(
                         "ttl: 20, loop_wait: 10, retry_timeout: 5",
-                        "synchronous_mode: true",
+                        "synchronous_mode: true, synchronous_commit: on",
                         "--set workload.driver.attempt-timeout=100ms",
                         "--set 'workload.driver.retry={budget: 10%}'"),
                 Remedy.all(Product.of("postgres-patroni", false)).stream()

@@ -39,6 +39,7 @@ final class SituationTest {
         assertEquals(
                 List.of(
                         "a follower loses power: there are no followers",
+                        "followers drop out, then a server dies: there is no lock service",
                         "the lock service is down: there is no lock service",
                         "the lock service pauses for 8 s, repeatedly: there is no lock service",
                         "a zone loses power: the servers have no zones",
@@ -74,6 +75,7 @@ final class SituationTest {
             etcd-3.5         | the leader loses power    | VALIDATED
             kafka-3.9        | the leader loses power    | MODELLED
             consul-1.20      | the leader loses power    | MODELLED
+            zookeeper-3.9    | the leader crashes and restarts in 1 s | CANNOT_SAY
             kafka-3.9        | the leader's disk is full | CANNOT_SAY
             postgres-patroni | twice the load            | CANNOT_SAY
             """)
@@ -88,12 +90,26 @@ final class SituationTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"2s, CANNOT_SAY", "5s, MODELLED"})
+    void restartIsNotPredictedIfItCanTriggerASentinelFailover(String timeout, Evidence evidence) {
+        String text = "{name: c, system: {like: redis-sentinel, options: {failover-after: " + timeout
+                + "}}, workload: {name: register}}";
+        assertEquals(
+                List.of(evidence),
+                modes(text, "redis-sentinel").stream()
+                        .filter(mode -> mode.name().equals("an upgrade restarts all servers"))
+                        .map(FailureMode::evidence)
+                        .toList());
+    }
+
+    @ParameterizedTest
     @MethodSource("dev.orrery.scenarios.assess.RemedyTest#products")
     void knowledgeAboutAProductRefersToExistingFailureModes(String name) {
         Product product = Product.of(name, true);
         List<String> mentioned = new ArrayList<>(product.validated());
         mentioned.addAll(product.cannotSay().keySet());
-        Situation.all().forEach(situation -> mentioned.remove(situation.name()));
+        mentioned.addAll(product.minTimeouts().keySet());
+        Situation.all().forEach(situation -> mentioned.removeIf(situation.name()::equals));
 
         assertEquals(List.of(), mentioned);
     }

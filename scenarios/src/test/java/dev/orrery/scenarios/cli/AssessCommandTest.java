@@ -2,6 +2,7 @@ package dev.orrery.scenarios.cli;
 
 import static dev.orrery.scenarios.cli.CommandLineRun.orrery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
@@ -10,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -53,6 +56,49 @@ final class AssessCommandTest {
         String page = Files.readString(folder.resolve("mine/assess/0x0..0x3/report.html"));
         assertTrue(page.contains("<p>Guarantees violated if the leader "), page);
         assertTrue(page.contains("<td>no-confirmed-write-lost: n1 discarded "), page);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            etcd-3.5      | 1 | quota-backend-bytes: 9 | 0 | PASSED  all guarantees held      | nothing was taken
+            etcd-3.5      | 1 | election-timeout: 5s   | 0 | PASSED  all guarantees held      | election-timeout is ignored
+            etcd-3.5      | 1 | unsafe-no-fsync: true  | 3 | INCONCLUSIVE  no run failed, but the result depends on what is not simulated: unsafe-no-fsync | :1: unsafe-no-fsync is not simulated
+            etcd-3.5      | 0 | pre-vote: true         | 3 | INCONCLUSIVE  no run failed, but no write succeeded | report
+            kafka-3.9     | 1 | acks: 0                | 1 | ; not simulated: acks=0          | :1: acks=0 is not simulated
+            """)
+    void verdictSaysWhatItDoesNotCover(
+            String product, int writes, String file, int exitCode, String verdict, String warning) throws IOException {
+        Outcome outcome = assess("like: " + product, writes == 0 ? "read" : "write", file);
+        assertEquals(exitCode, outcome.exitCode(), outcome::toString);
+        assertTrue(outcome.out().contains(verdict), outcome::toString);
+        assertTrue((outcome.out() + outcome.err()).contains(warning), outcome::toString);
+        assertFalse(outcome.out().contains("ends → until"), outcome::toString);
+    }
+
+    @Test
+    void voidedResultIsNotValidated() throws IOException {
+        Outcome outcome = assess("like: etcd-3.5", "write", "unsafe-no-fsync: true");
+        assertFalse(outcome.out().contains("  validated"), outcome::toString);
+    }
+
+    @Test
+    void configurationMustFitTheScenariosSystem() throws IOException {
+        Outcome outcome = assess("name: raft-kv", "write", "acks=1");
+        assertEquals(2, outcome.exitCode(), outcome::toString);
+        assertTrue(
+                outcome.err().contains("the settings are for kafka-3.9, but the scenario's system.name is raft-kv"),
+                outcome::toString);
+        assertEquals(0, assess("nodes: 3", "write", "pre-vote: true").exitCode());
+    }
+
+    private Outcome assess(String system, String operation, String configuration) throws IOException {
+        Path cluster = Files.writeString(
+                folder.resolve("c.yaml"),
+                "{name: c, system: {" + system + "}, workload: {name: register, rate: 5/s, mix: {" + operation
+                        + ": 1}}}");
+        Path file = Files.writeString(folder.resolve("settings"), configuration);
+        return orrery(
+                "assess", cluster.toString(), "--config", file.toString(), "--seeds", "1", "--out", folder.toString());
     }
 
     @Test

@@ -39,6 +39,7 @@ final class FormatsTest {
                 "kind: Pod\nspec: {containers: [{name: etcd, command: [etcd, --election-timeout, '5000']}]}",
                 "kind: Pod\nspec: {containers: [{name: etcd, args: ['--election-timeout=$(T)'], env: [{name: T, value: '5000'}]}]}",
                 "kind: Pod\nspec: {containers: [{name: etcd, command: [sh, -ec, 'exec etcd --election-timeout 5000']}]}",
+                "kind: Pod\nspec: {containers: [{name: etcd, env: [{name: ETCD_ELECTION_TIMEOUT, valueFrom: {configMapKeyRef: {name: m, key: t}}}]}]}\n---\nkind: ConfigMap\nmetadata: {name: m}\ndata: {t: '5000'}",
                 "kind: ClusterConfiguration\netcd: {local: {extraArgs: [{name: election-timeout, value: '5000'}]}}",
                 "x-env: &env {ETCD_ELECTION_TIMEOUT: 5000}\nservices: {a: {environment: {<<: *env}}}",
                 "services: {a: {environment: [ETCD_ELECTION_TIMEOUT=5000]}}",
@@ -148,6 +149,25 @@ final class FormatsTest {
     }
 
     @Test
+    void foldedCommandKeepsItsLineNumbers() {
+        assertEquals(
+                "a: took heartbeat-interval=200 (line 2), election-timeout=5000 (line 3)",
+                read(ETCD, "command: >\n  etcd --heartbeat-interval 200\n  --election-timeout 5000\n")
+                        .notes()
+                        .get(0));
+    }
+
+    @Test
+    void readPreferenceOfAConnectionStringIsMentioned() {
+        assertTrue(read(MONGODB, "URL=mongodb://a/db?readPreference=secondary")
+                .notes()
+                .contains("a: not simulated: readPreference (line 1)"));
+        assertEquals(
+                List.of("a: ignored 2 other settings"),
+                read(MONGODB, "URL=mongodb://a/db?readPreference=primary").notes());
+    }
+
+    @Test
     void conflictBetweenServicesIsReported() {
         assertTrue(warnings(ETCD, """
                 services:
@@ -161,6 +181,7 @@ final class FormatsTest {
             strings = {
                 "election-timeout: {{ timeout }}",
                 "ETCD_ELECTION_TIMEOUT=${TIMEOUT}",
+                "extraEnvVars: [{name: ETCD_ELECTION_TIMEOUT, valueFrom: {configMapKeyRef: {name: absent, key: t}}}]",
                 "extraEnvVars: [{name: ETCD_ELECTION_TIMEOUT, valueFrom: {secretKeyRef: {name: s}}}]",
             })
     void unexpandedValueIsReported(String file) {

@@ -56,6 +56,26 @@ final class RulesTest {
             mongodb-7        | "w" : 1,                                         | confirm=alone
             mongodb-7        | URI=mongodb://a,b/db?replicaSet=r&w=1            | confirm=alone
             mongodb-7        | electionTimeoutMillis: 5000                      | heartbeat=1s failover-after=5s..5.75s renew-timeout=5s
+            zookeeper-3.9    | ZOO_SERVERS=server.1=a:1:2;2181 server.2=b:1:2;2181 server.3=c:1:2;2181 | nodes=3
+            zookeeper-3.9    | ZOOKEEPER_SERVERS=a:1:2;b:1:2;c:1:2              | nodes=3
+            zookeeper-3.9    | ZOO_CFG_EXTRA="maxClientCnxns=9 syncLimit=2"     | election-timeout=4s..4.4s
+            etcd-3.5         | ETCD_INITIAL_CLUSTER=a=http://a,b=http://b etcd --snapshot-count 9 | nodes=2 snapshot-after=9
+            redis-sentinel   | REDIS_EXTRA_FLAGS=--min-replicas-to-write 1      | min-replicas=1
+            redis-sentinel   | replica: {replicaCount: 2}~sentinel: {enabled: true} | nodes=2 monitors=2
+            redis-sentinel   | replica: {replicaCount: 2}~sentinel: {enabled: false} | nodes=3
+            redis-sentinel   | cluster: {slaveCount: 3}                         | nodes=4
+            redis-sentinel   | configmap: appendonly yes                        | storage=log durable=false save-every=1s
+            redis-sentinel   | sentinel: {replicas: 5, customConfig: [down-after-milliseconds 900]}~redis: {replicas: 2} | nodes=2 monitors=5 failover-after=900ms
+            mongodb-7        | rs.initiate({members: [{host: 'a'}, {host: 'b'}]})~db.adminCommand({defaultWriteConcern: {w: 1}}) | nodes=2 confirm=alone
+            mongodb-7        | rs.initiate({members: [{host: 'a'}, {host: 'b'}]})~// db.adminCommand({defaultWriteConcern: {w: 1}}) | nodes=2
+            mongodb-7        | services: {app: {environment: {URL: 'mongodb://a/db?w=1'}}} | confirm=alone
+            mongodb-7        | replicaCount: 2~arbiter: {enabled: true}         | nodes=3
+            mongodb-7        | replicaCount: 2~arbiter: {enabled: false}        | nodes=2
+            mongodb-7        | replicaSet: {replicas: {secondary: 3, arbiter: 1}} | nodes=5
+            kafka-3.9        | replicas: 3~default.replication.factor: 1        | nodes=1
+            kafka-3.9        | replicas: 2~default.replication.factor: 3        | nodes=2
+            kafka-3.9        | log.flush.interval.messages=1                    | durable=true
+            kafka-3.9        | acks=0                                           | confirm=alone
             kafka-3.9        | acks=1                                           | confirm=alone
             kafka-3.9        | broker.heartbeat.interval.ms=1000                | renew-every=1s
             kafka-3.9        | min.insync.replicas=2~replica.lag.time.max.ms=10000 | min-replicas=1 max-lag=10s
@@ -77,11 +97,68 @@ final class RulesTest {
             postgres-patroni | ttl: 20                         | a:1: loop_wait + 2 * retry_timeout exceeds ttl
             postgres-patroni | scope: c~ttl: 60                | a:2: Patroni ignores ttl at the top level
             redis-sentinel   | save 60                         | a:1: save is ignored, because
-            mongodb-7        | {members: [{host: a}, {host: b, arbiterOnly: true}]} | a:1: arbiters are not simulated
+            redis-sentinel   | services:~cache:~image: redis   | a:1: services is empty, so the servers are not counted
+            redis-sentinel   | cluster: {slaveCount: 2}~sentinel: {enabled: true} | a:1: with Sentinel, slaveCount includes the primary in some versions
+            kafka-3.9        | min.insync.replicas=2           | a: default.replication.factor is not set, and Kafka's default is 1
+            kafka-3.9        | broker.id=1                     | a: default.replication.factor is not set
+            kafka-3.9        | replicas: 2~default.replication.factor: 3 | a:1: there are fewer brokers than default.replication.factor
+            kafka-3.9        | log.flush.interval.messages=10  | a:1: only a flush after every message is simulated
             """)
     void questionableSettingIsReportedWithItsLine(String product, String lines, String start) {
         String warnings = warnings(product, lines.replace('~', '\n'));
         assertTrue(warnings.startsWith(start), warnings);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            kafka-3.9      | acks=all
+            kafka-3.9      | broker.id=1~default.replication.factor=3
+            redis-sentinel | services:~  cache:~    image: redis~    scale: 2
+            """)
+    void soundSettingsHaveNoWarning(String product, String lines) {
+        assertEquals("", warnings(product, lines.replace('~', '\n')));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            etcd-3.5         | ETCD_UNSAFE_NO_FSYNC=true                                  | unsafe-no-fsync
+            etcd-3.5         | ETCD_UNSAFE_NO_FSYNC=${FAST:-true}                         | unsafe-no-fsync
+            etcd-3.5         | ETCD_UNSAFE_NO_FSYNC=false                                 | ``
+            zookeeper-3.9    | forceSync=no                                               | forceSync
+            zookeeper-3.9    | forceSync=yes~initLimit=20                                 | ``
+            postgres-patroni | pause: true                                                | pause
+            mongodb-7        | {members: [{host: a}, {host: b, arbiterOnly: true}]}       | members.arbiterOnly
+            mongodb-7        | {members: [{host: a}, {host: b, priority: 0}]}             | members.priority
+            mongodb-7        | {members: [{host: a}, {host: b, priority: 0.5}]}           | ``
+            mongodb-7        | c = rs.conf();~c.members[2].votes = 0;                     | members.votes
+            mongodb-7        | c = rs.conf();~c.members[2].votes = 1;                     | ``
+            mongodb-7        | rs.add({host: "c", priority: 0})                           | members.priority
+            mongodb-7        | rs.addArb("c")                                             | members.arbiterOnly
+            mongodb-7        | replicaCount: 2~arbiter: {enabled: true}                   | members.arbiterOnly
+            mongodb-7        | architecture: standalone~arbiter: {enabled: true}          | ``
+            redis-sentinel   | sentinel: {enabled: false}                                 | sentinel.enabled=false
+            redis-sentinel   | services: {a: {image: redis}, b: {image: redis}}           | Redis without Sentinel
+            redis-sentinel   | services: {a: {image: redis}, sentinel: {image: redis}}    | ``
+            redis-sentinel   | appendonly yes                                             | ``
+            kafka-3.9        | acks=0                                                     | acks=0
+            kafka-3.9        | acks=0~acks=all                                            | ``
+            kafka-3.9        | process.roles=broker,controller~controller.quorum.voters=1@a,2@b     | a quorum of fewer than three combined broker/controllers
+            kafka-3.9        | process.roles=broker,controller~controller.quorum.voters=1@a,2@b,3@c | ``
+            kafka-3.9        | process.roles=broker~controller.quorum.voters=1@a          | ``
+            """)
+    void onlyDecisiveSettingsVoidTheResult(String product, String lines, String voids) {
+        assertEquals(
+                voids,
+                String.join(
+                        ", ",
+                        Configs.read(product, lines.replace('~', '\n')).voids().keySet()));
+    }
+
+    @Test
+    void sentinelsMayBeInAnotherFile() {
+        assertTrue(Configs.read(REDIS, "services: {a: {image: redis}}", "sentinel monitor m a 6379 2")
+                .voids()
+                .isEmpty());
     }
 
     @Test

@@ -26,6 +26,7 @@ import picocli.CommandLine.ParameterException;
 
 /** The option that sets values of a scenario. */
 public final class OverrideOption {
+    private static final String LIKE = "system.like=";
 
     @Option(
             names = Overrides.OPTION,
@@ -64,6 +65,7 @@ public final class OverrideOption {
         } catch (ConfigurationException invalid) {
             throw new ParameterException(command, String.valueOf(invalid.getMessage()), invalid);
         }
+        rejectNamedSystem(command, scenario, set);
         configuration.notes().forEach(command.getErr()::println);
         configuration.warnings().forEach(warning -> command.getErr().println("warning: " + warning));
         Set<String> all = new LinkedHashSet<>(configuration.values());
@@ -77,10 +79,36 @@ public final class OverrideOption {
         return configuration;
     }
 
-    /** Warns about each file from which nothing was taken. Call this next to the verdict, which may otherwise seem to be about the file. */
+    /** Warns about unused files, and settings that void the result. Call this next to the verdict, which may otherwise seem to be about the files. */
     public void warnOfUnusedFiles(CommandLine command) {
+        warn(command, configuration.verdictWarnings());
+    }
+
+    /** Prints all warnings about the files. Call this next to the verdict if the earlier warnings are far above it. */
+    public void repeatWarnings(CommandLine command) {
+        warn(command, configuration.allWarnings());
+    }
+
+    /** Rejects files that chose a product if the scenario already has a system by name. */
+    private void rejectNamedSystem(CommandLine command, String scenario, Overrides set) {
+        String chosen = configuration.values().stream()
+                .filter(value -> value.startsWith(LIKE))
+                .map(value -> value.substring(LIKE.length()))
+                .findFirst()
+                .orElse("");
+        if (root(scenario, set).map(root -> root.find("system")).orElse(null) instanceof Mapping system
+                && system.find("name") instanceof Scalar name
+                && !chosen.isEmpty()) {
+            throw new ParameterException(
+                    command,
+                    "--config: the settings are for " + chosen + ", but the scenario's system.name is " + name.text()
+                            + "; replace system.name with `like: " + chosen + "`, or specify another file");
+        }
+    }
+
+    private static void warn(CommandLine command, List<String> warnings) {
         command.getOut().flush();
-        configuration.unused().forEach(warning -> command.getErr().println("warning: " + warning));
+        warnings.forEach(warning -> command.getErr().println("warning: " + warning));
         command.getErr().flush();
     }
 
@@ -100,13 +128,16 @@ public final class OverrideOption {
 
     /** Returns the value of {@code system.like}, or "" if it is omitted; empty if the scenario is invalid, which its reader reports. */
     private static Optional<String> product(String scenario, Overrides set) {
+        return root(scenario, set)
+                .flatMap(root ->
+                        root.find("system") instanceof Mapping system && system.find("like") instanceof Scalar like
+                                ? Profile.system(like.text()).map(known -> like.text())
+                                : Optional.of(""));
+    }
+
+    private static Optional<Mapping> root(String scenario, Overrides set) {
         try (InputStream in = new ByteArrayInputStream(scenario.getBytes(StandardCharsets.UTF_8))) {
-            if (!(YamlReader.read("", in, set).root() instanceof Mapping root)) {
-                return Optional.empty();
-            }
-            return root.find("system") instanceof Mapping system && system.find("like") instanceof Scalar like
-                    ? Profile.system(like.text()).map(known -> like.text())
-                    : Optional.of("");
+            return YamlReader.read("", in, set).root() instanceof Mapping root ? Optional.of(root) : Optional.empty();
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }

@@ -91,15 +91,24 @@ record AssessmentText(Assessment assessment) {
                                         .filter(name -> !without.broken().contains(name))
                                         .toList());
             case WRITES_LOST -> "writes lost " + lost(without) + TO + lost(with);
-            case OUTAGE ->
-                effect.isGain()
-                        ? "outage " + meanOutage(without) + TO + meanOutage(with)
-                        : "outage " + outageWithWorst(without) + TO + outageWithWorst(with);
+            case OUTAGE -> outageChange(without, with, effect.isGain());
             case FAILOVERS -> "a failover in " + without.failovers() + TO + with.failovers() + ofRuns;
             case LATENCY ->
                 "p99 " + duration(without.mean(Sample::latency)) + TO + duration(with.mean(Sample::latency));
             case ERRORS -> "errors " + percent(without.mean(Sample::errors)) + TO + percent(with.mean(Sample::errors));
         };
+    }
+
+    private static String outageChange(Finding without, Finding with, boolean isGain) {
+        if (meanOutage(without).equals(UNTIL_THE_END) && meanOutage(with).equals(UNTIL_THE_END)) {
+            double change = with.mean(Sample::outage) - without.mean(Sample::outage);
+            return "outage " + duration(Math.abs(change)) + (change < 0 ? " shorter" : " longer") + ", and still "
+                    + UNTIL_THE_END;
+        }
+        return "outage "
+                + (isGain
+                        ? meanOutage(without) + TO + meanOutage(with)
+                        : outageWithWorst(without) + TO + outageWithWorst(with));
     }
 
     /** Returns the words for a mitigation without a cost. They include the number of seeds, because few seeds can miss a rare cost. */
@@ -122,15 +131,23 @@ record AssessmentText(Assessment assessment) {
                 .toList();
         List<String> parts = new ArrayList<>();
         List<Finding> breaches = assessment.breaches();
+        String voids = String.join(", ", assessment.product().voids());
         if (!breaches.isEmpty()) {
             int others = breaches.size() - 1;
             parts.add("guarantees violated " + when(breaches.get(0))
                     + (others == 0 ? "" : ", and in " + Numbers.count(others, "more failure mode")));
+            if (!voids.isEmpty()) {
+                parts.add("not simulated: " + voids);
+            }
         } else if (assessment.isInterrupted()) {
             parts.add("no violation in the runs so far");
+        } else if (!voids.isEmpty()) {
+            parts.add("no run failed, but the result depends on what is not simulated: " + voids);
         } else if (!assessment.timing().outlastsTimeouts()) {
             parts.add(
                     "no run failed, but faults do not outlast timeouts above " + Durations.format(Timing.MAX_TIMEOUT));
+        } else if (assessment.lacksWrites()) {
+            parts.add("no run failed, but no write succeeded, so lost writes were not tested (check workload.mix)");
         } else if (assessment.all().stream().anyMatch(Finding::isInconclusive)) {
             parts.add("no run failed, but some had no verdict");
         } else {
@@ -180,6 +197,7 @@ record AssessmentText(Assessment assessment) {
                 + (product.validated().isEmpty()
                         ? " is unvalidated: it has not been measured against the real product. "
                         : " is a model. In validated failure modes, it agreed with the real product within 30% or 1 s. ")
+                + (product.assumption().isEmpty() ? "" : product.assumption() + " ")
                 + product.omissions();
     }
 }

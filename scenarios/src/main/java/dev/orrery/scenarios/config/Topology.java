@@ -1,0 +1,89 @@
+package dev.orrery.scenarios.config;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The checks for parts that a profile assumes, and that none of the files has. */
+final class Topology {
+    private final Product product;
+    private final List<Setting> counts;
+    private final List<Setting> settings;
+    private final Report report;
+
+    private Topology(Product product, List<ProductFile> files, Report report) {
+        this.product = product;
+        this.counts = files.stream().flatMap(file -> file.counts().stream()).toList();
+        this.settings = Stream.concat(files.stream().flatMap(file -> file.settings().stream()), counts.stream())
+                .toList();
+        this.report = report;
+    }
+
+    static void check(Product product, List<ProductFile> files, Report report) {
+        Topology topology = new Topology(product, files, report);
+        if (product.isServer("redis")) {
+            topology.sentinels();
+        } else if (product.isServer("kafka")) {
+            topology.controllers();
+            topology.replicationFactor();
+        }
+    }
+
+    private void sentinels() {
+        if (!counts.isEmpty()
+                && key("sentinel.*|quorum|down-after-milliseconds").isEmpty()) {
+            report.voidResult(
+                    counts.get(0),
+                    "Redis without Sentinel",
+                    "the real cluster never fails over, but the simulated cluster does; add Sentinels, or add their file with --config");
+        }
+    }
+
+    private void controllers() {
+        Optional<Integer> voters = named("controller.quorum.voters")
+                .filter(list -> list.value().contains("@"))
+                .map(list -> list.value().split(",", 0).length)
+                .findFirst()
+                .or(() -> key(Product.MEMBERS)
+                        .map(Setting::word)
+                        .filter(count -> count.matches("[0-9]{1,6}"))
+                        .map(Integer::valueOf));
+        named("process.roles")
+                .filter(roles -> roles.word().contains("broker") && roles.word().contains("controller"))
+                .filter(roles -> voters.filter(count -> count < 3).isPresent())
+                .findFirst()
+                .ifPresent(
+                        roles -> report.voidResult(
+                                roles,
+                                "a quorum of fewer than three combined broker/controllers",
+                                "the loss of such a broker also stops the controllers, so no leader is elected; run three controllers"));
+    }
+
+    private void replicationFactor() {
+        if (key("default.replication.factor").isEmpty()) {
+            // A producer's file says nothing about topics.
+            key("(?!acks).*")
+                    .or(() -> Stream.of("process.roles", "broker.id", "node.id", "log.dirs", "zookeeper.connect")
+                            .flatMap(this::named)
+                            .findFirst())
+                    .ifPresent(
+                            broker -> report.warn(
+                                    broker.file()
+                                            + ": default.replication.factor is not set, and Kafka's default is 1, but the simulation assumes a topic that is"
+                                            + " replicated to all brokers; set the factor, or add --set system.nodes=N with your topic's factor"));
+        }
+    }
+
+    /** Returns the first setting of a simulated key whose name matches a pattern. */
+    private Optional<Setting> key(String names) {
+        return settings.stream()
+                .filter(each -> product.key(each)
+                        .filter(key -> key.name().matches(names))
+                        .isPresent())
+                .findFirst();
+    }
+
+    private Stream<Setting> named(String name) {
+        return settings.stream().filter(each -> product.sets(each, name));
+    }
+}
