@@ -63,7 +63,8 @@ redis-sentinel:
     - a follower loses power
     - the leader loses its majority
     - zone $zone loses power
-  # Sentinel counts from the last response, up to a ping interval before the server stops. The model counts from the next ping.
+  # If Sentinel fails over during a restart, the real primary comes back as a second primary and loses the writes that it accepts. The model asks
+  # the monitors first. Sentinel counts its timeout from the last response, which can be a second before the server stops.
   min-timeout:
     "the leader crashes and restarts in 1 s": 2s
     an upgrade restarts all servers: 4s
