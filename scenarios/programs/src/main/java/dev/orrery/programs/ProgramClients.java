@@ -1,5 +1,6 @@
 package dev.orrery.programs;
 
+import dev.orrery.programs.rewrite.LoaderPool;
 import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
@@ -194,7 +195,7 @@ public final class ProgramClients implements ClientSupplier {
         Calling(Host host, List<NodeId> servers) {
             this.host = host;
             this.servers = servers;
-            ProgramLoader loader = new ProgramLoader(factory.getClass().getClassLoader(), false);
+            ProgramLoader loader = LoaderPool.take(factory.getClass().getClassLoader(), false, host.self().name());
             machine = new ProgramMachine(host, servers, settings, loader, thrown -> {}, line -> {}, null);
             own = loader.here(factory);
         }
@@ -280,7 +281,7 @@ public final class ProgramClients implements ClientSupplier {
 
         @Override
         public void dispose() {
-            RunState.of(host).ended(host);
+            machine.dispose();
         }
 
         @Override

@@ -1,5 +1,7 @@
 package dev.orrery.programs;
 
+import dev.orrery.programs.hook.ClassState;
+import dev.orrery.programs.rewrite.LoaderPool;
 import dev.orrery.programs.file.SystemCalls;
 import dev.orrery.programs.file.Volume;
 import dev.orrery.programs.hook.Hooks;
@@ -83,7 +85,7 @@ final class ProgramMachine extends Machine {
 
     /** The numbers and addresses in the names of generated classes, which differ between real processes. */
     private static final Pattern PROCESS_NAMES =
-            Pattern.compile("(?<=\\$\\$Lambda)/0x[0-9a-f]+|(?<=\\$Proxy)\\d+|(?<=jdk\\.proxy)\\d+");
+            Pattern.compile("(?<=\\$\\$Lambda)/0x[0-9a-f]+|(?<=\\$Proxy)\\d+|(?<=jdk\\.proxy)\\d+|\\$\\$orrery\\d+");
 
     private static final int ACCESSES_BETWEEN_PAUSES = 16;
     private static final long MAX_UPTIME_NANOS = 30 * 86_400_000_000_000L;
@@ -94,12 +96,12 @@ final class ProgramMachine extends Machine {
     final Volume volume;
     final SystemCalls files;
     final Host host;
-    private final ClassLoader loader;
+    private final ProgramLoader loader;
     private final Consumer<String> printed;
     private final @Nullable IntConsumer end;
     private final Monitors monitors;
     private final Initializers initializers;
-    private final String listedInitializers;
+    private final List<String> listedInitializers;
     /**
      * The random numbers of the program. The order of threads has another stream, since classes of the JDK draw when they are first used in a process, and not
      * in later runs.
@@ -144,7 +146,7 @@ final class ProgramMachine extends Machine {
             Host host,
             List<NodeId> nodes,
             MachineSettings settings,
-            ClassLoader loader,
+            ProgramLoader loader,
             Consumer<Throwable> uncaught,
             Consumer<String> printed,
             @Nullable IntConsumer end) {
@@ -158,7 +160,7 @@ final class ProgramMachine extends Machine {
         monitors = new Monitors(threads);
         initializers = new Initializers(threads);
         listedInitializers =
-                settings.properties().getOrDefault(Hooks.INITIALIZERS, System.getProperty(Hooks.INITIALIZERS, ""));
+List.of(settings.properties().getOrDefault(Hooks.INITIALIZERS, System.getProperty(Hooks.INITIALIZERS, "")).replace(" ", "").split(",", -1));
         chance = new RandomStream(threads.random().next());
         hashKey = host.random().next();
         wallOrigin = START_NANOS + RunState.of(host).clockOffset(host);
@@ -325,13 +327,42 @@ final class ProgramMachine extends Machine {
     }
 
     @Override
-    public void initialize(Class<?> type) {
-        initializers.initialize(type);
+    public void awaitInitializer(ClassState type) {
+        initializers.await(type);
     }
 
     @Override
-    public String listedInitializers() {
-        return listedInitializers;
+    public void initialized(ClassState type) {
+        initializers.ended(type);
+    }
+
+    @Override
+    public boolean isListed(String className) {
+        return listedInitializers.contains(className);
+    }
+
+    @Override
+    public Class<?> inThisBoot(Class<?> type) throws ClassNotFoundException {
+        return loader.inThisBoot(type);
+    }
+
+    @Override
+    public byte[] beforeDefine(Class<?> neighbour, byte[] bytes) {
+        return neighbour.getClassLoader() == loader ? loader.beforeDefine(bytes) : bytes;
+    }
+
+    @Override
+    public void afterDefine(Class<?> type) {
+        if (type.getClassLoader() == loader) {
+            loader.afterDefine(type);
+        }
+    }
+
+    /** Ends this incarnation, and hands its classes to the next one. */
+    void dispose() {
+        RunState.of(host).ended(host);
+        forgetHashes();
+        LoaderPool.release(loader, host.self().name());
     }
 
     @Override
@@ -379,7 +410,7 @@ final class ProgramMachine extends Machine {
 
     @Override
     public void assertionCaught(AssertionError failed) {
-        if (loader instanceof ProgramLoader program && program.isOfUser(failed)) {
+        if (loader.isOfUser(failed)) {
             assertionFailed(failed);
         }
     }

@@ -1,5 +1,6 @@
 package dev.orrery.programs;
 
+import dev.orrery.programs.rewrite.LoaderPool;
 import dev.orrery.programs.rewrite.ProgramLoader;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.Message;
@@ -64,7 +65,7 @@ final class ProgramProcess implements Server {
         this.host = host;
         this.servers = servers;
         this.isBeforeFaults = isBeforeFaults;
-        loader = new ProgramLoader(program.code.classes(), program.isFine);
+        loader = LoaderPool.take(program.code.classes(), program.isFine, host.self().name());
         machine = new ProgramMachine(
                 host, servers, program.settings(), loader, thrown -> failure = thrown, this::read, this::exit);
         machine.files.share(program.code.files());
@@ -146,7 +147,7 @@ final class ProgramProcess implements Server {
         }
         if (testCode == null) {
             ClassLoader application = main == null ? null : main.getContextClassLoader();
-            testCode = new ProgramLoader(test, program.isFine, application == null ? loader : application);
+            testCode = new ProgramLoader(test, program.isFine, application == null ? loader : application, /* reuses= */ false);
         }
         return testCode;
     }
@@ -187,7 +188,7 @@ final class ProgramProcess implements Server {
 
     @Override
     public void dispose() {
-        RunState.of(host).ended(host);
+        machine.dispose();
     }
 
     @Override

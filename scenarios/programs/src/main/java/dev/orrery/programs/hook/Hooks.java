@@ -59,12 +59,6 @@ public final class Hooks {
     /** The system property that lists further classes whose static initializers may wait, separated by commas. */
     public static final String INITIALIZERS = "orrery.initializers";
 
-    /** The names of the classes with a moved initializer, in any run so far. */
-    private static final Set<String> MOVED = ConcurrentHashMap.newKeySet();
-
-    /** Whether there is such a class. Not volatile, because a program's classes are defined and used on the thread of its simulation. */
-    private static boolean hasMoved;
-
     private static final int ENTROPY_BYTES = 20;
 
     private static final int MTU_BYTES = 1_500;
@@ -363,33 +357,6 @@ public final class Hooks {
 
     // --- static initializers ---
 
-    /** Returns the name of the method with a class's moved initializer. It contains the class name, so that a lookup never finds a superclass's method. */
-    public static String movedInitializer(String name) {
-        return "initialize$".concat(name.replace('.', '_').replace('/', '_'));
-    }
-
-    /** Records that a class with this name has a moved initializer. */
-    public static void addMovedInitializer(String name) {
-        MOVED.add(name);
-        hasMoved = true;
-    }
-
-    /** Runs the moved initializers of a class and its superclasses, or waits for the thread that runs them. */
-    public static void beforeUse(@Nullable Class<?> type) {
-        if (hasMoved) {
-            initialize(type);
-        }
-    }
-
-    private static void initialize(@Nullable Class<?> type) {
-        for (Class<?> each = type; each != null && each.getClassLoader() != null; each = each.getSuperclass()) {
-            if (MOVED.contains(each.getName()) && isSimulated()) {
-                CURRENT.get().initialize(each);
-                return;
-            }
-        }
-    }
-
     public static Class<?> forName(String name, Class<?> caller) throws ClassNotFoundException {
         return forName(name, true, caller.getClassLoader());
     }
@@ -398,7 +365,7 @@ public final class Hooks {
             throws ClassNotFoundException {
         Class<?> type = Class.forName(name, false, loader);
         if (initializes) {
-            beforeUse(type);
+            ReusedClasses.beforeUse(type);
             return Class.forName(name, true, loader);
         }
         return type;

@@ -78,6 +78,19 @@ final class IdentityHashes {
         long header = header(object);
         if ((header >>> SHIFT & MASK) == 0 && (header & LOCK_MASK) == UNLOCKED && SHIFT >= 0) {
             replace(object, header, header | (hash(object, machine) & MASK) << SHIFT);
+            ClassLoader loader = object instanceof Module module
+                    ? module.getClassLoader()
+                    : object.getClass().isHidden() ? object.getClass().getClassLoader() : null;
+            if (loader == machine.classLoader()) {
+                machine.inherited.add(object);
+            }
+        }
+    }
+
+    static void erase(Object object) {
+        long header = header(object);
+        if ((header & LOCK_MASK) == UNLOCKED) {
+            replace(object, header, header & ~(MASK << SHIFT));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.orrery.programs.hook;
 
+import java.util.ArrayList;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -26,6 +27,9 @@ public abstract class Machine {
 
     /** The static fields of the JDK that belong to a process, by class and name. */
     final Map<String, @Nullable Object> fields = new HashMap<>();
+
+    /** The hashed objects that may outlive this boot: the loader's module, and lambda expressions. */
+    final List<Object> inherited = new ArrayList<>();
 
     int threadNumber;
     int pools;
@@ -120,11 +124,28 @@ public abstract class Machine {
     /** Wakes one waiting thread, or all. */
     public abstract void signal(Object monitor, boolean all);
 
-    /** Runs the moved static initializer of a class, or waits for the thread that runs it. */
-    public abstract void initialize(Class<?> type);
+    /** Waits while another thread runs the static initializer of a class. */
+    public abstract void awaitInitializer(ClassState type);
 
-    /** Returns the value of the property {@link Hooks#INITIALIZERS} when this process started. */
-    public abstract String listedInitializers();
+    /** Wakes the threads that wait for the static initializer of a class. */
+    public abstract void initialized(ClassState type);
+
+    /** Returns whether the property {@link Hooks#INITIALIZERS} listed a class when this process started. */
+    public abstract boolean isListed(String className);
+
+    /** Returns the class of this boot that has the same name as a class, which an earlier boot may have generated. */
+    public abstract Class<?> inThisBoot(Class<?> type) throws ClassNotFoundException;
+
+    /** Returns the class file to define for a class that the program has generated beside another class. */
+    public abstract byte[] beforeDefine(Class<?> neighbour, byte[] bytes);
+
+    /** Records a class that the program has generated. */
+    public abstract void afterDefine(Class<?> type);
+
+    /** Erases the hash codes of the objects that the next boot inherits with the classes. */
+    public final void forgetHashes() {
+        inherited.forEach(IdentityHashes::erase);
+    }
 
     /** Returns {@link System#nanoTime}. */
     public abstract long nanoTime();

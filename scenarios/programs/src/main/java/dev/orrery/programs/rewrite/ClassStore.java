@@ -26,6 +26,10 @@ final class ClassStore {
             "HookCalls",
             "MonitorHooks",
             "MonitoredMethod",
+            "MovedInitializer",
+            "MovedInitializer$1",
+            "StaticAccesses",
+            "StaticAccesses$1",
             "ProgramRewriter",
             "ProgramRewriter$Monitors",
             "ProgramRewriter$MonitorCalls");
@@ -70,13 +74,13 @@ final class ClassStore {
     }
 
     /** Returns the key of a class, which changes with the class and with the rewriter. */
-    long key(byte[] original, boolean isFine) {
-        return 31 * hash(original) + version + (isFine ? 1 : 0);
+    long key(byte[] original, int kindOfRewriting) {
+        return 31 * hash(original) + version + kindOfRewriting;
     }
 
     /** Returns a rewritten class; null if it is not there. */
     byte @Nullable [] find(long key) {
-        byte[] found = known.get(key);
+        byte[] found = used.getOrDefault(key, known.get(key));
         if (found != null) {
             used.put(key, found);
         }

@@ -11,8 +11,10 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** A visitor that calls a hook before each instruction that makes the JVM initialize a class, so that a {@link MovedInitializer} can run first. */
+/** A visitor that calls a hook before an object is created, so that a {@link MovedInitializer} can run first. */
 class ClassUses extends MethodVisitor {
+    static final String STATE = "dev/orrery/programs/hook/ClassState";
+
     private final Predicate<String> isGuarded;
 
     /** Frames identify a new object by the label of its instruction, which must therefore move behind the hook. */
@@ -26,10 +28,14 @@ class ClassUses extends MethodVisitor {
         this.isGuarded = isGuarded;
     }
 
+    static boolean isOutsideJdk(String type) {
+        return !type.startsWith("java/") && !type.startsWith("dev/orrery/") && !type.startsWith("[");
+    }
+
     final void guard(String type) {
         if (isGuarded.test(type)) {
             super.visitLdcInsn(Type.getObjectType(type));
-            super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "beforeUse", "(Ljava/lang/Class;)V", false);
+            super.visitMethodInsn(Opcodes.INVOKESTATIC, STATE, "beforeUse", "(Ljava/lang/Class;)V", false);
         }
     }
 
@@ -67,21 +73,5 @@ class ClassUses extends MethodVisitor {
     public void visitFrame(int type, int localCount, Object[] locals, int stackCount, Object[] stack) {
         Object[] movedLocals = type == Opcodes.F_CHOP ? locals : moved(locals, localCount);
         super.visitFrame(type, localCount, movedLocals, stackCount, moved(stack, stackCount));
-    }
-
-    @Override
-    public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
-        if (opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC) {
-            guard(owner);
-        }
-        super.visitFieldInsn(opcode, owner, name, descriptor);
-    }
-
-    @Override
-    public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-        if (opcode == Opcodes.INVOKESTATIC && !isInterface) {
-            guard(owner);
-        }
-        super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
     }
 }

@@ -23,17 +23,23 @@ final class CustomLoaderRewriter implements ClassFileTransformer {
             ProtectionDomain domain,
             byte[] bytes) {
         try {
+            if (loader instanceof ProgramLoader program && name != null && program.defines(name)) {
+                return null;
+            }
             byte[] rewritten = loader instanceof ProgramLoader ? bytes : rewrite(loader, bytes);
-            if (rewritten != null
-                    && (WaitingInitializers.isMarked(rewritten)
-                            || isListed(name)
-                            || (isInDirectory(domain) && WaitingInitializers.callsOtherClasses(rewritten)))) {
+            if (rewritten != null && (mayWait(rewritten, rewritten, domain) || isListed(name))) {
                 return MovedInitializer.rewrite(rewritten);
             }
             return loader instanceof ProgramLoader ? null : rewritten;
         } catch (RuntimeException failed) {
             return JdkRewriter.rejected(name, failed);
         }
+    }
+
+    /** Returns whether a class's initializer is expected to block. */
+    static boolean mayWait(byte[] rewritten, byte[] withInitializer, ProtectionDomain domain) {
+        return WaitingInitializers.isMarked(rewritten)
+                || (isInDirectory(domain) && WaitingInitializers.callsOtherClasses(withInitializer));
     }
 
     private static byte @Nullable [] rewrite(@Nullable ClassLoader loader, byte[] bytes) {
@@ -57,9 +63,6 @@ final class CustomLoaderRewriter implements ClassFileTransformer {
 
     private static boolean isListed(@Nullable String name) {
         Machine machine = Hooks.current();
-        String listed = machine == null ? System.getProperty(Hooks.INITIALIZERS, "") : machine.listedInitializers();
-        return name != null
-                && !listed.isEmpty()
-                && ("," + listed.replace(" ", "") + ",").contains("," + name.replace('/', '.') + ",");
+        return name != null && machine != null && machine.isListed(name.replace('/', '.'));
     }
 }

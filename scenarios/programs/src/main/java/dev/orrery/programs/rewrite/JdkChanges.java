@@ -23,10 +23,6 @@ final class JdkChanges {
     /** The linker's method that creates every handle for a native call. */
     static final String DOWNCALL = "downcallHandle0";
 
-    /** The classes that initialize other classes for reflection and for method handles. */
-    static final Set<String> INITIALIZING =
-            Set.of("java/lang/invoke/DirectMethodHandle", "jdk/internal/reflect/MethodHandleAccessorFactory");
-
     /**
      * The methods that a hook of the same name replaces, by class; with another name of the hook after an equals sign. Of several methods with one name,
      * those are replaced that have a hook with their parameters.
@@ -227,6 +223,7 @@ final class JdkChanges {
         Set<String> members = new TreeSet<>(REFUSED.keySet());
         REPLACED.keySet().forEach(type -> hooks(type).keySet().forEach(method -> members.add(type + "." + method)));
         members.addAll(STORES_FAILURE);
+        members.addAll(ReflectionHooks.MEMBERS);
         members.addAll(HookCalls.OF_PROCESS);
         JdkRewriter.CHANGES.forEach(method -> members.add(MAP + "." + method));
         members.addAll(List.of(
@@ -247,7 +244,7 @@ final class JdkChanges {
                 || REFUSED.keySet().stream().anyMatch(method -> method.startsWith(name + "."))
                 || name.equals(VIRTUAL_THREADS)
                 || name.equals(LINKER)
-                || INITIALIZING.contains(name)
+                || ReflectionHooks.CLASSES.contains(name)
                 || isMonitored(name)
                 || NativeCalls.isRewritten(name)
                 || HookCalls.isOfProcess(name)

@@ -107,8 +107,11 @@ final class JdkRewriter implements ClassFileTransformer {
                             // thread.
                             return plain;
                         }
-                        if (JdkChanges.INITIALIZING.contains(name)) {
-                            return new BeforeInitialization(plain);
+                        if (ReflectionHooks.CLASSES.contains(name)) {
+                            return new ReflectionHooks(plain, method + descriptor);
+                        }
+                        if (name.equals("sun/misc/Unsafe")) {
+                            plain = new ReflectionHooks(plain, method + descriptor);
                         }
                         if (name.equals(JdkChanges.LINKER)) {
                             return method.equals(JdkChanges.DOWNCALL) ? new Downcall(plain) : plain;
@@ -267,22 +270,6 @@ final class JdkRewriter implements ClassFileTransformer {
                             || text.startsWith("Ljava/lang/ProcessHandleImpl")
                     ? "Ljava/lang/Object;"
                     : text;
-        }
-    }
-
-    /** Runs a moved static initializer before reflection or a method handle initializes its class. */
-    private static final class BeforeInitialization extends MethodVisitor {
-        BeforeInitialization(MethodVisitor next) {
-            super(Opcodes.ASM9, next);
-        }
-
-        @Override
-        public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-            if (name.equals("ensureClassInitialized")) {
-                super.visitInsn(Opcodes.DUP);
-                super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "beforeUse", "(Ljava/lang/Class;)V", false);
-            }
-            super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
         }
     }
 

@@ -120,10 +120,6 @@ final class MonitoredMethod extends MethodNode {
         InsnList entry = new InsnList();
         entry.add(monitor());
         entry.add(new InsnNode(Opcodes.MONITOREXIT));
-        entry.add(monitor());
-        entry.add(hook("monitorEnter"));
-        entry.add(begin);
-        code.insert(entry);
         code.add(end);
         code.add(new FrameNode(
                 Opcodes.F_FULL, isStatic() ? 0 : 1, isStatic() ? new Object[0] : new Object[] {owner}, 1, new Object[] {
@@ -132,6 +128,30 @@ final class MonitoredMethod extends MethodNode {
         code.add(exchange("monitorExit", Opcodes.MONITORENTER));
         code.add(new InsnNode(Opcodes.ATHROW));
         method.tryCatchBlocks.add(new TryCatchBlockNode(begin, end, end, null));
+        if (isStatic()) {
+            initializeOwner(method, entry);
+        }
+        entry.add(monitor());
+        entry.add(hook("monitorEnter"));
+        entry.add(begin);
+        code.insert(entry);
+    }
+
+    /** Runs a moved initializer between the two monitors. The real monitor must be held again if the initializer throws. */
+    private void initializeOwner(MethodNode method, InsnList entry) {
+        LabelNode begin = new LabelNode();
+        LabelNode end = new LabelNode();
+        LabelNode failed = new LabelNode();
+        entry.add(begin);
+        entry.add(monitor());
+        entry.add(new MethodInsnNode(Opcodes.INVOKESTATIC, ClassUses.STATE, "beforeUse", "(Ljava/lang/Class;)V"));
+        entry.add(end);
+        method.instructions.add(failed);
+        method.instructions.add(new FrameNode(Opcodes.F_FULL, 0, new Object[0], 1, new Object[] {"java/lang/Throwable"}));
+        method.instructions.add(monitor());
+        method.instructions.add(new InsnNode(Opcodes.MONITORENTER));
+        method.instructions.add(new InsnNode(Opcodes.ATHROW));
+        method.tryCatchBlocks.add(new TryCatchBlockNode(begin, end, failed, null));
     }
 
     private InsnList exchange(String hook, int opcode) {

@@ -26,7 +26,7 @@ public final class ProgramAgent {
     private static final Set<Integer> TESTED_JDKS = Set.of(21, 25);
     private static final String HOOK_PACKAGE = "dev/orrery/programs/hook/";
     private static final List<String> HOOK_CLASSES =
-            List.of("Downcalls", "Hooks", "IdentityHashes", "Machine", "MapCalls", "Memory", "ThreadSwitch");
+            List.of("ClassState", "Downcalls", "Hooks", "IdentityHashes", "Machine", "MapCalls", "Memory", "RawFields", "ReusedClasses", "StaticFields", "Statics", "ThreadSwitch");
 
     private static volatile boolean isInstalled;
 
@@ -79,6 +79,10 @@ public final class ProgramAgent {
         Class.forName("dev.orrery.programs.hook.Hooks", true, null);
         Class.forName("dev.orrery.programs.hook.Memory", true, null);
         Class.forName("dev.orrery.programs.hook.IdentityHashes", true, null);
+        Class.forName("dev.orrery.programs.hook.ReusedClasses", true, null);
+        Class.forName("dev.orrery.programs.hook.ClassState", true, null)
+                .getMethod("beforeUse", Class.class)
+                .invoke(null, ProgramAgent.class);
         // It starts threads for the whole virtual machine when it is first used, which must not be a simulated one.
         Class.forName("java.lang.VirtualThread", true, null);
         // The JDK would warn the first process that loads native code, and no later one.

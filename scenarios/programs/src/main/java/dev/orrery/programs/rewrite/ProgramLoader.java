@@ -1,5 +1,14 @@
 package dev.orrery.programs.rewrite;
 
+import dev.orrery.programs.hook.ClassState;
+import dev.orrery.programs.hook.ReusedClasses;
+import dev.orrery.programs.hook.Statics;
+import java.beans.Introspector;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.ResourceBundle;
+import java.util.function.BooleanSupplier;
+import org.objectweb.asm.ClassReader;
 import dev.orrery.programs.hook.Hooks;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,11 +36,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads the classes of a program, rewritten, for one incarnation of a node. So each incarnation has static fields of its own, as a process
- * has. Classes of the JDK
- * and of Orrery are shared.
+ * The loader of a program's rewritten classes. It serves one incarnation of a node at a time, so each incarnation has separate static fields, as a
+ * process does. Classes of the JDK and of Orrery are shared.
  */
-public final class ProgramLoader extends ClassLoader {
+public final class ProgramLoader extends ClassLoader implements BooleanSupplier {
     private static final List<String> SHARED = List.of("java.", "dev.orrery.", "org.junit.", "org.jspecify.");
 
     /** The prefixes of the classes that throw an assertion on behalf of their caller. */
@@ -42,11 +50,12 @@ public final class ProgramLoader extends ClassLoader {
     private static final List<String> MIXED =
             List.of("com.sun.", "javax.", "jdk.", "org.ietf.", "org.w3c.", "org.xml.", "sun.");
 
-    /**
-     * Two caches of rewritten classes by original loader: for plain programs, and for interleaved ones. Rewriting takes longer than loading.
-     */
-    private static final List<Map<ClassLoader, Map<String, Rewritten>>> REWRITTEN =
-            List.of(Collections.synchronizedMap(new WeakHashMap<>()), Collections.synchronizedMap(new WeakHashMap<>()));
+    /** The number of classes that boots may generate before a loader is discarded, because they cannot be unloaded separately. */
+    private static final int MAX_GENERATED = 5_000;
+
+    /** The rewritten classes by original loader and by kind of rewriting. Rewriting takes longer than loading. */
+    private static final Map<ClassLoader, Map<String, Rewritten>> REWRITTEN =
+            Collections.synchronizedMap(new WeakHashMap<>());
 
     private static final ClassStore STORE = new ClassStore(Path.of("target", "orrery-classes"));
 
@@ -61,25 +70,103 @@ public final class ProgramLoader extends ClassLoader {
     private final boolean isFine;
     private final @Nullable ClassLoader application;
 
+    private final boolean reuses;
+    private final List<ClassState> classes = new ArrayList<>();
+    private final GeneratedClasses generated = new GeneratedClasses();
+    private int generatedCount;
+
+    /** Whether all classes so far can be reset. */
+    private boolean isReusable;
+
+    /** The internal name of the class that this loader expects the JVM to define next. */
+    private String announced = "";
+
+    /** The thread of the simulation that uses this loader; null between boots. */
+    private volatile @Nullable Thread user;
+
     /**
      * Creates a loader that has loaded nothing.
      *
      * @param isFine whether threads may also change between any two accesses to fields
-     */
-    public ProgramLoader(ClassLoader originals, boolean isFine) {
-        this(originals, isFine, null);
-    }
-
-    /**
-     * Creates a loader that adds classes to an application.
-     *
      * @param application the loader of a running application, whose classes take precedence; null for none
+     * @param reuses whether to prepare the classes for later boots
      */
-    public ProgramLoader(ClassLoader originals, boolean isFine, @Nullable ClassLoader application) {
+    public ProgramLoader(ClassLoader originals, boolean isFine, @Nullable ClassLoader application, boolean reuses) {
         super(originals);
         this.application = application;
         this.isFine = isFine;
-        rewritten = REWRITTEN.get(isFine ? 1 : 0).computeIfAbsent(originals, first -> new ConcurrentHashMap<>());
+        this.reuses = reuses;
+        isReusable = reuses;
+        rewritten = REWRITTEN.computeIfAbsent(originals, first -> new ConcurrentHashMap<>());
+    }
+
+    boolean loads(ClassLoader originals, boolean fine) {
+        return getParent() == originals && isFine == fine;
+    }
+
+    /** Removes all traces of the last boot. */
+    void startBoot() {
+        user = Thread.currentThread();
+        if (!classes.isEmpty()) {
+            ReusedClasses.reset(this, classes);
+            generated.startBoot();
+            ResourceBundle.clearCache(this);
+            if (ModuleLayer.boot().findModule("java.desktop").isPresent()) {
+                Introspector.flushCaches();
+            }
+        }
+    }
+
+    /** Returns whether this loader can serve another boot. */
+    boolean endBoot() {
+        user = null;
+        return isReusable && generatedCount < MAX_GENERATED;
+    }
+
+    /** Returns whether another thread's simulation uses this loader. */
+    @Override
+    public boolean getAsBoolean() {
+        return user != null && user != Thread.currentThread();
+    }
+
+    /** Returns the class file to define for a class that the program has generated. */
+    public byte[] beforeDefine(byte[] bytes) {
+        ClassReader reader = new ClassReader(bytes);
+        // Code that the JDK generates for a lambda expression would refer to the class of an earlier boot.
+        isReusable &= getParent().getResource(reader.getClassName() + ".class") == null
+                && !new String(bytes, StandardCharsets.ISO_8859_1).contains("BootstrapMethods");
+        byte[] renamed = rewrite(bytes);
+        announced = new ClassReader(renamed).getClassName();
+        return renamed;
+    }
+
+    /** Records a class that the program has generated. */
+    public void afterDefine(Class<?> type) {
+        generatedCount++;
+        generated.add(type);
+    }
+
+    /** Returns the class of this boot that has the same name as a class, which an earlier boot may have generated. */
+    public Class<?> inThisBoot(Class<?> type) throws ClassNotFoundException {
+        return type.getClassLoader() == this && generated.isFromEarlierBoot(type.getName())
+                ? generated.find(type.getName())
+                : type;
+    }
+
+    /** Notes that the JVM defines a class in this loader, and returns whether its initializer is already moved. */
+    boolean defines(String name) {
+        if (name.contains("$Proxy")) {
+            generatedCount++;
+        } else if (!name.equals(announced)) {
+            if (Boolean.getBoolean("orrery.debug")) System.err.println("UNANNOUNCED " + name);
+            isReusable = false;
+        }
+        Rewritten known = rewritten.get(key(name.replace('/', '.')));
+        return known != null && known.statics != null;
+    }
+
+    private String key(String name) {
+        return (isFine ? "+" : "-") + (reuses ? "+" : "-") + name;
     }
 
     @Override
@@ -92,7 +179,7 @@ public final class ProgramLoader extends ClassLoader {
         }
         synchronized (getClassLoadingLock(name)) {
             Class<?> loaded = findLoadedClass(name);
-            return loaded != null ? loaded : findClass(name);
+            return loaded != null ? inThisBoot(loaded) : findClass(name);
         }
     }
 
@@ -127,34 +214,46 @@ public final class ProgramLoader extends ClassLoader {
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        Rewritten found = rewritten.get(name);
+        Rewritten found = rewritten.get(key(name));
         if (found == null) {
             found = rewrite(name);
-            rewritten.put(name, found);
+            rewritten.put(key(name), found);
         }
         if (CustomLoaderRewriter.isInDirectory(found.source)) {
             own.add(name);
             // Surefire enables assertions only in its own loader.
             setClassAssertionStatus(name, true);
         }
-        return defineClass(name, found.bytes, 0, found.bytes.length, found.source);
+        announced = name.replace('.', '/');
+        Class<?> type = defineClass(name, found.bytes, 0, found.bytes.length, found.source);
+        if (found.statics == null) {
+            if (reuses && Boolean.getBoolean("orrery.debug")) System.err.println("NOT REUSABLE " + name);
+            isReusable = false;
+        } else {
+            classes.add(ReusedClasses.add(type, found.statics));
+        }
+        return type;
     }
 
-    /** A rewritten class, and the folder or jar that it comes from. */
+    /** A rewritten class with its directory or jar. Its static state is null if it is not reusable. */
     @SuppressWarnings("ArrayRecordComponent")
-    private record Rewritten(byte[] bytes, ProtectionDomain source) {}
+    private record Rewritten(byte[] bytes, ProtectionDomain source, @Nullable Statics statics) {}
 
     @Override
     protected @Nullable String findLibrary(String name) {
         throw Hooks.missingLibrary(name);
     }
 
-    /** Returns a class file as this program runs it. */
+    /** Returns a class file that does not come from the class path, as this program runs it. */
     byte[] rewrite(byte[] original) {
-        long key = STORE.key(original, isFine);
+        return generated.rename(rewrite(original, /* isReusable= */ false));
+    }
+
+    private byte[] rewrite(byte[] original, boolean isReusable) {
+        long key = STORE.key(original, (isFine ? 1 : 0) + (isReusable ? 2 : 0));
         byte[] bytes = STORE.find(key);
         if (bytes == null) {
-            bytes = ProgramRewriter.rewrite(original, isFine);
+            bytes = ProgramRewriter.rewrite(original, isFine, isReusable);
             STORE.add(key, bytes);
         }
         return bytes;
@@ -169,7 +268,15 @@ public final class ProgramLoader extends ClassLoader {
         try (InputStream in = url.openStream()) {
             String folder = url.toString().replace(path, "").replaceFirst("^jar:(.*)!/$", "$1");
             CodeSource source = new CodeSource(URI.create(folder).toURL(), (Certificate[]) null);
-            return new Rewritten(rewrite(in.readAllBytes()), new ProtectionDomain(source, null));
+            ProtectionDomain domain = new ProtectionDomain(source, null);
+            byte[] original = in.readAllBytes();
+            ReusableClass scan = ReusableClass.of(original);
+            if (!reuses || !scan.isReusable()) {
+                return new Rewritten(rewrite(original, /* isReusable= */ false), domain, null);
+            }
+            byte[] bytes = rewrite(original, /* isReusable= */ true);
+            return new Rewritten(
+                    bytes, domain, scan.statics(CustomLoaderRewriter.mayWait(bytes, original, domain)));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
@@ -201,7 +308,9 @@ public final class ProgramLoader extends ClassLoader {
     private MethodHandle find(SerializedLambda code) throws ReflectiveOperationException {
         Class<?> owner = loadClass(code.getImplClass().replace('/', '.'));
         // A method handle would let the JVM initialize the class, and then the initializer could not wait.
-        Hooks.beforeUse(owner);
+        if (Hooks.isSimulated()) {
+            ReusedClasses.beforeUse(owner);
+        }
         MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(owner, MethodHandles.lookup());
         MethodType type = MethodType.fromMethodDescriptorString(code.getImplMethodSignature(), this);
         String name = code.getImplMethodName();

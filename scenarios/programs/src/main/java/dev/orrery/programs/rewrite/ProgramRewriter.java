@@ -32,19 +32,27 @@ final class ProgramRewriter {
 
     private ProgramRewriter() {}
 
-    /** @param isFine whether threads may also change between any two accesses to fields */
-    static byte[] rewrite(byte[] bytes, boolean isFine) {
+    /**
+     * Returns a rewritten class file.
+     *
+     * @param isFine whether threads may also change between any two accesses to fields
+     * @param isReusable whether the class can be initialized again
+     */
+    static byte[] rewrite(byte[] bytes, boolean isFine, boolean isReusable) {
         try {
-            return rewrite(bytes, isFine, /* hasGuards= */ true);
+            return rewrite(bytes, isFine, isReusable, /* hasGuards= */ true);
         } catch (MethodTooLargeException generated) {
-            return rewrite(bytes, isFine, /* hasGuards= */ false);
+            return rewrite(bytes, isFine, isReusable, /* hasGuards= */ false);
         }
     }
 
-    private static byte[] rewrite(byte[] bytes, boolean isFine, boolean hasGuards) {
+    private static byte[] rewrite(byte[] bytes, boolean isFine, boolean isReusable, boolean hasGuards) {
         ClassReader reader = new ClassReader(bytes);
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-        reader.accept(new Monitors(new WaitingInitializers(writer, hasGuards), isFine), 0);
+        ClassVisitor last = isReusable ? new MovedInitializer(writer, reader, /* isReusable= */ true) : writer;
+        ClassVisitor guards =
+                new WaitingInitializers(new StaticAccesses(last, isReusable), hasGuards, /* guardsCalls= */ !isReusable);
+        reader.accept(new Monitors(guards, isFine), 0);
         return writer.toByteArray();
     }
 

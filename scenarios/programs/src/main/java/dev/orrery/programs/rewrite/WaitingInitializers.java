@@ -67,14 +67,17 @@ final class WaitingInitializers extends ClassVisitor {
             "tryLock");
 
     private final boolean hasGuards;
+    private final boolean guardsCalls;
     private final Map<String, List<String>> calls = new HashMap<>();
     private String self = "";
     /** Whether any call of another class outside the JDK counts as blocking. */
     private boolean isSuspicious;
 
-    WaitingInitializers(ClassVisitor next, boolean hasGuards) {
+    /** @param guardsCalls whether calls of static methods need a guard, because they may lead to a class that is not reusable */
+    WaitingInitializers(ClassVisitor next, boolean hasGuards, boolean guardsCalls) {
         super(Opcodes.ASM9, next);
         this.hasGuards = hasGuards;
+        this.guardsCalls = guardsCalls;
     }
 
     /**
@@ -82,14 +85,10 @@ final class WaitingInitializers extends ClassVisitor {
      * This is true of too many library classes to move them all.
      */
     static boolean callsOtherClasses(byte[] bytes) {
-        WaitingInitializers scan = new WaitingInitializers(new ClassVisitor(Opcodes.ASM9) {}, /* hasGuards= */ false);
+        WaitingInitializers scan = new WaitingInitializers(new ClassVisitor(Opcodes.ASM9) {}, /* hasGuards= */ false, /* guardsCalls= */ false);
         scan.isSuspicious = true;
         new ClassReader(bytes).accept(scan, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
         return scan.waits(INITIALIZER, new HashSet<>());
-    }
-
-    private static boolean isOutsideJdk(String type) {
-        return !type.startsWith("java/") && !type.startsWith("dev/orrery/") && !type.startsWith("[");
     }
 
     /** Returns whether a rewritten class file has the mark. ASM writes unknown attributes last. */
@@ -104,7 +103,7 @@ final class WaitingInitializers extends ClassVisitor {
     }
 
     private boolean isGuarded(String type) {
-        return hasGuards && !type.equals(self) && isOutsideJdk(type);
+        return hasGuards && !type.equals(self) && ClassUses.isOutsideJdk(type);
     }
 
     @Override
@@ -126,6 +125,9 @@ final class WaitingInitializers extends ClassVisitor {
                         // Many initializers call synchronized methods of their own class, which are rarely contended.
                         || (name.equals("monitorEnter") && method.equals("<clinit>"))) {
                     called.add(WAIT);
+                }
+                if (guardsCalls && opcode == Opcodes.INVOKESTATIC && !isInterface) {
+                    guard(owner);
                 }
                 if (owner.equals("java/lang/Class") && name.equals("forName") && !descriptor.contains("Module")) {
                     boolean usesCaller = !descriptor.contains("ClassLoader");

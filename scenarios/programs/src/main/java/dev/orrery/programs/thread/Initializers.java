@@ -1,92 +1,43 @@
 package dev.orrery.programs.thread;
 
-import dev.orrery.programs.hook.Hooks;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
+import dev.orrery.programs.hook.ClassState;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
-/** The static initializers of one incarnation that were moved into ordinary methods. They run as in section 12.4.2 of the language specification. */
+/** The threads of one incarnation that wait for another thread to initialize a class. */
 public final class Initializers {
     private final Threads threads;
+    private final List<Waiter> waiting = new ArrayList<>();
 
-    /** A list, because hashing a class would change the hash codes that the program sees. */
-    private final List<Initialization> started = new ArrayList<>();
+    private record Waiter(ClassState type, SimulatedThread thread) {}
 
-    /** Creates the initializers of an incarnation, none of which has run. */
+    /** Creates an empty list of waiting threads. */
     public Initializers(Threads threads) {
         this.threads = threads;
     }
 
-    private static final class Initialization {
-        final Class<?> type;
-        final List<SimulatedThread> waiting = new ArrayList<>();
-
-        /** The thread that runs the initializer; null afterwards. */
-        @Nullable
-        SimulatedThread owner;
-
-        boolean hasFailed;
-
-        Initialization(Class<?> type, SimulatedThread owner) {
-            this.type = type;
-            this.owner = owner;
-        }
-    }
-
-    /** Runs the initializer of a class, or waits for the thread that runs it. */
-    public void initialize(Class<?> type) {
-        for (Initialization each : started) {
-            if (each.type == type) {
-                await(each);
-                return;
-            }
-        }
-        MethodHandle body = body(type);
-        Initialization own = new Initialization(type, threads.current());
-        started.add(own);
-        try {
-            Hooks.beforeUse(type.getSuperclass());
-            if (body != null) {
-                body.invokeExact();
-            }
-        } catch (Throwable thrown) {
-            own.hasFailed = true;
-            throw thrown instanceof Error error ? error : new ExceptionInInitializerError(thrown);
-        } finally {
-            own.owner = null;
-            own.waiting.forEach(threads::wake);
-        }
-    }
-
-    /** Returns the moved initializer; null if only another class with the same name has one. */
-    private static @Nullable MethodHandle body(Class<?> type) {
-        try {
-            return MethodHandles.privateLookupIn(type, MethodHandles.lookup())
-                    .findStatic(type, Hooks.movedInitializer(type.getName()), MethodType.methodType(void.class));
-        } catch (NoSuchMethodException notMoved) {
-            return null;
-        } catch (IllegalAccessException closed) {
-            throw new IllegalStateException("cannot call the static initializer of " + type.getName(), closed);
-        }
-    }
-
-    private void await(Initialization other) {
+    /** Waits while another thread runs the initializer of a class. */
+    public void await(ClassState type) {
         SimulatedThread self = threads.current();
-        while (other.owner != null && other.owner != self) {
-            other.waiting.add(self);
+        while (type.initializer() != null && type.initializer() != self.thread) {
+            SimulatedThread owner = threads.of(type.initializer());
+            waiting.add(new Waiter(type, self));
             self.seemsRunnable = true;
             try {
-                threads.awaitLock(Thread.State.BLOCKED, () -> other.owner);
+                threads.awaitLock(Thread.State.BLOCKED, () -> type.initializer() == null ? null : owner);
             } finally {
                 self.seemsRunnable = false;
-                other.waiting.remove(self);
+                waiting.removeIf(waiter -> waiter.thread == self);
             }
         }
-        if (other.hasFailed) {
-            throw new NoClassDefFoundError("Could not initialize class " + other.type.getName());
+    }
+
+    /** Wakes the threads that wait for a class. */
+    public void ended(ClassState type) {
+        for (Waiter waiter : waiting) {
+            if (waiter.type == type) {
+                threads.wake(waiter.thread);
+            }
         }
     }
 }

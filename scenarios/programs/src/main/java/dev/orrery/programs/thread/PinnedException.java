@@ -1,5 +1,6 @@
 package dev.orrery.programs.thread;
 
+import dev.orrery.programs.hook.ClassState;
 import dev.orrery.programs.hook.Hooks;
 import java.util.Arrays;
 import java.util.stream.Collectors;
@@ -21,7 +22,7 @@ public final class PinnedException extends IllegalStateException {
     @Override
     public String getMessage() {
         String classes = Arrays.stream(getStackTrace())
-                .filter(frame -> frame.getMethodName().equals("<clinit>"))
+                .filter(frame -> frame.getMethodName().equals("<clinit>") || frame.getMethodName().equals(ClassState.movedInitializer(frame.getClassName())))
                 .map(StackTraceElement::getClassName)
                 .collect(Collectors.joining(","));
         if (classes.isEmpty()) {
@@ -30,10 +31,9 @@ public final class PinnedException extends IllegalStateException {
                             ? "in a synchronized method of the JDK. To simulate this, use JDK 24 or later"
                             : "inside a native method, for example while it loads a class. This cannot be simulated");
         }
-        return "thread '" + thread + "' waits inside a static initializer that the JVM has called. To allow this, add "
+        return "thread '" + thread + "' waits inside a static initializer that was not expected to wait. To allow this, add "
                 + classes + " to the system property " + Hooks.INITIALIZERS
-                + ". If that does not help, call Class.forName before the first use. The initializer of an interface"
-                + " or a JDK class can never wait";
+                + ". If that does not help, call Class.forName before the first use. The initializer of a JDK class can never wait";
     }
 
     /** Lets the run continue, since the program cannot tell that its thread did not wait. */
