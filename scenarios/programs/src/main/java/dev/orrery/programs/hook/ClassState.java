@@ -16,6 +16,8 @@ public final class ClassState {
     /** The prefix of the methods that rewriting adds to a class. */
     public static final String ADDED = "orrery$";
 
+    static final String INITIALIZER = ADDED + "initialize$";
+
     /** A field of {@code Class} that only hidden classes use. It is faster than a map, and needs no hash code, which a program could see. */
     private static final long SLOT = RawFields.offset(Class.class, "classData");
 
@@ -87,7 +89,7 @@ public final class ClassState {
 
     /** Returns the name of the method with a class's moved initializer. It contains the class name, so that a lookup never finds a superclass's method. */
     public static String movedInitializer(String name) {
-        return ADDED.concat("initialize$").concat(name.replace('.', '_').replace('/', '_'));
+        return INITIALIZER.concat(name.replace('.', '_').replace('/', '_'));
     }
 
     /** Records that a class with this name has a moved initializer, although it is not reusable. */

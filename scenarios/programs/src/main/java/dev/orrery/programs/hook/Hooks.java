@@ -149,7 +149,7 @@ public final class Hooks {
         while (end < stack.length && !isFirst(stack[end])) {
             end++;
         }
-        return Arrays.copyOf(stack, end);
+        return ReusedClasses.filterFrames(Arrays.copyOf(stack, end));
     }
 
     /** Returns whether a frame is the one in which the simulation begins to run a thread. */

@@ -6,6 +6,7 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,11 @@ public final class ReusedClasses {
             "enumConstants",
             "reflectionData");
 
+    /** The classes whose frames precede a moved initializer. */
+    private static final Set<String> INITIALIZING =
+            Set.of(ClassState.class.getName(), ReusedClasses.class.getName(), StaticFields.class.getName());
+
+    private static final long FRAME_METHOD = RawFields.offset(StackTraceElement.class, "methodName");
     private static final long NAME = RawFields.offset(Class.class, "name");
     private static final long LOADER_VALUES = RawFields.offset(ClassLoader.class, "classLoaderValueMap");
     private static final long MODIFIERS = RawFields.offset(Field.class, "modifiers");
@@ -107,6 +113,30 @@ public final class ReusedClasses {
         if (machine != null) {
             machine.afterDefine(type);
         }
+    }
+
+    /** Returns a stack trace as it would be if the JVM had called the static initializers. Netty, for example, checks that it is in an initializer. */
+    static StackTraceElement[] filterFrames(StackTraceElement[] stack) {
+        List<StackTraceElement> original = new ArrayList<>(stack.length);
+        boolean followsHook = false;
+        for (StackTraceElement frame : stack) {
+            String method = methodName(frame.getMethodName());
+            if (!method.equals(frame.getMethodName())) {
+                RawFields.put(frame, FRAME_METHOD, 'L', method);
+            }
+            boolean isHook = INITIALIZING.contains(frame.getClassName()) || method.startsWith(ClassState.ADDED);
+            // The guard at the start of a method has no line. The JVM would not have entered that method yet.
+            if (!isHook && !(followsHook && frame.getLineNumber() == -1)) {
+                original.add(frame);
+            }
+            followsHook = isHook;
+        }
+        return original.toArray(new StackTraceElement[0]);
+    }
+
+    /** Returns the name that a method has in the original class. */
+    public static String methodName(String name) {
+        return name.startsWith(ClassState.INITIALIZER) ? "<clinit>" : name;
     }
 
     /** Hides the methods that rewriting has added. */

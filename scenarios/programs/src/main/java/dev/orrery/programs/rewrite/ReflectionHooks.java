@@ -11,6 +11,7 @@ final class ReflectionHooks extends MethodVisitor {
     /** The classes that this visitor rewrites. */
     static final Set<String> CLASSES = Set.of(
             "java/lang/Class",
+            "java/lang/StackFrameInfo",
             "java/lang/invoke/DirectMethodHandle",
             "java/lang/invoke/MethodHandles$Lookup",
             "java/lang/invoke/VarHandles",
@@ -27,15 +28,19 @@ final class ReflectionHooks extends MethodVisitor {
     private static final String HOOKS = "dev/orrery/programs/hook/ReusedClasses";
     private static final String CLASS = "Ljava/lang/Class;";
 
+    private static final String STRING = "Ljava/lang/String;";
+
     /** The index of the first local variable that the rewritten methods do not use. */
     private static final int SPARE = 16;
 
     private final boolean definesClass;
+    private final boolean namesMethod;
 
     /** @param method the name and the descriptor of the method */
     ReflectionHooks(MethodVisitor next, String method) {
         super(Opcodes.ASM9, next);
         definesClass = method.equals("defineClass([B)" + CLASS);
+        namesMethod = method.equals("getMethodName()" + STRING);
     }
 
     private void hook(String name, String descriptor) {
@@ -65,6 +70,8 @@ final class ReflectionHooks extends MethodVisitor {
         if (opcode == Opcodes.ARETURN && definesClass) {
             super.visitInsn(Opcodes.DUP);
             hook("afterDefine", "(" + CLASS + ")V");
+        } else if (opcode == Opcodes.ARETURN && namesMethod) {
+            hook("methodName", "(" + STRING + ")" + STRING);
         }
         super.visitInsn(opcode);
     }

@@ -85,7 +85,7 @@ final class StaticAccesses extends ClassVisitor {
     }
 
     private String name(Access access) {
-        return ClassState.ADDED + accesses.indexOf(access);
+        return ClassState.ADDED + accesses.indexOf(access) + "$" + access.name.replaceAll("[<>]", "");
     }
 
     private static void callHook(MethodVisitor code, String hook, String descriptor, String owner, String field) {

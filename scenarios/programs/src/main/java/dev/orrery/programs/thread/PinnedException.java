@@ -1,6 +1,6 @@
 package dev.orrery.programs.thread;
 
-import dev.orrery.programs.hook.ClassState;
+import dev.orrery.programs.hook.ReusedClasses;
 import dev.orrery.programs.hook.Hooks;
 import java.util.Arrays;
 import java.util.stream.Collectors;
@@ -22,7 +22,7 @@ public final class PinnedException extends IllegalStateException {
     @Override
     public String getMessage() {
         String classes = Arrays.stream(getStackTrace())
-                .filter(frame -> frame.getMethodName().equals("<clinit>") || frame.getMethodName().equals(ClassState.movedInitializer(frame.getClassName())))
+                .filter(frame -> ReusedClasses.methodName(frame.getMethodName()).equals("<clinit>"))
                 .map(StackTraceElement::getClassName)
                 .collect(Collectors.joining(","));
         if (classes.isEmpty()) {
