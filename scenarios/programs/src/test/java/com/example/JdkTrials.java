@@ -162,10 +162,15 @@ public final class JdkTrials {
     }
 
     @Test
+    void initializerOfAnInterfaceWaits() {
+        assertPrintsTwice("paused", MachineSettings.DEFAULT, (self, all) -> finish(Constants.VALUE));
+    }
+
+    @Test
     void initializerThatCannotWaitEndsTheRunAlthoughTheProgramCatchesTheError() {
         assertFails("thread 'main' waits inside a static initializer", (self, all) -> {
             try {
-                finish(Constants.VALUE);
+                finish(Hidden.VALUE);
             } catch (ExceptionInInitializerError hidden) {
                 finish("hidden");
             }

@@ -1,10 +1,10 @@
 package dev.orrery.programs;
 
-import dev.orrery.programs.rewrite.LoaderPool;
 import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.orrery.programs.net.Network;
+import dev.orrery.programs.rewrite.LoaderPool;
 import dev.orrery.programs.rewrite.ProgramAgent;
 import dev.orrery.programs.rewrite.ProgramLoader;
 import dev.orrery.sim.history.CompareAndSet;
@@ -195,7 +195,8 @@ public final class ProgramClients implements ClientSupplier {
         Calling(Host host, List<NodeId> servers) {
             this.host = host;
             this.servers = servers;
-            ProgramLoader loader = LoaderPool.take(factory.getClass().getClassLoader(), false, host.self().name());
+            ProgramLoader loader = LoaderPool.take(
+                    factory.getClass().getClassLoader(), false, host.self().name());
             machine = new ProgramMachine(host, servers, settings, loader, thrown -> {}, line -> {}, null);
             own = loader.here(factory);
         }

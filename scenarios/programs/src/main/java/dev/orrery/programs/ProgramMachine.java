@@ -1,15 +1,15 @@
 package dev.orrery.programs;
 
-import dev.orrery.programs.hook.ClassState;
-import dev.orrery.programs.rewrite.LoaderPool;
 import dev.orrery.programs.file.SystemCalls;
 import dev.orrery.programs.file.Volume;
+import dev.orrery.programs.hook.ClassState;
 import dev.orrery.programs.hook.Hooks;
 import dev.orrery.programs.hook.Machine;
 import dev.orrery.programs.net.NameServer;
 import dev.orrery.programs.net.Network;
 import dev.orrery.programs.net.SimulatedDatagramSocket;
 import dev.orrery.programs.net.SimulatedSocket;
+import dev.orrery.programs.rewrite.LoaderPool;
 import dev.orrery.programs.rewrite.ProgramLoader;
 import dev.orrery.programs.thread.Initializers;
 import dev.orrery.programs.thread.Monitors;
@@ -159,8 +159,10 @@ final class ProgramMachine extends Machine {
         threads = new Threads(host, this, uncaught, this::end);
         monitors = new Monitors(threads);
         initializers = new Initializers(threads);
-        listedInitializers =
-List.of(settings.properties().getOrDefault(Hooks.INITIALIZERS, System.getProperty(Hooks.INITIALIZERS, "")).replace(" ", "").split(",", -1));
+        listedInitializers = List.of(settings.properties()
+                .getOrDefault(Hooks.INITIALIZERS, System.getProperty(Hooks.INITIALIZERS, ""))
+                .replace(" ", "")
+                .split(",", -1));
         chance = new RandomStream(threads.random().next());
         hashKey = host.random().next();
         wallOrigin = START_NANOS + RunState.of(host).clockOffset(host);

@@ -65,7 +65,8 @@ final class ProgramProcess implements Server {
         this.host = host;
         this.servers = servers;
         this.isBeforeFaults = isBeforeFaults;
-        loader = LoaderPool.take(program.code.classes(), program.isFine, host.self().name());
+        loader = LoaderPool.take(
+                program.code.classes(), program.isFine, host.self().name());
         machine = new ProgramMachine(
                 host, servers, program.settings(), loader, thrown -> failure = thrown, this::read, this::exit);
         machine.files.share(program.code.files());
@@ -147,7 +148,8 @@ final class ProgramProcess implements Server {
         }
         if (testCode == null) {
             ClassLoader application = main == null ? null : main.getContextClassLoader();
-            testCode = new ProgramLoader(test, program.isFine, application == null ? loader : application, /* reuses= */ false);
+            testCode = new ProgramLoader(
+                    test, program.isFine, application == null ? loader : application, /* reuses= */ false);
         }
         return testCode;
     }

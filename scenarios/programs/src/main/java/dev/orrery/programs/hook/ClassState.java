@@ -43,20 +43,22 @@ public final class ClassState {
     /** Whether no moved initializer has to run before the class is used. */
     boolean isReady;
 
+    private final @Nullable ReusedClasses owner;
     private @Nullable Thread initializer;
     private boolean hasFailed;
     private @Nullable MethodHandle body;
 
     /** Attaches the state to a class. */
-    ClassState(Class<?> type, @Nullable Statics statics) {
+    ClassState(Class<?> type, @Nullable Statics statics, @Nullable ReusedClasses owner) {
         this.type = type;
+        this.owner = owner;
         this.statics = statics;
         boolean inherits = type.getSuperclass() != null && hasInterfaceFields(type.getSuperclass());
         for (Class<?> each : type.getInterfaces()) {
             inherits |= hasInterfaceFields(each);
         }
         hasInterfaceFields = inherits
-                || (type.isInterface() && statics != null && !statics.kinds().isEmpty());
+                || (statics != null && statics.isInterface() && !statics.kinds().isEmpty());
         RawFields.put(type, SLOT, 'L', this);
     }
 
@@ -67,7 +69,8 @@ public final class ClassState {
     private static MethodHandle continuation(String method) {
         try {
             return MethodHandles.lookup()
-                    .findStatic(Class.forName("jdk.internal.vm.Continuation"), method, MethodType.methodType(void.class));
+                    .findStatic(
+                            Class.forName("jdk.internal.vm.Continuation"), method, MethodType.methodType(void.class));
         } catch (ReflectiveOperationException other) {
             throw new IllegalStateException(other);
         }
@@ -84,7 +87,7 @@ public final class ClassState {
 
     static ClassState of(Class<?> type) {
         ClassState state = find(type);
-        return state == null ? new ClassState(type, null) : state;
+        return state == null ? new ClassState(type, null, null) : state;
     }
 
     /** Returns the name of the method with a class's moved initializer. It contains the class name, so that a lookup never finds a superclass's method. */
@@ -100,7 +103,7 @@ public final class ClassState {
     /** Runs the moved initializers of a class and its supertypes, or waits for the thread that runs them. */
     public static void beforeUse(Class<?> type) {
         ClassState state = find(type);
-        if ((state == null || !state.isReady) && isOfProgram(type)) {
+        if (state == null ? isOfProgram(type) : !state.isReady) {
             of(type).initialize();
         }
     }
@@ -127,7 +130,7 @@ public final class ClassState {
             if (hasFailed) {
                 throw new NoClassDefFoundError("Could not initialize class ".concat(type.getName()));
             }
-        } else if (machine != null || (statics != null && !ReusedClasses.isBusyElsewhere(type))) {
+        } else if (machine != null || (owner != null && !owner.isBusyElsewhere())) {
             run(machine);
         }
     }

@@ -34,8 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -149,7 +147,7 @@ public final class Hooks {
         while (end < stack.length && !isFirst(stack[end])) {
             end++;
         }
-        return ReusedClasses.filterFrames(Arrays.copyOf(stack, end));
+        return Reflections.filterFrames(Arrays.copyOf(stack, end));
     }
 
     /** Returns whether a frame is the one in which the simulation begins to run a thread. */
@@ -365,7 +363,7 @@ public final class Hooks {
             throws ClassNotFoundException {
         Class<?> type = Class.forName(name, false, loader);
         if (initializes) {
-            ReusedClasses.beforeUse(type);
+            Reflections.beforeUse(type);
             return Class.forName(name, true, loader);
         }
         return type;
@@ -424,6 +422,21 @@ public final class Hooks {
         if (isSimulated()) {
             CURRENT.get().keep(object);
         }
+    }
+
+    /** Keeps the referent of a program's reference, which would otherwise enter its queue at a time that differs between runs. */
+    public static void keepReferent(@Nullable Object referent) {
+        if (isSimulated() && referent != null) {
+            CURRENT.get().referents.add(referent);
+        }
+    }
+
+    /** Replaces {@code System.gc}. A program that asks for a collection expects its references to be cleared. */
+    public static void gc() {
+        if (isSimulated()) {
+            CURRENT.get().referents.clear();
+        }
+        System.gc();
     }
 
     public static boolean isKept(Object object) {

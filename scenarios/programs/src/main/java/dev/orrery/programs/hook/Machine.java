@@ -1,6 +1,5 @@
 package dev.orrery.programs.hook;
 
-import java.util.ArrayList;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -14,6 +13,7 @@ import java.nio.Buffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel.MapMode;
 import java.nio.channels.spi.SelectorProvider;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +30,9 @@ public abstract class Machine {
 
     /** The hashed objects that may outlive this boot: the loader's module, and lambda expressions. */
     final List<Object> inherited = new ArrayList<>();
+
+    /** The objects that stay reachable until the program asks for a garbage collection. */
+    final List<Object> referents = new ArrayList<>();
 
     int threadNumber;
     int pools;

@@ -50,7 +50,7 @@ final class RawFields {
     }
 
     /** Returns a method of the JDK's internal {@code Unsafe}. */
-    static MethodHandle unsafe(String name, Class<?> result, Class<?>... parameters) {
+    private static MethodHandle unsafe(String name, Class<?> result, Class<?>... parameters) {
         try {
             Class<?> type = Class.forName("jdk.internal.misc.Unsafe");
             return MethodHandles.lookup()
@@ -102,7 +102,13 @@ final class RawFields {
     }
 
     /** Lets the JVM link and initialize a class. */
-    static void initialize(Class<?> type) throws Throwable {
-        INITIALIZE.invokeExact(type);
+    static void initialize(Class<?> type) {
+        try {
+            INITIALIZE.invokeExact(type);
+        } catch (Error failed) {
+            throw failed;
+        } catch (Throwable impossible) {
+            throw new IllegalStateException(impossible);
+        }
     }
 }

@@ -13,12 +13,13 @@ public final class StaticFields {
     /** Initializes the class that declares a field, and returns whether the field must be {@linkplain #read read here}. */
     public static boolean beforeAccess(Class<?> owner, String name) {
         ClassState state = ClassState.find(owner);
-        if ((state != null && state.isReady && !state.hasInterfaceFields) || !ClassState.isOfProgram(owner)) {
+        if (state == null ? !ClassState.isOfProgram(owner) : state.isReady && !state.hasInterfaceFields) {
             return false;
         }
         Class<?> declaring = declaring(owner, name);
         ClassState.beforeUse(declaring);
-        return declaring.isInterface() && statics(declaring) != null && statics(declaring).kinds().containsKey(name);
+        Statics statics = statics(declaring);
+        return statics != null && statics.isInterface() && statics.kinds().containsKey(name);
     }
 
     public static @Nullable Object read(Class<?> owner, String name) {

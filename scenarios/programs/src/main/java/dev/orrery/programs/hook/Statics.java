@@ -12,4 +12,9 @@ import java.util.Set;
  * @param mayWait whether its initializer is expected to block
  */
 public record Statics(
-        Map<String, Character> kinds, Set<String> finals, boolean hasInitializer, boolean hasDefaults, boolean mayWait) {}
+        Map<String, Character> kinds,
+        Set<String> finals,
+        boolean isInterface,
+        boolean hasInitializer,
+        boolean hasDefaults,
+        boolean mayWait) {}

@@ -1,7 +1,5 @@
 package dev.orrery.programs.rewrite;
 
-import static dev.orrery.programs.rewrite.HookCalls.HOOKS;
-
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;

@@ -1,6 +1,6 @@
 package dev.orrery.programs.rewrite;
 
-import dev.orrery.programs.hook.ReusedClasses;
+import dev.orrery.programs.hook.Reflections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -66,7 +66,7 @@ final class GeneratedClasses {
     }
 
     void add(Class<?> type) {
-        ReusedClasses.rename(type, original(type.getName()));
+        Reflections.rename(type, original(type.getName()));
         current.put(type.getName(), type);
     }
 }

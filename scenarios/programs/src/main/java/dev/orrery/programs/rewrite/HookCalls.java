@@ -15,6 +15,7 @@ class HookCalls extends MethodVisitor {
     private static final Map<String, String> CALLS = Map.ofEntries(
             Map.entry("java/lang/System.nanoTime()J", "nanoTime"),
             Map.entry("java/lang/System.currentTimeMillis()J", "currentTimeMillis"),
+            Map.entry("java/lang/System.gc()V", "gc"),
             Map.entry("java/lang/Thread.onSpinWait()V", "onSpinWait"),
             Map.entry("java/lang/Thread.holdsLock(Ljava/lang/Object;)Z", "holdsLock"),
             Map.entry("java/lang/Runtime.availableProcessors()I", "availableProcessors"),

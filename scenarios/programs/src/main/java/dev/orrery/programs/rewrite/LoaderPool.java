@@ -32,14 +32,14 @@ public final class LoaderPool {
     public static ProgramLoader take(ClassLoader originals, boolean isFine, String node) {
         ProgramLoader loader = isEnabled() ? find(originals, isFine, node) : null;
         if (loader == null) {
-            loader = new ProgramLoader(originals, isFine, null, ReusedClasses.IS_SUPPORTED);
+            loader = new ProgramLoader(originals, isFine, null, isEnabled());
         }
         loader.startBoot();
         return loader;
     }
 
     private static boolean isEnabled() {
-        return !"false".equals(System.getProperty(PROPERTY));
+        return ReusedClasses.IS_SUPPORTED && !"false".equals(System.getProperty(PROPERTY));
     }
 
     private static synchronized @Nullable ProgramLoader find(ClassLoader originals, boolean isFine, String node) {
@@ -55,7 +55,7 @@ public final class LoaderPool {
 
     /** Takes back the loader of a process that has ended. */
     public static synchronized void release(ProgramLoader loader, String node) {
-        if (loader.endBoot() && isEnabled()) {
+        if (loader.endBoot()) {
             IDLE.add(new Idle(new SoftReference<>(loader), node));
             if (IDLE.size() > MAX_IDLE) {
                 IDLE.remove(0);

@@ -147,7 +147,8 @@ final class MonitoredMethod extends MethodNode {
         entry.add(new MethodInsnNode(Opcodes.INVOKESTATIC, ClassUses.STATE, "beforeUse", "(Ljava/lang/Class;)V"));
         entry.add(end);
         method.instructions.add(failed);
-        method.instructions.add(new FrameNode(Opcodes.F_FULL, 0, new Object[0], 1, new Object[] {"java/lang/Throwable"}));
+        method.instructions.add(
+                new FrameNode(Opcodes.F_FULL, 0, new Object[0], 1, new Object[] {"java/lang/Throwable"}));
         method.instructions.add(monitor());
         method.instructions.add(new InsnNode(Opcodes.MONITORENTER));
         method.instructions.add(new InsnNode(Opcodes.ATHROW));

@@ -1,13 +1,12 @@
 package dev.orrery.programs.rewrite;
 
 import dev.orrery.programs.hook.ClassState;
-import org.objectweb.asm.Label;
-import dev.orrery.programs.hook.Hooks;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.FieldVisitor;
+import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
@@ -35,7 +34,8 @@ final class MovedInitializer extends ClassVisitor {
         }
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         reader.accept(new MovedInitializer(writer, reader, /* isReusable= */ false), 0);
-        ClassState.addMovedInitializer(GeneratedClasses.original(reader.getClassName()).replace('/', '.'));
+        ClassState.addMovedInitializer(
+                GeneratedClasses.original(reader.getClassName()).replace('/', '.'));
         return writer.toByteArray();
     }
 
@@ -52,17 +52,24 @@ final class MovedInitializer extends ClassVisitor {
     public MethodVisitor visitMethod(
             int access, String name, String descriptor, String signature, String[] exceptions) {
         if (name.equals("<clinit>")) {
-            // The stub keeps the default serialVersionUID. If the JVM initializes a class that is not reusable on a path without a hook, the
+            // The stub keeps the default serialVersionUID. If the JVM initializes a class that is not reusable on a
+            // path without a hook, the
             // moved code still runs, but cannot wait.
             ClassUses stub = new ClassUses(
-                    super.visitMethod(Opcodes.ACC_STATIC, name, descriptor, signature, exceptions), type -> !isReusable);
+                    super.visitMethod(Opcodes.ACC_STATIC, name, descriptor, signature, exceptions),
+                    type -> !isReusable);
             stub.visitCode();
             stub.guard(self);
             stub.visitInsn(Opcodes.RETURN);
             stub.visitMaxs(0, 0);
             stub.visitEnd();
             int hidden = Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC;
-            return super.visitMethod(hidden, ClassState.movedInitializer(GeneratedClasses.original(self)), descriptor, signature, exceptions);
+            return super.visitMethod(
+                    hidden,
+                    ClassState.movedInitializer(GeneratedClasses.original(self)),
+                    descriptor,
+                    signature,
+                    exceptions);
         }
         MethodVisitor next = super.visitMethod(access, name, descriptor, signature, exceptions);
         if (name.startsWith(ClassState.ADDED)) {

@@ -25,8 +25,20 @@ import org.jspecify.annotations.Nullable;
 public final class ProgramAgent {
     private static final Set<Integer> TESTED_JDKS = Set.of(21, 25);
     private static final String HOOK_PACKAGE = "dev/orrery/programs/hook/";
-    private static final List<String> HOOK_CLASSES =
-            List.of("ClassState", "Downcalls", "Hooks", "IdentityHashes", "Machine", "MapCalls", "Memory", "RawFields", "ReusedClasses", "StaticFields", "Statics", "ThreadSwitch");
+    private static final List<String> HOOK_CLASSES = List.of(
+            "ClassState",
+            "Downcalls",
+            "Hooks",
+            "IdentityHashes",
+            "Machine",
+            "MapCalls",
+            "Memory",
+            "RawFields",
+            "Reflections",
+            "ReusedClasses",
+            "StaticFields",
+            "Statics",
+            "ThreadSwitch");
 
     private static volatile boolean isInstalled;
 
@@ -79,7 +91,7 @@ public final class ProgramAgent {
         Class.forName("dev.orrery.programs.hook.Hooks", true, null);
         Class.forName("dev.orrery.programs.hook.Memory", true, null);
         Class.forName("dev.orrery.programs.hook.IdentityHashes", true, null);
-        Class.forName("dev.orrery.programs.hook.ReusedClasses", true, null);
+        Class.forName("dev.orrery.programs.hook.Reflections", true, null);
         Class.forName("dev.orrery.programs.hook.ClassState", true, null)
                 .getMethod("beforeUse", Class.class)
                 .invoke(null, ProgramAgent.class);

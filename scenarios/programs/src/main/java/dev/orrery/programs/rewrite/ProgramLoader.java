@@ -1,45 +1,33 @@
 package dev.orrery.programs.rewrite;
 
-import dev.orrery.programs.hook.ClassState;
+import dev.orrery.programs.hook.Hooks;
+import dev.orrery.programs.hook.Reflections;
 import dev.orrery.programs.hook.ReusedClasses;
 import dev.orrery.programs.hook.Statics;
+import dev.orrery.programs.rewrite.RewrittenClasses.Rewritten;
 import java.beans.Introspector;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.ResourceBundle;
-import java.util.function.BooleanSupplier;
-import org.objectweb.asm.ClassReader;
-import dev.orrery.programs.hook.Hooks;
-import java.io.IOException;
-import java.io.InputStream;
 import java.io.Serializable;
-import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;
-import java.net.URI;
-import java.net.URL;
-import java.nio.file.Path;
-import java.security.CodeSource;
-import java.security.ProtectionDomain;
-import java.security.cert.Certificate;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.ResourceBundle;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
 
 /**
  * The loader of a program's rewritten classes. It serves one incarnation of a node at a time, so each incarnation has separate static fields, as a
  * process does. Classes of the JDK and of Orrery are shared.
  */
-public final class ProgramLoader extends ClassLoader implements BooleanSupplier {
+public final class ProgramLoader extends ClassLoader {
     private static final List<String> SHARED = List.of("java.", "dev.orrery.", "org.junit.", "org.jspecify.");
 
     /** The prefixes of the classes that throw an assertion on behalf of their caller. */
@@ -53,25 +41,15 @@ public final class ProgramLoader extends ClassLoader implements BooleanSupplier 
     /** The number of classes that boots may generate before a loader is discarded, because they cannot be unloaded separately. */
     private static final int MAX_GENERATED = 5_000;
 
-    /** The rewritten classes by original loader and by kind of rewriting. Rewriting takes longer than loading. */
-    private static final Map<ClassLoader, Map<String, Rewritten>> REWRITTEN =
-            Collections.synchronizedMap(new WeakHashMap<>());
+    private static final Pattern PROXY = Pattern.compile("(.*/)?\\$Proxy\\d+");
 
-    private static final ClassStore STORE = new ClassStore(Path.of("target", "orrery-classes"));
-
-    static {
-        Runtime.getRuntime().addShutdownHook(new Thread(STORE::save));
-    }
-
-    private final Map<String, Rewritten> rewritten;
+    private final RewrittenClasses rewritten;
     /** The names of the loaded classes that are not in a jar, and so are probably the user's own. */
     private final Set<String> own = ConcurrentHashMap.newKeySet();
 
-    private final boolean isFine;
     private final @Nullable ClassLoader application;
 
-    private final boolean reuses;
-    private final List<ClassState> classes = new ArrayList<>();
+    private final ReusedClasses classes = new ReusedClasses();
     private final GeneratedClasses generated = new GeneratedClasses();
     private int generatedCount;
 
@@ -81,8 +59,8 @@ public final class ProgramLoader extends ClassLoader implements BooleanSupplier 
     /** The internal name of the class that this loader expects the JVM to define next. */
     private String announced = "";
 
-    /** The thread of the simulation that uses this loader; null between boots. */
-    private volatile @Nullable Thread user;
+    /** Whether the initializer of that class is already moved. */
+    private boolean isMoved;
 
     /**
      * Creates a loader that has loaded nothing.
@@ -94,39 +72,28 @@ public final class ProgramLoader extends ClassLoader implements BooleanSupplier 
     public ProgramLoader(ClassLoader originals, boolean isFine, @Nullable ClassLoader application, boolean reuses) {
         super(originals);
         this.application = application;
-        this.isFine = isFine;
-        this.reuses = reuses;
         isReusable = reuses;
-        rewritten = REWRITTEN.computeIfAbsent(originals, first -> new ConcurrentHashMap<>());
+        rewritten = new RewrittenClasses(originals, new RewrittenClasses.Kind(isFine, reuses));
     }
 
-    boolean loads(ClassLoader originals, boolean fine) {
-        return getParent() == originals && isFine == fine;
+    boolean loads(ClassLoader originals, boolean isFine) {
+        return getParent() == originals && rewritten.kind.isFine() == isFine;
     }
 
     /** Removes all traces of the last boot. */
     void startBoot() {
-        user = Thread.currentThread();
-        if (!classes.isEmpty()) {
-            ReusedClasses.reset(this, classes);
-            generated.startBoot();
-            ResourceBundle.clearCache(this);
-            if (ModuleLayer.boot().findModule("java.desktop").isPresent()) {
-                Introspector.flushCaches();
-            }
+        classes.startBoot(this);
+        generated.startBoot();
+        ResourceBundle.clearCache(this);
+        if (ModuleLayer.boot().findModule("java.desktop").isPresent()) {
+            Introspector.flushCaches();
         }
     }
 
     /** Returns whether this loader can serve another boot. */
     boolean endBoot() {
-        user = null;
+        classes.endBoot();
         return isReusable && generatedCount < MAX_GENERATED;
-    }
-
-    /** Returns whether another thread's simulation uses this loader. */
-    @Override
-    public boolean getAsBoolean() {
-        return user != null && user != Thread.currentThread();
     }
 
     /** Returns the class file to define for a class that the program has generated. */
@@ -137,6 +104,7 @@ public final class ProgramLoader extends ClassLoader implements BooleanSupplier 
                 && !new String(bytes, StandardCharsets.ISO_8859_1).contains("BootstrapMethods");
         byte[] renamed = rewrite(bytes);
         announced = new ClassReader(renamed).getClassName();
+        isMoved = false;
         return renamed;
     }
 
@@ -155,18 +123,13 @@ public final class ProgramLoader extends ClassLoader implements BooleanSupplier 
 
     /** Notes that the JVM defines a class in this loader, and returns whether its initializer is already moved. */
     boolean defines(String name) {
-        if (name.contains("$Proxy")) {
-            generatedCount++;
-        } else if (!name.equals(announced)) {
-            if (Boolean.getBoolean("orrery.debug")) System.err.println("UNANNOUNCED " + name);
-            isReusable = false;
+        if (name.equals(announced)) {
+            return isMoved;
         }
-        Rewritten known = rewritten.get(key(name.replace('/', '.')));
-        return known != null && known.statics != null;
-    }
-
-    private String key(String name) {
-        return (isFine ? "+" : "-") + (reuses ? "+" : "-") + name;
+        generatedCount++;
+        // A proxy has a new name in each boot. Any other class could not be defined again.
+        isReusable &= PROXY.matcher(name).matches();
+        return false;
     }
 
     @Override
@@ -214,30 +177,22 @@ public final class ProgramLoader extends ClassLoader implements BooleanSupplier 
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        Rewritten found = rewritten.get(key(name));
-        if (found == null) {
-            found = rewrite(name);
-            rewritten.put(key(name), found);
-        }
-        if (CustomLoaderRewriter.isInDirectory(found.source)) {
+        Rewritten found = rewritten.find(name);
+        if (CustomLoaderRewriter.isInDirectory(found.source())) {
             own.add(name);
             // Surefire enables assertions only in its own loader.
             setClassAssertionStatus(name, true);
         }
+        Statics statics = found.statics();
         announced = name.replace('.', '/');
-        Class<?> type = defineClass(name, found.bytes, 0, found.bytes.length, found.source);
-        if (found.statics == null) {
-            if (reuses && Boolean.getBoolean("orrery.debug")) System.err.println("NOT REUSABLE " + name);
-            isReusable = false;
-        } else {
-            classes.add(ReusedClasses.add(type, found.statics));
+        isMoved = statics != null;
+        isReusable &= isMoved;
+        Class<?> type = defineClass(name, found.bytes(), 0, found.bytes().length, found.source());
+        if (statics != null) {
+            classes.add(type, statics);
         }
         return type;
     }
-
-    /** A rewritten class with its directory or jar. Its static state is null if it is not reusable. */
-    @SuppressWarnings("ArrayRecordComponent")
-    private record Rewritten(byte[] bytes, ProtectionDomain source, @Nullable Statics statics) {}
 
     @Override
     protected @Nullable String findLibrary(String name) {
@@ -246,40 +201,7 @@ public final class ProgramLoader extends ClassLoader implements BooleanSupplier 
 
     /** Returns a class file that does not come from the class path, as this program runs it. */
     byte[] rewrite(byte[] original) {
-        return generated.rename(rewrite(original, /* isReusable= */ false));
-    }
-
-    private byte[] rewrite(byte[] original, boolean isReusable) {
-        long key = STORE.key(original, (isFine ? 1 : 0) + (isReusable ? 2 : 0));
-        byte[] bytes = STORE.find(key);
-        if (bytes == null) {
-            bytes = ProgramRewriter.rewrite(original, isFine, isReusable);
-            STORE.add(key, bytes);
-        }
-        return bytes;
-    }
-
-    private Rewritten rewrite(String name) throws ClassNotFoundException {
-        String path = name.replace('.', '/') + ".class";
-        URL url = getParent().getResource(path);
-        if (url == null) {
-            throw new ClassNotFoundException(name);
-        }
-        try (InputStream in = url.openStream()) {
-            String folder = url.toString().replace(path, "").replaceFirst("^jar:(.*)!/$", "$1");
-            CodeSource source = new CodeSource(URI.create(folder).toURL(), (Certificate[]) null);
-            ProtectionDomain domain = new ProtectionDomain(source, null);
-            byte[] original = in.readAllBytes();
-            ReusableClass scan = ReusableClass.of(original);
-            if (!reuses || !scan.isReusable()) {
-                return new Rewritten(rewrite(original, /* isReusable= */ false), domain, null);
-            }
-            byte[] bytes = rewrite(original, /* isReusable= */ true);
-            return new Rewritten(
-                    bytes, domain, scan.statics(CustomLoaderRewriter.mayWait(bytes, original, domain)));
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
+        return generated.rename(rewritten.rewrite(original, /* isReusable= */ false));
     }
 
     /**
@@ -309,7 +231,7 @@ public final class ProgramLoader extends ClassLoader implements BooleanSupplier 
         Class<?> owner = loadClass(code.getImplClass().replace('/', '.'));
         // A method handle would let the JVM initialize the class, and then the initializer could not wait.
         if (Hooks.isSimulated()) {
-            ReusedClasses.beforeUse(owner);
+            Reflections.beforeUse(owner);
         }
         MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(owner, MethodHandles.lookup());
         MethodType type = MethodType.fromMethodDescriptorString(code.getImplMethodSignature(), this);

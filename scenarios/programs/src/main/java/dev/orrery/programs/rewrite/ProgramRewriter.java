@@ -17,6 +17,7 @@ import org.objectweb.asm.Opcodes;
  */
 final class ProgramRewriter {
     private static final String MAP_CALLS = "dev/orrery/programs/hook/MapCalls";
+    private static final String WITH_QUEUE = "(Ljava/lang/Object;Ljava/lang/ref/ReferenceQueue;)V";
     private static final String FILE = "java/io/RandomAccessFile";
     private static final String FILE_POINTER = "getFilePointer";
 
@@ -50,8 +51,8 @@ final class ProgramRewriter {
         ClassReader reader = new ClassReader(bytes);
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         ClassVisitor last = isReusable ? new MovedInitializer(writer, reader, /* isReusable= */ true) : writer;
-        ClassVisitor guards =
-                new WaitingInitializers(new StaticAccesses(last, isReusable), hasGuards, /* guardsCalls= */ !isReusable);
+        ClassVisitor guards = new WaitingInitializers(
+                new StaticAccesses(last, isReusable), hasGuards, /* guardsCalls= */ !isReusable);
         reader.accept(new Monitors(guards, isFine), 0);
         return writer.toByteArray();
     }
@@ -168,6 +169,11 @@ final class ProgramRewriter {
 
         @Override
         public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+            if (owner.startsWith("java/lang/ref/") && name.equals("<init>") && descriptor.equals(WITH_QUEUE)) {
+                super.visitInsn(Opcodes.DUP2);
+                super.visitInsn(Opcodes.POP);
+                super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "keepReferent", "(Ljava/lang/Object;)V", false);
+            }
             // Collections, atomic variables and locks.
             mayPause(owner.startsWith("java/util/")
                     && (opcode == Opcodes.INVOKEVIRTUAL || opcode == Opcodes.INVOKEINTERFACE));

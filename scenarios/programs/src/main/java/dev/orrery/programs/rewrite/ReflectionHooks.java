@@ -25,7 +25,7 @@ final class ReflectionHooks extends MethodVisitor {
             "jdk/internal/reflect/Reflection.filterFields",
             "jdk/internal/reflect/Reflection.filterMethods");
 
-    private static final String HOOKS = "dev/orrery/programs/hook/ReusedClasses";
+    private static final String HOOKS = "dev/orrery/programs/hook/Reflections";
     private static final String CLASS = "Ljava/lang/Class;";
 
     private static final String STRING = "Ljava/lang/String;";
@@ -35,11 +35,13 @@ final class ReflectionHooks extends MethodVisitor {
 
     private final boolean definesClass;
     private final boolean namesMethod;
+    private final boolean allocatesForProgram;
 
     /** @param method the name and the descriptor of the method */
     ReflectionHooks(MethodVisitor next, String method) {
         super(Opcodes.ASM9, next);
         definesClass = method.equals("defineClass([B)" + CLASS);
+        allocatesForProgram = method.startsWith("allocateInstance(" + CLASS);
         namesMethod = method.equals("getMethodName()" + STRING);
     }
 
@@ -79,7 +81,7 @@ final class ReflectionHooks extends MethodVisitor {
     @Override
     public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
         Type[] parameters = Type.getArgumentTypes(descriptor);
-        if (name.equals("ensureClassInitialized") || (name.equals("allocateInstance") && descriptor.startsWith("(" + CLASS))) {
+        if (name.equals("ensureClassInitialized") || (allocatesForProgram && name.equals("allocateInstance"))) {
             initializeTop();
         } else if (name.equals("forName0")) {
             for (int i = parameters.length - 1; i > 0; i--) {

@@ -40,7 +40,8 @@ final class ReusableClass extends ClassVisitor {
     private ReusableClass(ClassReader reader) {
         super(Opcodes.ASM9);
         isInterface = (reader.getAccess() & Opcodes.ACC_INTERFACE) != 0;
-        // An interface needs a later version for the added methods, and that version needs frames at the targets of jumps.
+        // An interface needs a later version for the added methods, and that version needs frames at the targets of
+        // jumps.
         boolean mayLackFrames = isInterface && reader.readShort(6) < Opcodes.V1_7;
         reader.accept(this, mayLackFrames ? ClassReader.SKIP_DEBUG : ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
         char[] buffer = new char[reader.getMaxStringLength()];
@@ -65,7 +66,7 @@ final class ReusableClass extends ClassVisitor {
     }
 
     Statics statics(boolean mayWait) {
-        return new Statics(Map.copyOf(kinds), Set.copyOf(finals), hasInitializer, hasDefaults, mayWait);
+        return new Statics(Map.copyOf(kinds), Set.copyOf(finals), isInterface, hasInitializer, hasDefaults, mayWait);
     }
 
     @Override
@@ -89,7 +90,8 @@ final class ReusableClass extends ClassVisitor {
     @Override
     public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] thrown) {
         hasInitializer |= name.equals("<clinit>");
-        hasDefaults |= isInterface && (access & (Opcodes.ACC_STATIC | Opcodes.ACC_ABSTRACT)) == 0 && !name.equals("<clinit>");
+        hasDefaults |=
+                isInterface && (access & (Opcodes.ACC_STATIC | Opcodes.ACC_ABSTRACT)) == 0 && !name.equals("<clinit>");
         return new MethodVisitor(Opcodes.ASM9) {
             @Override
             public void visitLabel(Label label) {

@@ -85,7 +85,8 @@ final class WaitingInitializers extends ClassVisitor {
      * This is true of too many library classes to move them all.
      */
     static boolean callsOtherClasses(byte[] bytes) {
-        WaitingInitializers scan = new WaitingInitializers(new ClassVisitor(Opcodes.ASM9) {}, /* hasGuards= */ false, /* guardsCalls= */ false);
+        WaitingInitializers scan = new WaitingInitializers(
+                new ClassVisitor(Opcodes.ASM9) {}, /* hasGuards= */ false, /* guardsCalls= */ false);
         scan.isSuspicious = true;
         new ClassReader(bytes).accept(scan, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
         return scan.waits(INITIALIZER, new HashSet<>());

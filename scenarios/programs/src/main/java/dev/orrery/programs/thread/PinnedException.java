@@ -1,7 +1,7 @@
 package dev.orrery.programs.thread;
 
-import dev.orrery.programs.hook.ReusedClasses;
 import dev.orrery.programs.hook.Hooks;
+import dev.orrery.programs.hook.Reflections;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
@@ -22,7 +22,7 @@ public final class PinnedException extends IllegalStateException {
     @Override
     public String getMessage() {
         String classes = Arrays.stream(getStackTrace())
-                .filter(frame -> ReusedClasses.methodName(frame.getMethodName()).equals("<clinit>"))
+                .filter(frame -> Reflections.methodName(frame.getMethodName()).equals("<clinit>"))
                 .map(StackTraceElement::getClassName)
                 .collect(Collectors.joining(","));
         if (classes.isEmpty()) {
@@ -31,7 +31,8 @@ public final class PinnedException extends IllegalStateException {
                             ? "in a synchronized method of the JDK. To simulate this, use JDK 24 or later"
                             : "inside a native method, for example while it loads a class. This cannot be simulated");
         }
-        return "thread '" + thread + "' waits inside a static initializer that was not expected to wait. To allow this, add "
+        return "thread '" + thread
+                + "' waits inside a static initializer that was not expected to wait. To allow this, add "
                 + classes + " to the system property " + Hooks.INITIALIZERS
                 + ". If that does not help, call Class.forName before the first use. The initializer of a JDK class can never wait";
     }
