@@ -37,8 +37,6 @@
           <includes>
             <include>**/${selected}.java</include>
           </includes>
-          <!-- Optional. Nodes reload their classes on every boot, so optimising the code costs more time than it saves. -->
-          <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
           <!-- The output of the simulated nodes goes to target/surefire-reports. -->
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
         </configuration>

@@ -48,8 +48,6 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <!-- Optional. Nodes reload their classes on every boot, so optimising the code costs more time than it saves. -->
-          <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
           <!-- The output of the simulated nodes goes to target/surefire-reports. -->
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
         </configuration>

@@ -25,34 +25,23 @@ record Product(String name, Path source, List<String> artifacts) {
     private static final Path SHOP = ROOT.resolve("examples/spring-boot");
     private static final Path POMS = Path.of("target/products");
 
-    /**
-     * Options for a process that loads the same classes again for each incarnation: more room for their names and code, and less compilation of code
-     * that ends soon.
-     */
-    private static final List<String> MANY_CLASSES = List.of(
-            "-XX:+UnlockExperimentalVMOptions",
-            "-XX:SymbolTableSize=1048576",
-            "-XX:MetaspaceSize=512m",
-            "-XX:ReservedCodeCacheSize=400m",
-            "-XX:CompileThresholdScaling=4",
-            "-Xmn500m");
+    /** The outcome of a seed, and the number of classes that the JVM has loaded for it. */
+    record Run(String seed, long processorMillis, long classes, String outcome) {}
 
-    /** The outcome of a seed. */
-    record Run(String seed, long processorMillis, String outcome) {}
-
-    /** Returns the options of a process that starts with the agent, and does not verify the classes of each incarnation again. */
+    /** Returns the options of a process that starts with the agent, and does not verify classes. */
     static List<String> fast() throws IOException {
-        return options(
+        return List.of(
                 "-javaagent:" + LaterJdk.agent(), "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
     }
 
     /** Returns the options of a process that loads the agent later, verifies the rewritten classes, and has another number of processors. */
     static List<String> elsewhere() {
-        return options("-XX:ActiveProcessorCount=" + (Runtime.getRuntime().availableProcessors() + 5));
+        return List.of("-XX:ActiveProcessorCount=" + (Runtime.getRuntime().availableProcessors() + 5));
     }
 
-    private static List<String> options(String... more) {
-        return Stream.concat(MANY_CLASSES.stream(), Stream.of(more)).toList();
+    /** Returns the options that undo those of {@link LaterJdk}, so that the JVM has its defaults. */
+    static List<String> defaults() {
+        return List.of("-XX:-UseSerialGC", "-XX:TieredStopAtLevel=4");
     }
 
     /** Returns the tests in {@code examples/products}. */
@@ -209,8 +198,9 @@ record Product(String name, Path source, List<String> artifacts) {
         String[] arguments =
                 Stream.concat(Stream.of(path, name), seeds.stream()).toArray(String[]::new);
         String printed = jdk.run(options, ProductRuns.class, path, /* minutes= */ 12, arguments);
-        List<Run> runs = matches(printed, "^seed (\\d+), (\\d+) ms: (.*)$")
-                .map(line -> new Run(line.group(1), Long.parseLong(line.group(2)), line.group(3)))
+        List<Run> runs = matches(printed, "^seed (\\d+), (\\d+) ms, (\\d+) classes: (.*)$")
+                .map(line -> new Run(
+                        line.group(1), Long.parseLong(line.group(2)), Long.parseLong(line.group(3)), line.group(4)))
                 .toList();
         assertEquals(seeds, runs.stream().map(Run::seed).toList(), printed);
         return runs;

@@ -6,6 +6,8 @@ import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.sim.random.Seed;
 import java.io.File;
 import java.io.PrintStream;
+import java.lang.management.ClassLoadingMXBean;
+import java.lang.management.ManagementFactory;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -26,6 +28,8 @@ import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Runs the trial of a {@link Product} with some seeds, and prints a line for each. */
 final class ProductRuns {
+    private static final ClassLoadingMXBean CLASSES = ManagementFactory.getClassLoadingMXBean();
+
     private ProductRuns() {}
 
     /** Loads the classes of a product, apart from the libraries that the tests themselves need. */
@@ -62,8 +66,10 @@ final class ProductRuns {
         Object test = Modifier.isStatic(run.getModifiers()) ? null : create(type);
         for (String seed : List.of(arguments).subList(2, arguments.length)) {
             long before = processorMillis();
+            long loaded = CLASSES.getTotalLoadedClassCount();
             String outcome = outcome(test, run, Seed.parse(seed));
-            results.println("seed " + seed + ", " + (processorMillis() - before) + " ms: " + outcome);
+            results.println("seed " + seed + ", " + (processorMillis() - before) + " ms, "
+                    + (CLASSES.getTotalLoadedClassCount() - loaded) + " classes: " + outcome);
         }
         // Nothing that a library has left behind keeps the process.
         Runtime.getRuntime().halt(0);

@@ -27,7 +27,7 @@ final class ProductTimings {
         List<Product.Run> runs = product.run(
                 jdk,
                 product.compile(jdk),
-                Product.fast(),
+                Product.defaults(),
                 IntStream.range(0, seeds).mapToObj(Integer::toString).toList());
         LongSummaryStatistics later =
                 runs.stream().skip(1).mapToLong(Product.Run::processorMillis).summaryStatistics();

@@ -85,6 +85,11 @@ final class ProductsTest {
                     assertEquals(first.get(run.seed()), run.outcome(), product.name() + ", seed " + run.seed());
                 }
             }
+            List<Run> runs = started.get(0).get();
+            assertEquals(
+                    true,
+                    4 * runs.get(runs.size() - 1).classes() < runs.get(0).classes(),
+                    () -> "the last seed must reuse most classes: " + runs);
             requireOn(
                     PAGE, "| %s | %s | %s |".formatted(product.link("../"), product.version(), product.description()));
         });

@@ -5,6 +5,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,7 +81,7 @@ final class RawFields {
 
     static @Nullable Object get(Object holder, long offset, char kind) {
         try {
-            return (Object) GETTERS.get(kind).invokeExact(holder, offset);
+            return (Object) Objects.requireNonNull(GETTERS.get(kind)).invokeExact(holder, offset);
         } catch (Throwable impossible) {
             throw new IllegalStateException(impossible);
         }
@@ -91,7 +92,7 @@ final class RawFields {
             throw new IllegalStateException("this JDK lacks a field of " + holder.getClass());
         }
         try {
-            SETTERS.get(kind).invokeExact(holder, offset, value);
+            Objects.requireNonNull(SETTERS.get(kind)).invokeExact(holder, offset, value);
         } catch (Throwable impossible) {
             throw new IllegalStateException(impossible);
         }

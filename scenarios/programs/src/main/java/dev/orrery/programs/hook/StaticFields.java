@@ -47,7 +47,8 @@ public final class StaticFields {
     }
 
     private static char kind(Class<?> declaring, String name) {
-        return Objects.requireNonNull(statics(declaring)).kinds().get(name);
+        return Objects.requireNonNull(
+                Objects.requireNonNull(statics(declaring)).kinds().get(name));
     }
 
     private static Class<?> declaring(Class<?> owner, String name) {
