@@ -35,11 +35,13 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /** Tests that a boot with reused classes finds nothing of an earlier boot. {@code JdkTest} runs them on a later JDK with the agent. */
+// The mutable static state is the subject, and some members exist only for their effect on initialization.
+@SuppressWarnings({"MutablePublicArray", "UnnecessaryStringBuilder", "UnusedMethod", "UnusedVariable"})
 public final class ReuseTrials {
     private static final List<String> ORDER = new ArrayList<>();
     private static int nodes;
 
-    private interface Observation extends Node.Task<Object, Throwable> {}
+    private interface Observation extends Node.Task<Object, Exception> {}
 
     private record Boot(String observed, Object module) {}
 
@@ -65,7 +67,7 @@ public final class ReuseTrials {
     }
 
     /** Compares each boot with the JVM, which runs the same code on the test's own classes. */
-    private static void assertAsOnTheJvm(Observation code) throws Throwable {
+    private static void assertAsOnTheJvm(Observation code) throws Exception {
         assertEquals(String.valueOf(code.call()), inEachBoot(code));
     }
 
@@ -75,7 +77,7 @@ public final class ReuseTrials {
     }
 
     @Test
-    void staticFieldsStartAnew() throws Throwable {
+    void staticFieldsStartAnew() throws Exception {
         assertAsOnTheJvm(() -> List.of(++Counter.count, Counter.NAMES.add("a"), Counter.NAMES.size()));
     }
 
@@ -90,7 +92,7 @@ public final class ReuseTrials {
     }
 
     @Test
-    void compiledCodeSeesTheNewFieldsOfAnInterface() throws Throwable {
+    void compiledCodeSeesTheNewFieldsOfAnInterface() throws Exception {
         assertAsOnTheJvm(() -> {
             for (int i = 0; i < 200_000; i++) {
                 Heir.increment();
@@ -118,7 +120,7 @@ public final class ReuseTrials {
     }
 
     @Test
-    void cachesOfTheJdkHoldNoEarlierEnumConstant() throws Throwable {
+    void cachesOfTheJdkHoldNoEarlierEnumConstant() throws Exception {
         assertAsOnTheJvm(() -> {
             Bean proxy = (Bean) Proxy.newProxyInstance(
                     Bean.class.getClassLoader(),
@@ -149,7 +151,7 @@ public final class ReuseTrials {
     }
 
     @Test
-    void resourceBundleIsCreatedAgain() throws Throwable {
+    void resourceBundleIsCreatedAgain() throws Exception {
         assertAsOnTheJvm(() -> ((StringBuilder)
                         ResourceBundle.getBundle(Texts.class.getName()).getObject("text"))
                 .append('x')
@@ -199,7 +201,7 @@ public final class ReuseTrials {
     }
 
     @Test
-    void classesAreInitializedInTheOrderOfTheJvm() throws Throwable {
+    void classesAreInitializedInTheOrderOfTheJvm() throws Exception {
         assertAsOnTheJvm(() -> {
             Derived.work();
             note(Derived.BASE + " again");
@@ -224,7 +226,7 @@ public final class ReuseTrials {
     }
 
     @Test
-    void failedInitializerRunsAgainInTheNextBoot() throws Throwable {
+    void failedInitializerRunsAgainInTheNextBoot() throws Exception {
         assertAsOnTheJvm(() -> List.of(
                 assertThrows(LinkageError.class, Failing::get).getClass().getName(),
                 assertThrows(LinkageError.class, Failing::get).getClass().getName()));
@@ -245,7 +247,7 @@ public final class ReuseTrials {
     }
 
     @Test
-    void reflectionAndStackTracesShowTheOriginalClass() throws Throwable {
+    void reflectionAndStackTracesShowTheOriginalClass() throws Exception {
         assertAsOnTheJvm(() -> List.of(
                 Inspected.all(),
                 Modifier.toString(Inspected.class.getDeclaredField("CALLERS").getModifiers()),

@@ -15,12 +15,12 @@ final class ClassStoreTest {
     @Test
     void nextProcessFindsTheRewrittenClassUnlessItHasChanged() {
         ClassStore store = new ClassStore(folder.resolve("classes"));
-        long key = store.key(new byte[] {1}, /* isFine= */ false);
+        long key = store.key(new byte[] {1}, 0);
         store.add(key, new byte[] {2, 3});
         store.save();
         ClassStore next = new ClassStore(folder.resolve("classes"));
         assertArrayEquals(new byte[] {2, 3}, next.find(key));
-        assertNull(next.find(next.key(new byte[] {2}, /* isFine= */ false)));
-        assertNotEquals(key, next.key(new byte[] {1}, /* isFine= */ true));
+        assertNull(next.find(next.key(new byte[] {2}, 0)));
+        assertNotEquals(key, next.key(new byte[] {1}, 1));
     }
 }
