@@ -34,8 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -58,12 +56,6 @@ public final class Hooks {
 
     /** The system property that lists further classes whose static initializers may wait, separated by commas. */
     public static final String INITIALIZERS = "orrery.initializers";
-
-    /** The names of the classes with a moved initializer, in any run so far. */
-    private static final Set<String> MOVED = ConcurrentHashMap.newKeySet();
-
-    /** Whether there is such a class. Not volatile, because a program's classes are defined and used on the thread of its simulation. */
-    private static boolean hasMoved;
 
     private static final int ENTROPY_BYTES = 20;
 
@@ -155,7 +147,7 @@ public final class Hooks {
         while (end < stack.length && !isFirst(stack[end])) {
             end++;
         }
-        return Arrays.copyOf(stack, end);
+        return Reflections.filterFrames(Arrays.copyOf(stack, end));
     }
 
     /** Returns whether a frame is the one in which the simulation begins to run a thread. */
@@ -363,33 +355,6 @@ public final class Hooks {
 
     // --- static initializers ---
 
-    /** Returns the name of the method with a class's moved initializer. It contains the class name, so that a lookup never finds a superclass's method. */
-    public static String movedInitializer(String name) {
-        return "initialize$".concat(name.replace('.', '_').replace('/', '_'));
-    }
-
-    /** Records that a class with this name has a moved initializer. */
-    public static void addMovedInitializer(String name) {
-        MOVED.add(name);
-        hasMoved = true;
-    }
-
-    /** Runs the moved initializers of a class and its superclasses, or waits for the thread that runs them. */
-    public static void beforeUse(@Nullable Class<?> type) {
-        if (hasMoved) {
-            initialize(type);
-        }
-    }
-
-    private static void initialize(@Nullable Class<?> type) {
-        for (Class<?> each = type; each != null && each.getClassLoader() != null; each = each.getSuperclass()) {
-            if (MOVED.contains(each.getName()) && isSimulated()) {
-                CURRENT.get().initialize(each);
-                return;
-            }
-        }
-    }
-
     public static Class<?> forName(String name, Class<?> caller) throws ClassNotFoundException {
         return forName(name, true, caller.getClassLoader());
     }
@@ -398,7 +363,7 @@ public final class Hooks {
             throws ClassNotFoundException {
         Class<?> type = Class.forName(name, false, loader);
         if (initializes) {
-            beforeUse(type);
+            Reflections.beforeUse(type);
             return Class.forName(name, true, loader);
         }
         return type;
@@ -457,6 +422,21 @@ public final class Hooks {
         if (isSimulated()) {
             CURRENT.get().keep(object);
         }
+    }
+
+    /** Keeps the referent of a program's reference, which would otherwise enter its queue at a time that differs between runs. */
+    public static void keepReferent(@Nullable Object referent) {
+        if (isSimulated() && referent != null) {
+            CURRENT.get().referents.add(referent);
+        }
+    }
+
+    /** Replaces {@code System.gc}. A program that asks for a collection expects its references to be cleared. */
+    public static void gc() {
+        if (isSimulated()) {
+            CURRENT.get().referents.clear();
+        }
+        System.gc();
     }
 
     public static boolean isKept(Object object) {

@@ -15,6 +15,7 @@ class HookCalls extends MethodVisitor {
     private static final Map<String, String> CALLS = Map.ofEntries(
             Map.entry("java/lang/System.nanoTime()J", "nanoTime"),
             Map.entry("java/lang/System.currentTimeMillis()J", "currentTimeMillis"),
+            Map.entry("java/lang/System.gc()V", "gc"),
             Map.entry("java/lang/Thread.onSpinWait()V", "onSpinWait"),
             Map.entry("java/lang/Thread.holdsLock(Ljava/lang/Object;)Z", "holdsLock"),
             Map.entry("java/lang/Runtime.availableProcessors()I", "availableProcessors"),
@@ -81,6 +82,9 @@ class HookCalls extends MethodVisitor {
             "javax/management/MBeanServerFactory.builder",
             "javax/management/MBeanServerFactory.mBeanServerList",
             "javax/naming/spi/NamingManager.initctx_factory_builder",
+            "com/sun/naming/internal/ResourceManager.factoryCache",
+            "com/sun/naming/internal/ResourceManager.propertiesCache",
+            "com/sun/naming/internal/ResourceManager.urlFactoryCache",
             "com/sun/naming/internal/NamingManagerHelper.object_factory_builder",
             "javax/net/ssl/HttpsURLConnection.defaultHostnameVerifier",
             "javax/net/ssl/HttpsURLConnection.defaultSSLSocketFactory",

@@ -1,35 +1,31 @@
 package dev.orrery.programs.rewrite;
 
 import dev.orrery.programs.hook.Hooks;
-import java.io.IOException;
-import java.io.InputStream;
+import dev.orrery.programs.hook.Reflections;
+import dev.orrery.programs.hook.ReusedClasses;
+import dev.orrery.programs.hook.Statics;
+import dev.orrery.programs.rewrite.RewrittenClasses.Rewritten;
+import java.beans.Introspector;
 import java.io.Serializable;
-import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;
-import java.net.URI;
-import java.net.URL;
-import java.nio.file.Path;
-import java.security.CodeSource;
-import java.security.ProtectionDomain;
-import java.security.cert.Certificate;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.ResourceBundle;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
 
 /**
- * Loads the classes of a program, rewritten, for one incarnation of a node. So each incarnation has static fields of its own, as a process
- * has. Classes of the JDK
- * and of Orrery are shared.
+ * The loader of a program's rewritten classes. It serves one incarnation of a node at a time, so each incarnation has separate static fields, as a
+ * process does. Classes of the JDK and of Orrery are shared.
  */
 public final class ProgramLoader extends ClassLoader {
     private static final List<String> SHARED = List.of("java.", "dev.orrery.", "org.junit.", "org.jspecify.");
@@ -42,44 +38,98 @@ public final class ProgramLoader extends ClassLoader {
     private static final List<String> MIXED =
             List.of("com.sun.", "javax.", "jdk.", "org.ietf.", "org.w3c.", "org.xml.", "sun.");
 
-    /**
-     * Two caches of rewritten classes by original loader: for plain programs, and for interleaved ones. Rewriting takes longer than loading.
-     */
-    private static final List<Map<ClassLoader, Map<String, Rewritten>>> REWRITTEN =
-            List.of(Collections.synchronizedMap(new WeakHashMap<>()), Collections.synchronizedMap(new WeakHashMap<>()));
+    /** The number of classes that boots may generate before a loader is discarded, because they cannot be unloaded separately. */
+    private static final int MAX_GENERATED = 5_000;
 
-    private static final ClassStore STORE = new ClassStore(Path.of("target", "orrery-classes"));
+    private static final Pattern PROXY = Pattern.compile("(.*/)?\\$Proxy\\d+");
 
-    static {
-        Runtime.getRuntime().addShutdownHook(new Thread(STORE::save));
-    }
-
-    private final Map<String, Rewritten> rewritten;
+    private final RewrittenClasses rewritten;
     /** The names of the loaded classes that are not in a jar, and so are probably the user's own. */
     private final Set<String> own = ConcurrentHashMap.newKeySet();
 
-    private final boolean isFine;
     private final @Nullable ClassLoader application;
+
+    private final ReusedClasses classes = new ReusedClasses();
+    private final GeneratedClasses generated = new GeneratedClasses();
+    private int generatedCount;
+
+    /** Whether all classes so far can be reset. */
+    private boolean isReusable;
+
+    /** The internal name of the class that this loader expects the JVM to define next. */
+    private String announced = "";
+
+    /** Whether the initializer of that class is already moved. */
+    private boolean isMoved;
 
     /**
      * Creates a loader that has loaded nothing.
      *
      * @param isFine whether threads may also change between any two accesses to fields
-     */
-    public ProgramLoader(ClassLoader originals, boolean isFine) {
-        this(originals, isFine, null);
-    }
-
-    /**
-     * Creates a loader that adds classes to an application.
-     *
      * @param application the loader of a running application, whose classes take precedence; null for none
+     * @param reuses whether to prepare the classes for later boots
      */
-    public ProgramLoader(ClassLoader originals, boolean isFine, @Nullable ClassLoader application) {
+    public ProgramLoader(ClassLoader originals, boolean isFine, @Nullable ClassLoader application, boolean reuses) {
         super(originals);
         this.application = application;
-        this.isFine = isFine;
-        rewritten = REWRITTEN.get(isFine ? 1 : 0).computeIfAbsent(originals, first -> new ConcurrentHashMap<>());
+        isReusable = reuses;
+        rewritten = new RewrittenClasses(originals, new RewrittenClasses.Kind(isFine, reuses));
+    }
+
+    boolean loads(ClassLoader originals, boolean isFine) {
+        return getParent() == originals && rewritten.kind.isFine() == isFine;
+    }
+
+    /** Removes all traces of the last boot. */
+    void startBoot() {
+        classes.startBoot(this);
+        generated.startBoot();
+        ResourceBundle.clearCache(this);
+        if (ModuleLayer.boot().findModule("java.desktop").isPresent()) {
+            Introspector.flushCaches();
+        }
+    }
+
+    /** Returns whether this loader can serve another boot. */
+    boolean endBoot() {
+        classes.endBoot();
+        return isReusable && generatedCount < MAX_GENERATED;
+    }
+
+    /** Returns the class file to define for a class that the program has generated. */
+    public byte[] beforeDefine(byte[] bytes) {
+        ClassReader reader = new ClassReader(bytes);
+        // Code that the JDK generates for a lambda expression would refer to the class of an earlier boot.
+        isReusable &= getParent().getResource(reader.getClassName() + ".class") == null
+                && !new String(bytes, StandardCharsets.ISO_8859_1).contains("BootstrapMethods");
+        byte[] renamed = rewrite(bytes);
+        announced = new ClassReader(renamed).getClassName();
+        isMoved = false;
+        return renamed;
+    }
+
+    /** Records a class that the program has generated. */
+    public void afterDefine(Class<?> type) {
+        generatedCount++;
+        generated.add(type);
+    }
+
+    /** Returns the class of this boot that has the same name as a class, which an earlier boot may have generated. */
+    public Class<?> inThisBoot(Class<?> type) throws ClassNotFoundException {
+        return type.getClassLoader() == this && generated.isFromEarlierBoot(type.getName())
+                ? generated.find(type.getName())
+                : type;
+    }
+
+    /** Notes that the JVM defines a class in this loader, and returns whether its initializer is already moved. */
+    boolean defines(String name) {
+        if (name.equals(announced)) {
+            return isMoved;
+        }
+        generatedCount++;
+        // A proxy has a new name in each boot. Any other class could not be defined again.
+        isReusable &= PROXY.matcher(name).matches();
+        return false;
     }
 
     @Override
@@ -92,7 +142,7 @@ public final class ProgramLoader extends ClassLoader {
         }
         synchronized (getClassLoadingLock(name)) {
             Class<?> loaded = findLoadedClass(name);
-            return loaded != null ? loaded : findClass(name);
+            return loaded != null ? inThisBoot(loaded) : findClass(name);
         }
     }
 
@@ -127,52 +177,31 @@ public final class ProgramLoader extends ClassLoader {
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        Rewritten found = rewritten.get(name);
-        if (found == null) {
-            found = rewrite(name);
-            rewritten.put(name, found);
-        }
-        if (CustomLoaderRewriter.isInDirectory(found.source)) {
+        Rewritten found = rewritten.find(name);
+        if (CustomLoaderRewriter.isInDirectory(found.source())) {
             own.add(name);
             // Surefire enables assertions only in its own loader.
             setClassAssertionStatus(name, true);
         }
-        return defineClass(name, found.bytes, 0, found.bytes.length, found.source);
+        Statics statics = found.statics();
+        announced = name.replace('.', '/');
+        isMoved = statics != null;
+        isReusable &= isMoved;
+        Class<?> type = defineClass(name, found.bytes(), 0, found.bytes().length, found.source());
+        if (statics != null) {
+            classes.add(type, statics);
+        }
+        return type;
     }
-
-    /** A rewritten class, and the folder or jar that it comes from. */
-    @SuppressWarnings("ArrayRecordComponent")
-    private record Rewritten(byte[] bytes, ProtectionDomain source) {}
 
     @Override
     protected @Nullable String findLibrary(String name) {
         throw Hooks.missingLibrary(name);
     }
 
-    /** Returns a class file as this program runs it. */
+    /** Returns a class file that does not come from the class path, as this program runs it. */
     byte[] rewrite(byte[] original) {
-        long key = STORE.key(original, isFine);
-        byte[] bytes = STORE.find(key);
-        if (bytes == null) {
-            bytes = ProgramRewriter.rewrite(original, isFine);
-            STORE.add(key, bytes);
-        }
-        return bytes;
-    }
-
-    private Rewritten rewrite(String name) throws ClassNotFoundException {
-        String path = name.replace('.', '/') + ".class";
-        URL url = getParent().getResource(path);
-        if (url == null) {
-            throw new ClassNotFoundException(name);
-        }
-        try (InputStream in = url.openStream()) {
-            String folder = url.toString().replace(path, "").replaceFirst("^jar:(.*)!/$", "$1");
-            CodeSource source = new CodeSource(URI.create(folder).toURL(), (Certificate[]) null);
-            return new Rewritten(rewrite(in.readAllBytes()), new ProtectionDomain(source, null));
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
+        return generated.rename(rewritten.rewrite(original, /* isReusable= */ false));
     }
 
     /**
@@ -201,7 +230,9 @@ public final class ProgramLoader extends ClassLoader {
     private MethodHandle find(SerializedLambda code) throws ReflectiveOperationException {
         Class<?> owner = loadClass(code.getImplClass().replace('/', '.'));
         // A method handle would let the JVM initialize the class, and then the initializer could not wait.
-        Hooks.beforeUse(owner);
+        if (Hooks.isSimulated()) {
+            Reflections.beforeUse(owner);
+        }
         MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(owner, MethodHandles.lookup());
         MethodType type = MethodType.fromMethodDescriptorString(code.getImplMethodSignature(), this);
         String name = code.getImplMethodName();

@@ -17,6 +17,7 @@ import org.objectweb.asm.Opcodes;
  */
 final class ProgramRewriter {
     private static final String MAP_CALLS = "dev/orrery/programs/hook/MapCalls";
+    private static final String WITH_QUEUE = "(Ljava/lang/Object;Ljava/lang/ref/ReferenceQueue;)V";
     private static final String FILE = "java/io/RandomAccessFile";
     private static final String FILE_POINTER = "getFilePointer";
 
@@ -32,19 +33,27 @@ final class ProgramRewriter {
 
     private ProgramRewriter() {}
 
-    /** @param isFine whether threads may also change between any two accesses to fields */
-    static byte[] rewrite(byte[] bytes, boolean isFine) {
+    /**
+     * Returns a rewritten class file.
+     *
+     * @param isFine whether threads may also change between any two accesses to fields
+     * @param isReusable whether the class can be initialized again
+     */
+    static byte[] rewrite(byte[] bytes, boolean isFine, boolean isReusable) {
         try {
-            return rewrite(bytes, isFine, /* hasGuards= */ true);
+            return rewrite(bytes, isFine, isReusable, /* hasGuards= */ true);
         } catch (MethodTooLargeException generated) {
-            return rewrite(bytes, isFine, /* hasGuards= */ false);
+            return rewrite(bytes, isFine, isReusable, /* hasGuards= */ false);
         }
     }
 
-    private static byte[] rewrite(byte[] bytes, boolean isFine, boolean hasGuards) {
+    private static byte[] rewrite(byte[] bytes, boolean isFine, boolean isReusable, boolean hasGuards) {
         ClassReader reader = new ClassReader(bytes);
         ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
-        reader.accept(new Monitors(new WaitingInitializers(writer, hasGuards), isFine), 0);
+        ClassVisitor last = isReusable ? new MovedInitializer(writer, reader, /* isReusable= */ true) : writer;
+        ClassVisitor guards = new WaitingInitializers(
+                new StaticAccesses(last, isReusable), hasGuards, /* guardsCalls= */ !isReusable);
+        reader.accept(new Monitors(guards, isFine), 0);
         return writer.toByteArray();
     }
 
@@ -160,6 +169,11 @@ final class ProgramRewriter {
 
         @Override
         public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+            if (owner.startsWith("java/lang/ref/") && name.equals("<init>") && descriptor.equals(WITH_QUEUE)) {
+                super.visitInsn(Opcodes.DUP2);
+                super.visitInsn(Opcodes.POP);
+                super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "keepReferent", "(Ljava/lang/Object;)V", false);
+            }
             // Collections, atomic variables and locks.
             mayPause(owner.startsWith("java/util/")
                     && (opcode == Opcodes.INVOKEVIRTUAL || opcode == Opcodes.INVOKEINTERFACE));
