@@ -20,6 +20,16 @@ import org.junit.jupiter.api.Test;
 final class IsolationChecksTest {
 
     @Test
+    void firstSentencesOfTheDescriptionsDistinguishTheLevels() {
+        long sentences = IsolationLevel.all().stream()
+                .map(level -> level.description().split("\\. ", 2)[0])
+                .distinct()
+                .count();
+
+        assertEquals(IsolationLevel.all().size(), sentences);
+    }
+
+    @Test
     void eachIsolationLevelIsAvailableAsACheck() {
         List<String> names = ServiceLoader.load(CheckProvider.class).stream()
                 .flatMap(provider -> provider.get().checks().stream())

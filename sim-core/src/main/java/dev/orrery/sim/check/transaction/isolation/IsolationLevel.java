@@ -76,13 +76,17 @@ public record IsolationLevel(Isolation isolation, Ordering ordering) {
                         + " (Adya's PL-2.99).";
             case SERIALIZABLE -> "All transactions have the same results as in some serial order (Adya's PL-3).";
         };
-        String order = switch (ordering) {
-            case NONE -> "";
-            case SESSION -> " This order preserves the order of transactions within each session.";
+        // The difference comes first, because lists of checks show only the first sentence.
+        String base = "The level " + new IsolationLevel(isolation, Ordering.NONE).name();
+        return switch (ordering) {
+            case NONE -> what;
+            case SESSION ->
+                base + " holds, and each transaction is ordered after the earlier transactions of its session. " + what;
             case REAL_TIME ->
-                " This order agrees with real time: a transaction precedes those that were invoked after it completed.";
+                base
+                        + " holds, and each transaction is ordered after all transactions that completed before it was invoked. "
+                        + what;
         };
-        return what + order;
     }
 
     private static List<IsolationLevel> combinations() {
