@@ -1,8 +1,6 @@
 package dev.orrery.algorithms.hashing;
 
-import java.util.Arrays;
 import java.util.Locale;
-import java.util.Optional;
 
 /**
  * The memcached clients, each with its variant of Ketama. They derive the points of a server in different ways, and round their
@@ -58,13 +56,6 @@ public enum KetamaClient {
 
     private static final int DIGESTS = 40;
     private static final String DEFAULT_PORT = ":11211";
-
-    /** Returns the client of a name, such as {@code libketama}. */
-    public static Optional<KetamaClient> named(String name) {
-        return Arrays.stream(values())
-                .filter(client -> client.toString().equals(name))
-                .findFirst();
-    }
 
     /** Returns the text from which a server's points are derived. */
     String label(String server) {

@@ -51,11 +51,6 @@ public final class HistoryPlots {
         spectra = Spectrum.of(history, warmUp);
     }
 
-    /** Returns the charts of a history whose timestamps are nanoseconds from its start. */
-    public static HistoryPlots of(History history) {
-        return of(history, TimeFrame.until(history.lastAt()));
-    }
-
     /** Returns the charts of a history, with the faults of a period that starts at 0. */
     public static HistoryPlots of(History history, TimeFrame frame) {
         return new HistoryPlots(history, Axis.time("time", frame), frame.end(), Long.MAX_VALUE);

@@ -37,11 +37,6 @@ public record TimeFrame(long start, long end, List<Fault> faults, List<Violation
                 .toList();
     }
 
-    /** Returns the period from 0 to {@code end}, without faults and violations. */
-    public static TimeFrame until(long end) {
-        return new TimeFrame(0, end, List.of(), List.of());
-    }
-
     /**
      * A period with a fault.
      *

@@ -42,16 +42,6 @@ public final class ScenarioReader {
             @Nullable StudySpec study,
             List<Problem> problems,
             @Nullable String resolved) {
-        /** Creates the result for a text that refers to no data files. */
-        public Reading(
-                SourceText source,
-                Overrides overrides,
-                @Nullable Scenario scenario,
-                @Nullable StudySpec study,
-                List<Problem> problems) {
-            this(source, overrides, scenario, study, problems, null);
-        }
-
         /** Copies the list. */
         public Reading {
             problems = List.copyOf(problems);
