@@ -40,6 +40,14 @@ final class LateWriteTest {
                 "c1 wrote too late: 6 under fence 6, based on 5, over 6, which c2 had written since under fence 7");
     }
 
+    @Test
+    void threeHoldersAreListedWithCommas() {
+        String out = orrery("run", "locks/holder-pauses", "--seed", "2", "--out", folder.toString())
+                .out();
+
+        assertTrue(out.contains("c1, c2 and c3 overlapped"), out);
+    }
+
     private void assertReported(String seed, String expected) throws IOException {
         Path file = folder.resolve("late-write.yaml");
         Files.writeString(file, SCENARIO, StandardCharsets.UTF_8);

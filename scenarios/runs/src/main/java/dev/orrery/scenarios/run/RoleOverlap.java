@@ -2,13 +2,13 @@ package dev.orrery.scenarios.run;
 
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.sim.Observer;
+import dev.orrery.sim.check.certificate.OperationText;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The times at which several nodes had a role that only one of them should have: one did not know that it was replaced. */
@@ -93,7 +93,7 @@ final class RoleOverlap implements Observer {
         return overlaps.stream()
                 .filter(overlap -> longest >= NOTICED_NANOS && overlap.within(0, end) == longest)
                 .findFirst()
-                .map(overlap -> overlap.nodes().stream().map(NodeId::name).collect(Collectors.joining(" and "))
+                .map(overlap -> OperationText.list(overlap.nodes())
                         + (overlap.nodes().size() == 2 ? " both" : " all")
                         + RunResult.AT_ONCE + overlap.role() + " for " + Durations.brief(longest) + ", starting at "
                         + Durations.brief(overlap.from()))
