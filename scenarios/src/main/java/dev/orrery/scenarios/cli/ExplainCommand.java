@@ -32,6 +32,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -82,6 +83,9 @@ final class ExplainCommand implements Callable<Integer> {
     private static final int POINTS_OF_A_PROGRAM = 5;
 
     private static final int TRIES_OF_A_PROGRAM = 4;
+
+    /** An argument that is meant as a path. A slash is not enough, because bundled scenarios and metrics contain slashes too. */
+    private static final Pattern PATH = Pattern.compile("(runs|\\.{0,2})/.*|.*\\.ya?ml");
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -140,6 +144,9 @@ final class ExplainCommand implements Callable<Integer> {
         List<String> explanations = WordExplanation.of(ReleasedNames.CHECKS.current(word), Terminal.textWidth());
         if (Library.has(word) && (seed != null || explanations.isEmpty())) {
             return explainRun();
+        }
+        if (explanations.isEmpty() && PATH.matcher(word).matches()) {
+            throw new ParameterException(spec.commandLine(), word + " does not exist");
         }
         if (explanations.isEmpty()) {
             throw new ParameterException(

@@ -22,11 +22,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.json.JsonMapper;
 
-/** {@code orrery gallery}: regenerates the pictures of the README with the commands shown there. */
+/** {@code orrery gallery}: regenerates the manual's screenshots and charts. */
 @Command(
         name = "gallery",
         description = {
-            "Regenerates the README's images (for Orrery developers).",
+            "Regenerates the manual's images (for Orrery developers).",
             "",
             "Each image is generated from a bundled scenario, in a light and a dark version.",
             "The screenshot of the viewer requires Chromium or Chrome, and is skipped if neither is installed."

@@ -121,6 +121,9 @@ final class ListCommand implements Runnable {
     }
 
     private static Optional<Listing> kind(String word) {
+        if (word.equals("metrics")) {
+            return Optional.of(Listing.MEASURES);
+        }
         return Arrays.stream(Listing.values())
                 .filter(kind -> kind.toString().equals(word))
                 .findFirst();

@@ -14,10 +14,12 @@ import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.Profile;
 import dev.orrery.scenarios.language.keys.ScenarioReference;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The meaning of a word that the program prints, from the place that declares it. */
 final class WordExplanation {
@@ -81,9 +83,16 @@ final class WordExplanation {
                 .forEach(anomaly ->
                         explanations.add(TextLayout.wrapAll(anomaly.name() + ", " + anomaly.text() + "\n", width)));
         String listed = Measure.named(word).map(Measure::example).orElse(word);
-        Items.ALL.stream()
-                .filter(item -> listed.equals(item.get("name")))
-                .forEach(item -> explanations.add(description(word, item, width)));
+        // A workload and its model have the same name and description.
+        Set<String> described = new HashSet<>();
+        for (Map<String, Object> item : Items.ALL) {
+            if (listed.equals(item.get("name"))) {
+                explanations.add(
+                        described.add(String.valueOf(item.get("description")))
+                                ? description(word, item, width)
+                                : String.join("\n", ListingDetails.lines(item, width)) + "\n");
+            }
+        }
         PARTS.forEach((property, of) -> parts(word, property)
                 .forEach((meaning, owners) -> explanations.add(
                         TextLayout.wrapAll(part(word, meaning, of + String.join(", ", owners)), width))));

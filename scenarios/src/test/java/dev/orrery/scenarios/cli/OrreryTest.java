@@ -35,6 +35,31 @@ final class OrreryTest {
     }
 
     @Test
+    void missingFileIsNotReportedAsAnUnknownName() {
+        for (String path : new String[] {"runs/missing/0x1", "missing.yaml", "./missing"}) {
+            assertEquals(usageError(path + " does not exist", "orrery explain --help"), orrery("explain", path));
+        }
+    }
+
+    @Test
+    void workloadThatIsAlsoAModelIsDescribedOnce() {
+        String text = orrery("explain", "critical-section").out();
+
+        assertEquals(
+                1,
+                text.lines()
+                        .filter(line -> line.startsWith("critical-section: "))
+                        .count(),
+                text);
+        assertTrue(text.contains("  levels "), text);
+    }
+
+    @Test
+    void metricsIsAnAliasOfTheTopicMeasures() {
+        assertEquals(orrery("list", "measures"), orrery("list", "metrics"));
+    }
+
+    @Test
     void mistypedCommandGetsASuggestion() {
         assertEquals(
                 usageError("unknown command 'explian', did you mean 'explain'?", "orrery --help"),
