@@ -146,7 +146,8 @@ final class ExplainCommand implements Callable<Integer> {
             return explainRun();
         }
         if (explanations.isEmpty() && PATH.matcher(word).matches()) {
-            throw new ParameterException(spec.commandLine(), word + " does not exist");
+            throw new ParameterException(
+                    spec.commandLine(), ScenarioSource.unknown("no such file or directory", word, List.of()));
         }
         if (explanations.isEmpty()) {
             throw new ParameterException(

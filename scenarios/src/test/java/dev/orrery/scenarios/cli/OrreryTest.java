@@ -37,7 +37,9 @@ final class OrreryTest {
     @Test
     void missingFileIsNotReportedAsAnUnknownName() {
         for (String path : new String[] {"runs/missing/0x1", "missing.yaml", "./missing"}) {
-            assertEquals(usageError(path + " does not exist", "orrery explain --help"), orrery("explain", path));
+            assertEquals(
+                    usageError("no such file or directory '" + path + "'", "orrery explain --help"),
+                    orrery("explain", path));
         }
     }
 
