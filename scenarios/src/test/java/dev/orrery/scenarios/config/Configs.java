@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 /** Shorthands for reading configuration files in tests. */
 final class Configs {
     static final String ETCD = "etcd-3.5";
-    static final String CONSUL = "consul-1.20";
     static final String ZOOKEEPER = "zookeeper-3.9";
     static final String PATRONI = "postgres-patroni";
     static final String REDIS = "redis-sentinel";

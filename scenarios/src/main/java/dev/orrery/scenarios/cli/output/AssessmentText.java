@@ -158,7 +158,7 @@ record AssessmentText(Assessment assessment) {
                             : ""));
         }
         if (count(Evidence.CANNOT_SAY) > 0) {
-            parts.add("cannot say for " + count(Evidence.CANNOT_SAY));
+            parts.add("cannot say for " + Numbers.count(count(Evidence.CANNOT_SAY), "failure mode"));
         }
         known.stream()
                 .filter(finding -> breaches.isEmpty() && finding.worst(Sample::lost) > 0)
