@@ -15,6 +15,33 @@ public final class ProcessState {
         run(ProcessState.class, names);
     }
 
+    private sealed interface Shape permits Corner, Circle {}
+
+    private enum Corner implements Shape {
+        LEFT,
+        RIGHT
+    }
+
+    private record Circle() implements Shape {}
+
+    static void patternSwitchesOnEnums() {
+        for (Corner corner : Corner.values()) {
+            print(
+                    switch (corner) {
+                        case LEFT -> "left";
+                        case Corner other -> "not left";
+                    });
+        }
+        for (Shape shape : List.of(Corner.LEFT, Corner.RIGHT, new Circle())) {
+            print(
+                    switch (shape) {
+                        case Corner.RIGHT -> "right";
+                        case Corner other -> "corner";
+                        case Circle circle -> "circle";
+                    });
+        }
+    }
+
     static void hooks() {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> print("hook ran")));
         new Thread(() -> {

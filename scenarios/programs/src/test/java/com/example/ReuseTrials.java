@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.orrery.programs.Definitions;
 import dev.orrery.programs.Node;
 import dev.orrery.programs.Sim;
 import dev.orrery.sim.random.Seed;
@@ -14,8 +15,10 @@ import java.io.Serializable;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
@@ -33,6 +36,7 @@ import org.objectweb.asm.ConstantDynamic;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /** Tests that a boot with reused classes finds nothing of an earlier boot. {@code JdkTest} runs them on a later JDK with the agent. */
 // The mutable static state is the subject, and some members exist only for their effect on initialization.
@@ -229,7 +233,10 @@ public final class ReuseTrials {
     void failedInitializerRunsAgainInTheNextBoot() throws Exception {
         assertAsOnTheJvm(() -> List.of(
                 assertThrows(LinkageError.class, Failing::get).getClass().getName(),
-                assertThrows(LinkageError.class, Failing::get).getClass().getName()));
+                assertThrows(LinkageError.class, Failing::get)
+                        .getCause()
+                        .getClass()
+                        .getName()));
     }
 
     @SuppressWarnings("serial")
@@ -255,13 +262,21 @@ public final class ReuseTrials {
                 ObjectStreamClass.lookup(Inspected.class).getSerialVersionUID()));
     }
 
-    /** Returns the class file of a supplier of a constant. */
+    /** Returns the class file of a supplier of a constant or a static field. */
     private static byte[] supplier(String name, Object constant) {
         ClassWriter type = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         type.visit(Opcodes.V17, Opcodes.ACC_PUBLIC, name, null, "java/lang/Object", null);
         MethodVisitor code =
                 type.visitMethod(Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC, "get", "()Ljava/lang/Object;", null, null);
-        code.visitLdcInsn(constant);
+        if (constant instanceof Field field) {
+            code.visitFieldInsn(
+                    Opcodes.GETSTATIC,
+                    Type.getInternalName(field.getDeclaringClass()),
+                    field.getName(),
+                    Type.getDescriptor(field.getType()));
+        } else {
+            code.visitLdcInsn(constant);
+        }
         code.visitInsn(Opcodes.ARETURN);
         code.visitMaxs(0, 0);
         return type.toByteArray();
@@ -301,6 +316,31 @@ public final class ReuseTrials {
                                         false))))
                 .getName();
         assertNotSame(boot("dynamic", 1, code).module, boot("dynamic", 1, code).module);
+    }
+
+    @Test
+    void hiddenClassInitializesTheClassesThatItUses() throws Exception {
+        assertAsOnTheJvm(() -> MethodHandles.lookup()
+                .defineHiddenClass(supplier("com/example/Hidden", Level.class.getField("HIGH")), true)
+                .lookupClass()
+                .getMethod("get")
+                .invoke(null));
+    }
+
+    @Test
+    void classesAreLoadedAgainIfTheProgramBypassesTheLookup() {
+        Observation code =
+                () -> Definitions.define(ReuseTrials.class.getClassLoader(), supplier("com/example/Unnamed", 1))
+                        .getName();
+        assertNotSame(boot("unnamed", 1, code).module, boot("unnamed", 1, code).module);
+    }
+
+    @Test
+    void hashCodeOfAClassDoesNotDependOnItsFirstUse() {
+        assertEquals("true", inEachBoot(() -> {
+            MethodType.methodType(Counter.class);
+            return Counter.class.hashCode() == (Counter.class.getName().hashCode() & Integer.MAX_VALUE);
+        }));
     }
 
     @Test

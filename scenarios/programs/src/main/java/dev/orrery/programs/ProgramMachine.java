@@ -354,6 +354,12 @@ final class ProgramMachine extends Machine {
     }
 
     @Override
+    public byte[] beforeDefineHidden(Class<?> neighbour, byte[] bytes) {
+        ClassLoader owner = neighbour.getClassLoader();
+        return owner == loader || (owner != null && isKept(owner)) ? loader.rewrite(bytes) : bytes;
+    }
+
+    @Override
     public void afterDefine(Class<?> type) {
         if (type.getClassLoader() == loader) {
             loader.afterDefine(type);

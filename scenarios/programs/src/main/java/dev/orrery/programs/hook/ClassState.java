@@ -43,9 +43,12 @@ public final class ClassState {
     /** Whether no moved initializer has to run before the class is used. */
     boolean isReady;
 
-    private final @Nullable ReusedClasses owner;
+    final @Nullable ReusedClasses owner;
     private @Nullable Thread initializer;
-    private boolean hasFailed;
+
+    /** The description of what the initializer threw; null if it did not fail. */
+    private @Nullable String failure;
+
     private @Nullable MethodHandle body;
 
     /** Attaches the state to a class. */
@@ -115,7 +118,7 @@ public final class ClassState {
 
     void reset() {
         isReady = false;
-        hasFailed = false;
+        failure = null;
         initializer = null;
     }
 
@@ -123,12 +126,15 @@ public final class ClassState {
         Machine machine = Hooks.current();
         if (statics == null && !MOVED.contains(type.getName())) {
             isReady = initializeSuperclass();
-        } else if (initializer != null || hasFailed) {
+        } else if (initializer != null || failure != null) {
             if (machine != null) {
                 machine.awaitInitializer(this);
             }
-            if (hasFailed) {
-                throw new NoClassDefFoundError("Could not initialize class ".concat(type.getName()));
+            if (failure != null) {
+                NoClassDefFoundError error =
+                        new NoClassDefFoundError("Could not initialize class ".concat(type.getName()));
+                error.initCause(new ExceptionInInitializerError(failure));
+                throw error;
             }
         } else if (machine != null || (owner != null && !owner.isBusyElsewhere())) {
             run(machine);
@@ -170,7 +176,8 @@ public final class ClassState {
             }
             isReady = true;
         } catch (Throwable thrown) {
-            hasFailed = true;
+            failure = "Exception " + thrown + " [in thread \""
+                    + Thread.currentThread().getName() + "\"]";
             throw thrown instanceof Error error ? error : new ExceptionInInitializerError(thrown);
         } finally {
             initializer = null;

@@ -87,6 +87,14 @@ final class IdentityHashes {
         }
     }
 
+    /** Gives a new class its hash code, before the JVM can choose a random one that later boots would inherit. */
+    static void assign(Class<?> type) {
+        long header = header(type);
+        if (SHIFT >= 0 && (header >>> SHIFT & MASK) == 0 && (header & LOCK_MASK) == UNLOCKED) {
+            replace(type, header, header | Math.max(1, type.getName().hashCode() & MASK) << SHIFT);
+        }
+    }
+
     static void erase(Object object) {
         long header = header(object);
         if ((header & LOCK_MASK) == UNLOCKED) {

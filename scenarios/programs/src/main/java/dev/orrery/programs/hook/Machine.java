@@ -142,6 +142,9 @@ public abstract class Machine {
     /** Returns the class file to define for a class that the program has generated beside another class. */
     public abstract byte[] beforeDefine(Class<?> neighbour, byte[] bytes);
 
+    /** Returns the class file to define for a hidden class, which the JVM does not show to the agent. */
+    public abstract byte[] beforeDefineHidden(Class<?> neighbour, byte[] bytes);
+
     /** Records a class that the program has generated. */
     public abstract void afterDefine(Class<?> type);
 

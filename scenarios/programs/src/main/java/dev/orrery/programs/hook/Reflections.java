@@ -50,6 +50,12 @@ public final class Reflections {
         return machine == null ? bytes : machine.beforeDefine(neighbour, bytes);
     }
 
+    /** Returns the class file that {@code Lookup.defineHiddenClass} defines beside a class. */
+    public static byte[] beforeDefineHidden(Class<?> neighbour, byte[] bytes) {
+        Machine machine = Hooks.current();
+        return machine == null ? bytes : machine.beforeDefineHidden(neighbour, bytes);
+    }
+
     public static void afterDefine(Class<?> type) {
         Machine machine = Hooks.current();
         if (machine != null) {

@@ -1,5 +1,10 @@
 package dev.orrery.programs.hook;
 
+import java.lang.invoke.CallSite;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.invoke.MutableCallSite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,12 +37,38 @@ public final class ReusedClasses {
 
     private final List<ClassState> classes = new ArrayList<>();
 
+    private final List<Switch> switches = new ArrayList<>();
+
+    /** A pattern switch, whose call site caches enum constants. */
+    private record Switch(MutableCallSite site, MethodHandle bootstrap, List<Object> arguments) {
+        void link() {
+            try {
+                site.setTarget(((CallSite) bootstrap.invokeWithArguments(arguments)).getTarget());
+            } catch (Throwable thrown) {
+                throw new BootstrapMethodError(thrown);
+            }
+        }
+    }
+
     /** The thread of the simulation that uses the classes; null between boots. */
     private volatile @Nullable Thread user;
 
     /** Registers a class that has just been defined. */
     public void add(Class<?> type, Statics statics) {
+        IdentityHashes.assign(type);
         classes.add(new ClassState(type, statics, this));
+    }
+
+    /** Links a pattern switch with the JDK's bootstrap method, now and at the start of each later boot. */
+    public static CallSite linkSwitch(
+            MethodHandles.Lookup caller, String name, MethodType type, MethodHandle bootstrap, Object... labels) {
+        Switch linked = new Switch(
+                new MutableCallSite(type), bootstrap.asFixedArity(), List.<Object>of(caller, name, type, labels));
+        linked.link();
+        Objects.requireNonNull(ClassState.of(caller.lookupClass()).owner)
+                .switches
+                .add(linked);
+        return linked.site;
     }
 
     /** Clears the static fields of the classes and the JDK's caches for them, and reserves the classes for the current thread. */
@@ -58,6 +89,7 @@ public final class ReusedClasses {
                 RawFields.clear(state.type, StaticFields.offset(state.type, field.getKey()), field.getValue());
             }
         }
+        switches.forEach(Switch::link);
     }
 
     /** Ends the reservation. */

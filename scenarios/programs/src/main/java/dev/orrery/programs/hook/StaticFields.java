@@ -13,7 +13,7 @@ public final class StaticFields {
     /** Initializes the class that declares a field, and returns whether the field must be {@linkplain #read read here}. */
     public static boolean beforeAccess(Class<?> owner, String name) {
         ClassState state = ClassState.find(owner);
-        if (state == null ? !ClassState.isOfProgram(owner) : state.isReady && !state.hasInterfaceFields) {
+        if (state == null ? owner.getClassLoader() == null : state.isReady && !state.hasInterfaceFields) {
             return false;
         }
         Class<?> declaring = declaring(owner, name);
@@ -52,6 +52,9 @@ public final class StaticFields {
     }
 
     private static Class<?> declaring(Class<?> owner, String name) {
+        if (ClassState.find(owner) == null && owner.isHidden()) {
+            return Objects.requireNonNullElse(resolve(owner, name), owner);
+        }
         ClassState state = ClassState.of(owner);
         Class<?> found = state.declaring.get(name);
         if (found == null) {

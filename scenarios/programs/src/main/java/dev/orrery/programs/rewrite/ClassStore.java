@@ -28,6 +28,7 @@ final class ClassStore {
             "MonitoredMethod",
             "MovedInitializer",
             "MovedInitializer$1",
+            "ReusableClass",
             "StaticAccesses",
             "StaticAccesses$1",
             "ProgramRewriter",

@@ -6,6 +6,7 @@ import java.lang.instrument.ClassFileTransformer;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
 
 /**
  * Rewrites the classes of the loaders that a program creates, such as those for plugins. Otherwise they would use the real clock and monitors. It
@@ -23,7 +24,8 @@ final class CustomLoaderRewriter implements ClassFileTransformer {
             ProtectionDomain domain,
             byte[] bytes) {
         try {
-            if (loader instanceof ProgramLoader program && name != null && program.defines(name)) {
+            if (loader instanceof ProgramLoader program
+                    && program.defines(name == null ? new ClassReader(bytes).getClassName() : name)) {
                 return null;
             }
             byte[] rewritten = loader instanceof ProgramLoader ? bytes : rewrite(loader, bytes);

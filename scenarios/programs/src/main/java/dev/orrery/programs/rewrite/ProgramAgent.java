@@ -36,6 +36,7 @@ public final class ProgramAgent {
             "RawFields",
             "Reflections",
             "ReusedClasses",
+            "ReusedClasses$Switch",
             "StaticFields",
             "Statics",
             "ThreadSwitch");

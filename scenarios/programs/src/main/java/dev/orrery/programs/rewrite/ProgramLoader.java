@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.ResourceBundle;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
@@ -41,6 +42,7 @@ public final class ProgramLoader extends ClassLoader {
     /** The number of classes that boots may generate before a loader is discarded, because they cannot be unloaded separately. */
     private static final int MAX_GENERATED = 5_000;
 
+    private static final AtomicBoolean REPORTED = new AtomicBoolean();
     private static final Pattern PROXY = Pattern.compile("(.*/)?\\$Proxy\\d+");
 
     private final RewrittenClasses rewritten;
@@ -53,8 +55,8 @@ public final class ProgramLoader extends ClassLoader {
     private final GeneratedClasses generated = new GeneratedClasses();
     private int generatedCount;
 
-    /** Whether all classes so far can be reset. */
-    private boolean isReusable;
+    /** The first class whose state cannot be reset; null if there is none. */
+    private @Nullable String obstacle;
 
     /** The internal name of the class that this loader expects the JVM to define next. */
     private String announced = "";
@@ -72,7 +74,6 @@ public final class ProgramLoader extends ClassLoader {
     public ProgramLoader(ClassLoader originals, boolean isFine, @Nullable ClassLoader application, boolean reuses) {
         super(originals);
         this.application = application;
-        isReusable = reuses;
         rewritten = new RewrittenClasses(originals, new RewrittenClasses.Kind(isFine, reuses));
     }
 
@@ -93,15 +94,27 @@ public final class ProgramLoader extends ClassLoader {
     /** Returns whether this loader can serve another boot. */
     boolean endBoot() {
         classes.endBoot();
-        return isReusable && generatedCount < MAX_GENERATED;
+        if (obstacle != null && rewritten.kind.reuses() && REPORTED.compareAndSet(false, true)) {
+            System.err.println("orrery: the class " + obstacle.replace('/', '.')
+                    + " cannot be reset, so its node loads all classes again for each boot, which is slower");
+        }
+        return obstacle == null && rewritten.kind.reuses() && generatedCount < MAX_GENERATED;
+    }
+
+    private void requireReusable(boolean isReusable, String className) {
+        if (!isReusable && obstacle == null) {
+            obstacle = className;
+        }
     }
 
     /** Returns the class file to define for a class that the program has generated. */
     public byte[] beforeDefine(byte[] bytes) {
         ClassReader reader = new ClassReader(bytes);
         // Code that the JDK generates for a lambda expression would refer to the class of an earlier boot.
-        isReusable &= getParent().getResource(reader.getClassName() + ".class") == null
-                && !new String(bytes, StandardCharsets.ISO_8859_1).contains("BootstrapMethods");
+        requireReusable(
+                getParent().getResource(reader.getClassName() + ".class") == null
+                        && !new String(bytes, StandardCharsets.ISO_8859_1).contains("BootstrapMethods"),
+                reader.getClassName());
         byte[] renamed = rewrite(bytes);
         announced = new ClassReader(renamed).getClassName();
         isMoved = false;
@@ -128,7 +141,7 @@ public final class ProgramLoader extends ClassLoader {
         }
         generatedCount++;
         // A proxy has a new name in each boot. Any other class could not be defined again.
-        isReusable &= PROXY.matcher(name).matches();
+        requireReusable(PROXY.matcher(name).matches(), name);
         return false;
     }
 
@@ -186,7 +199,7 @@ public final class ProgramLoader extends ClassLoader {
         Statics statics = found.statics();
         announced = name.replace('.', '/');
         isMoved = statics != null;
-        isReusable &= isMoved;
+        requireReusable(isMoved, name);
         Class<?> type = defineClass(name, found.bytes(), 0, found.bytes().length, found.source());
         if (statics != null) {
             classes.add(type, statics);
@@ -200,7 +213,7 @@ public final class ProgramLoader extends ClassLoader {
     }
 
     /** Returns a class file that does not come from the class path, as this program runs it. */
-    byte[] rewrite(byte[] original) {
+    public byte[] rewrite(byte[] original) {
         return generated.rename(rewritten.rewrite(original, /* isReusable= */ false));
     }
 

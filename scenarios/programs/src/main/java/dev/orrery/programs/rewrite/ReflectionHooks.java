@@ -21,6 +21,7 @@ final class ReflectionHooks extends MethodVisitor {
     static final List<String> MEMBERS = List.of(
             "java/lang/Class.classData",
             "java/lang/invoke/MethodHandles$Lookup.defineClass",
+            "java/lang/invoke/MethodHandles$Lookup.defineHiddenClass",
             "jdk/internal/reflect/MethodHandleAccessorFactory.ensureClassInitialized",
             "jdk/internal/reflect/Reflection.filterFields",
             "jdk/internal/reflect/Reflection.filterMethods");
@@ -34,6 +35,7 @@ final class ReflectionHooks extends MethodVisitor {
     private static final int SPARE = 16;
 
     private final boolean definesClass;
+    private final boolean definesHiddenClass;
     private final boolean namesMethod;
     private final boolean allocatesForProgram;
 
@@ -42,6 +44,7 @@ final class ReflectionHooks extends MethodVisitor {
         super(Opcodes.ASM9, next);
         definesClass = method.equals("defineClass([B)" + CLASS);
         allocatesForProgram = method.startsWith("allocateInstance(" + CLASS);
+        definesHiddenClass = method.startsWith("defineHiddenClass");
         namesMethod = method.equals("getMethodName()" + STRING);
     }
 
@@ -57,12 +60,12 @@ final class ReflectionHooks extends MethodVisitor {
     @Override
     public void visitCode() {
         super.visitCode();
-        if (definesClass) {
+        if (definesClass || definesHiddenClass) {
             super.visitVarInsn(Opcodes.ALOAD, 0);
             super.visitMethodInsn(
                     Opcodes.INVOKEVIRTUAL, "java/lang/invoke/MethodHandles$Lookup", "lookupClass", "()" + CLASS, false);
             super.visitVarInsn(Opcodes.ALOAD, 1);
-            hook("beforeDefine", "(" + CLASS + "[B)[B");
+            hook(definesClass ? "beforeDefine" : "beforeDefineHidden", "(" + CLASS + "[B)[B");
             super.visitVarInsn(Opcodes.ASTORE, 1);
         }
     }

@@ -5,9 +5,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.ConstantDynamic;
 import org.objectweb.asm.FieldVisitor;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
@@ -19,15 +21,20 @@ final class ReusableClass extends ClassVisitor {
     private static final int METHOD_HANDLE_TAG = 15;
     private static final int DYNAMIC_CONSTANT_TAG = 17;
 
-    /** The bootstrap methods whose call sites keep no objects of the program. */
+    /** The bootstrap methods whose call sites keep no objects of the program, or are linked again for each boot. */
     private static final Set<String> STATELESS = Set.of(
+            "java/lang/invoke/ConstantBootstraps.invoke",
             "java/lang/invoke/LambdaMetafactory.altMetafactory",
             "java/lang/invoke/LambdaMetafactory.metafactory",
             "java/lang/invoke/StringConcatFactory.makeConcat",
             "java/lang/invoke/StringConcatFactory.makeConcatWithConstants",
             "java/lang/runtime/ObjectMethods.bootstrap",
+            "java/lang/runtime/SwitchBootstraps.enumSwitch",
             "java/lang/runtime/SwitchBootstraps.typeSwitch",
             "scala/runtime/LambdaDeserialize.bootstrap");
+
+    /** The types of the dynamic constants in the labels of a switch, which only hold names. */
+    private static final Set<String> LABELS = Set.of("Ljava/lang/Enum$EnumDesc;", "Ljava/lang/constant/ClassDesc;");
 
     private final Map<String, Character> kinds = new HashMap<>();
     private final Set<String> finals = new HashSet<>();
@@ -47,13 +54,22 @@ final class ReusableClass extends ClassVisitor {
         char[] buffer = new char[reader.getMaxStringLength()];
         for (int item = 1; item < reader.getItemCount(); item++) {
             int tag = reader.getItem(item) == 0 ? 0 : reader.readByte(reader.getItem(item) - 1);
-            isReusable &= tag != DYNAMIC_CONSTANT_TAG
-                    && !(tag == METHOD_HANDLE_TAG && keepsState((Handle) reader.readConst(item, buffer)));
+            if (tag == DYNAMIC_CONSTANT_TAG) {
+                isReusable &= LABELS.contains(((ConstantDynamic) reader.readConst(item, buffer)).getDescriptor());
+            } else if (tag == METHOD_HANDLE_TAG) {
+                isReusable &= !keepsState((Handle) reader.readConst(item, buffer));
+            }
         }
     }
 
     static ReusableClass of(byte[] original) {
         return new ReusableClass(new ClassReader(original));
+    }
+
+    static boolean isSwitchOnEnum(Handle bootstrap, Object[] labels) {
+        return bootstrap.getOwner().equals("java/lang/runtime/SwitchBootstraps")
+                && (bootstrap.getName().equals("enumSwitch")
+                        || Stream.of(labels).anyMatch(ConstantDynamic.class::isInstance));
     }
 
     private static boolean keepsState(Handle handle) {

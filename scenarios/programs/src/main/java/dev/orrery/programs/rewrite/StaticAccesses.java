@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.FieldVisitor;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -16,11 +18,18 @@ import org.objectweb.asm.commons.GeneratorAdapter;
 
 /**
  * A visitor that accesses the static fields of other classes through added methods, which first run a moved initializer. A call is as long as the
- * instruction that it replaces, so no method becomes too large.
+ * instruction that it replaces, so no method becomes too large. In a reusable class, it also lets each boot link the switches on enum constants.
  */
 final class StaticAccesses extends ClassVisitor {
     private static final String HOOKS = "dev/orrery/programs/hook/StaticFields";
     private static final String FIELD = "Ljava/lang/Class;Ljava/lang/String;";
+    private static final Handle LINK_SWITCH = new Handle(
+            Opcodes.H_INVOKESTATIC,
+            "dev/orrery/programs/hook/ReusedClasses",
+            "linkSwitch",
+            "(Ljava/lang/invoke/MethodHandles$Lookup;Ljava/lang/String;Ljava/lang/invoke/MethodType;"
+                    + "Ljava/lang/invoke/MethodHandle;[Ljava/lang/Object;)Ljava/lang/invoke/CallSite;",
+            false);
     private static final int ADDED = Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC;
 
     private final boolean isReusable;
@@ -63,6 +72,17 @@ final class StaticAccesses extends ClassVisitor {
     public MethodVisitor visitMethod(int access, String method, String type, String signature, String[] exceptions) {
         MethodVisitor next = super.visitMethod(access, method, type, signature, exceptions);
         return new MethodVisitor(Opcodes.ASM9, next) {
+            @Override
+            public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... labels) {
+                if (isReusable && ReusableClass.isSwitchOnEnum(bootstrap, labels)) {
+                    Object[] all = Stream.concat(Stream.of(bootstrap), Stream.of(labels))
+                            .toArray();
+                    super.visitInvokeDynamicInsn(name, descriptor, LINK_SWITCH, all);
+                } else {
+                    super.visitInvokeDynamicInsn(name, descriptor, bootstrap, labels);
+                }
+            }
+
             @Override
             public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
                 if ((opcode != Opcodes.GETSTATIC && opcode != Opcodes.PUTSTATIC)
