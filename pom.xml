@@ -55,6 +55,8 @@
     <api.sources>${project.build.directory}/api-sources</api.sources>
     <!-- Filled in by the coverage profile. -->
     <argLine/>
+    <!-- The highest tier of the JIT compiler in tests. The long tests run long enough to gain from tier 4. -->
+    <orrery.jit>1</orrery.jit>
     <!-- Modules with simulated code forbid more: nondeterminism. -->
     <forbidden.calls>randomness</forbidden.calls>
     <!-- Failsafe itself does not know this switch. -->
@@ -382,7 +384,7 @@
               Without the optimising compiler, as in .mvn/jvm.config: in processes that end this soon it takes twice the time
               that everything else does.
             -->
-            <argLine>-XX:TieredStopAtLevel=1 @{argLine} -XX:+UseSerialGC -Djava.awt.headless=true</argLine>
+            <argLine>-XX:TieredStopAtLevel=${orrery.jit} @{argLine} -XX:+UseSerialGC -Djava.awt.headless=true</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>

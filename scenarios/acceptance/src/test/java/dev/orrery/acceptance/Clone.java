@@ -55,7 +55,9 @@ record Clone(Path home) {
                                 System.getenv("PATH")),
                 "JAVA_HOME", jdk.toString(),
                 "MAVEN", Path.of(System.getProperty("maven.home"), "bin", "mvn").toString(),
-                "MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -Dmaven.repo.local=" + repository(),
+                // The examples run too few seeds for the optimizing compiler to pay off.
+                "MAVEN_OPTS",
+                        "-XX:TieredStopAtLevel=1 -DargLine=-XX:TieredStopAtLevel=1 -Dmaven.repo.local=" + repository(),
                 "DOWNLOADED", System.getProperty("maven.repo.local"),
                 "TZ", "Pacific/Chatham",
                 // Shrinking ends by the wall clock, so its output would differ between machines.

@@ -5,11 +5,11 @@ import java.util.LongSummaryStatistics;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Measurements for the page about products. They run only on request, since times depend on the machine. */
+/** Measurements for the page on performance. They run only on request, since times depend on the machine. */
 final class ProductTimings {
     @Test
     void springBootStarts() throws Exception {
-        print(Product.shopStart(), /* seeds= */ 11);
+        print(Product.shopStart(), /* seeds= */ 41);
     }
 
     @Test
@@ -18,7 +18,7 @@ final class ProductTimings {
                 .filter(each -> each.name().equals("products.ZooKeeper"))
                 .findFirst()
                 .orElseThrow();
-        print(zooKeeper, /* seeds= */ 21);
+        print(zooKeeper, /* seeds= */ 100);
     }
 
     private static void print(Product product, int seeds) throws Exception {
@@ -32,7 +32,15 @@ final class ProductTimings {
         LongSummaryStatistics later =
                 runs.stream().skip(1).mapToLong(Product.Run::processorMillis).summaryStatistics();
         System.out.printf(
-                "%s: %d ms of processor time for the first seed, %.0f ms for each of %d later ones%n",
-                product.name(), runs.get(0).processorMillis(), later.getAverage(), later.getCount());
+                "%s: %d ms of processor time for the first seed, %.0f ms for each of %d later seeds, %.0f ms in their second half%n",
+                product.name(),
+                runs.get(0).processorMillis(),
+                later.getAverage(),
+                later.getCount(),
+                runs.stream()
+                        .skip(seeds / 2 + 1)
+                        .mapToLong(Product.Run::processorMillis)
+                        .average()
+                        .orElseThrow());
     }
 }
