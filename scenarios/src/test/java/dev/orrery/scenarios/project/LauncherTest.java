@@ -78,7 +78,7 @@ final class LauncherTest {
             assertEquals(options, passed, command);
             kinds.add(options);
         }
-        assertEquals(4, kinds.size(), "short, long, parallel and WebAssembly commands");
+        assertEquals(5, kinds.size(), "short, long, parallel, sweep and WebAssembly commands");
     }
 
     @Test
