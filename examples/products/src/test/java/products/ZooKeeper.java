@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
-import org.apache.curator.retry.RetryOneTime;
+import org.apache.curator.retry.RetryNTimes;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
@@ -48,8 +48,9 @@ final class ZooKeeper {
         private final CuratorFramework curator;
 
         Client(List<String> servers) {
+            // No retries: a write whose response was lost could be applied again, and overwrite a newer value.
             curator = CuratorFrameworkFactory.newClient(
-                    String.join(":2181,", servers) + ":2181", 4_000, 2_000, new RetryOneTime(100));
+                    String.join(":2181,", servers) + ":2181", 4_000, 2_000, new RetryNTimes(0, 0));
             curator.start();
         }
 
