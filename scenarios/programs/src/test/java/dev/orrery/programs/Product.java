@@ -39,7 +39,7 @@ record Product(String name, Path source, List<String> artifacts) {
         return List.of("-XX:ActiveProcessorCount=" + (Runtime.getRuntime().availableProcessors() + 5));
     }
 
-    /** Returns the options that undo those of {@link LaterJdk}, so that the JVM has its defaults. */
+    /** Returns the options that restore the JVM's defaults, which {@link LaterJdk} overrides. */
     static List<String> defaults() {
         return List.of("-XX:-UseSerialGC", "-XX:TieredStopAtLevel=4");
     }

@@ -32,7 +32,7 @@ final class ProductTimings {
         LongSummaryStatistics later =
                 runs.stream().skip(1).mapToLong(Product.Run::processorMillis).summaryStatistics();
         System.out.printf(
-                "%s: %d ms of processor time for the first seed, %.0f ms for each of %d later seeds, %.0f ms in their second half%n",
+                "%s: %d ms of CPU time for the first seed, %.0f ms for each of %d later seeds, %.0f ms in their second half%n",
                 product.name(),
                 runs.get(0).processorMillis(),
                 later.getAverage(),

@@ -53,8 +53,7 @@ final class MovedInitializer extends ClassVisitor {
             int access, String name, String descriptor, String signature, String[] exceptions) {
         if (name.equals("<clinit>")) {
             // The stub keeps the default serialVersionUID. If the JVM initializes a class that is not reusable on a
-            // path without a hook, the
-            // moved code still runs, but cannot wait.
+            // path without a hook, the moved code still runs, but cannot wait.
             ClassUses stub = new ClassUses(
                     super.visitMethod(Opcodes.ACC_STATIC, name, descriptor, signature, exceptions),
                     type -> !isReusable);

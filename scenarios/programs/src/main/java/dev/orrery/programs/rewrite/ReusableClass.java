@@ -47,8 +47,7 @@ final class ReusableClass extends ClassVisitor {
     private ReusableClass(ClassReader reader) {
         super(Opcodes.ASM9);
         isInterface = (reader.getAccess() & Opcodes.ACC_INTERFACE) != 0;
-        // An interface needs a later version for the added methods, and that version needs frames at the targets of
-        // jumps.
+        // An interface needs a later version for the added methods, and that version needs frames at jump targets.
         boolean mayLackFrames = isInterface && reader.readShort(6) < Opcodes.V1_7;
         reader.accept(this, mayLackFrames ? ClassReader.SKIP_DEBUG : ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
         char[] buffer = new char[reader.getMaxStringLength()];
