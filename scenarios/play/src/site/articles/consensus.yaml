@@ -45,8 +45,10 @@ sections:
         - {if: {outcomeA: ok}, text: {en: "With ${dead} down, writes succeed.", zh: "宕机 ${dead} 台，写入照常完成。"}}
         - {bad: true, text: {en: "With ${dead} down, writes hang.", zh: "宕机 ${dead} 台，写入无法完成。"}}
       caption:
-        en: Small dots are the leader's heartbeats. Each heartbeat resets a follower's timer, which is drawn as a ring.
-        zh: 小圆点是领导者的心跳。每次心跳都会重置跟随者的计时器，即它外面的圆环。
+        en: >-
+          Small dots are the leader's heartbeats. Each heartbeat resets a follower's timer, which is drawn as a ring. A value has a question mark until its
+          server knows that a majority has stored it.
+        zh: 小圆点是领导者的心跳。每次心跳都会重置跟随者的计时器，即它外面的圆环。服务器得知多数派已保存某个值之前，该值带有问号。
     claims:
       works: {when: {dead: 1..2}, then: {completed: 2, latency: "< 250"}}
       stops: {when: {dead: 3..4}, then: {completed: 1, outcomeA: open}}
@@ -108,7 +110,7 @@ sections:
         right: 2
         claim: none
       says:
-        - {if: {elected: 10}, text: {en: "Every run elects a leader within ${slowest} s.", zh: "${runs} 次运行都在 ${slowest} 秒内选出领导者。"}}
+        - {if: {elected: 10}, text: {en: "All elect a leader within ${slowest} s.", zh: "${runs} 次运行都在 ${slowest} 秒内选出领导者。"}}
         - {bad: true, text: {en: "${elected} of ${runs} runs elect a leader in 2 s.", zh: "两秒内，${runs} 次中有 ${elected} 次选出领导者。"}}
       caption:
         en: The five dots next to a candidate count its votes. The chart below the cluster shows ten runs with different seeds.
@@ -267,7 +269,9 @@ sections:
         claim: nine
       says:
         - text: {en: "${messages} messages, ${latency} ms per write.", zh: "每次写入 ${messages} 条消息，耗时 ${latency} 毫秒。"}
-      caption: {en: Each message takes 50 ms. Only messages between servers are counted., zh: 每条消息耗时 50 毫秒。只统计服务器之间的消息。}
+      caption:
+        en: Each message takes 50 ms. Only messages between servers are counted. A follower's question mark stays until the next heartbeat announces the commit.
+        zh: 每条消息耗时 50 毫秒。只统计服务器之间的消息。跟随者的问号要等下一次心跳告知已提交才会消失。
     claims:
       one: {when: {servers: 1}, then: {messages: 0, latency: 101}}
       three: {when: {servers: 3}, then: {messages: 4, latency: 201}}

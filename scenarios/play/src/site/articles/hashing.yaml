@@ -21,6 +21,7 @@ sections:
         right: 2
         claim: most
       says:
+        - {if: {servers: 2}, text: {en: "Adding S2 moves ${moved}% of the keys.", zh: "加入 S2 后，${moved}% 的键需要迁移。"}}
         - {bad: true, text: {en: "Adding S${servers} moves ${moved}% of the keys.", zh: "加入 S${servers} 后，${moved}% 的键需要迁移。"}}
       caption:
         en: The figure shows the hashes of 14 out of 1,000 keys. The filled keys moved when the last server was added.
@@ -93,7 +94,7 @@ sections:
             {value: 100, label: "100"}, {value: 300, label: "300"}]
       views: [{view: ring, size: 230}, {view: shares, scale: 45}]
       question:
-        text: {en: "How many virtual nodes do these eight servers need before none has more than 15% of the keys?", zh: 这八台服务器各需要多少个虚拟节点，才能让每台的键都不超过 15%？}
+        text: {en: "Which of these numbers of virtual nodes is enough for no server to have more than 15% of the keys?", zh: 下面哪个虚拟节点数足以让每台服务器的键都不超过 15%？}
         answers: [2, 10, 100]
         right: 2
         claim: even

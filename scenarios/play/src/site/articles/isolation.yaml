@@ -173,11 +173,12 @@ sections:
     after:
       en: |
         The database cannot correct B's arithmetic, because it only sees "write 120". But it can detect that the row has changed since B's snapshot.
-        So [it aborts B, and the balance stays at ${total}](claim:aborted). PostgreSQL reports this as a serialization failure.
+        So [it aborts B, and the balance stays at ${total}](claim:aborted). The database in the figure checks this at the commit.
+        PostgreSQL rejects the UPDATE itself, with a serialization failure.
         Isolation does not guarantee that every transaction succeeds, so your application must retry [aborted](thing:aborted) transactions.
       zh: |
         数据库无法替 B 重新计算，因为它只看到“写入 120”。但它能发现这一行在 B 的快照之后被修改过，于是[中止 B，余额保持为 ${total}](claim:aborted)。
-        PostgreSQL 会报告串行化失败。隔离并不保证每个事务都成功，所以应用必须重试被[中止](thing:aborted)的事务。
+        图中的数据库在提交时才检查；PostgreSQL 则在执行 UPDATE 时就报告串行化失败。隔离并不保证每个事务都成功，所以应用必须重试被[中止](thing:aborted)的事务。
 
   - name: skew
     heading: {en: "Are snapshots enough?", zh: 有快照就够了吗？}
@@ -314,7 +315,7 @@ sections:
             - {value: x, label: {en: "x, then z", zh: 先 x 后 z}, with: {second: z}}
             - {value: z, label: {en: "z, then x", zh: 先 z 后 x}, with: {second: x}}
       views: [waits]
-      time: {until: 2.4, at: 1.4, takes: 4}
+      time: {until: 2.9, at: 1.4, takes: 4}
       question:
         text: {en: "C takes the same two locks either way. Does the order matter?", zh: 不论先后，C 要的都是这两把锁。顺序重要吗？}
         answers: [{en: "Yes", zh: 重要}, {en: "No", zh: 不重要}]
@@ -326,7 +327,7 @@ sections:
       caption: {en: An arrow points from a waiting transaction to the holder of the lock., zh: 箭头从等待的事务指向持有锁的事务。}
     claims:
       cycle: {when: {first: z}, then: {cycle: 3}, at: 1.4}
-      victim: {when: {first: z}, then: {aborts: 1, commits: 2}, at: 2.4}
+      victim: {when: {first: z}, then: {aborts: 1, commits: 2}, at: 2.9}
       ordered: {when: {first: x}, then: {cycle: 0, commits: 3}}
     after:
       en: |

@@ -26,7 +26,7 @@ sections:
       views: [lock, timeline]
       time: {until: 3.2, at: 1.4, takes: 7}
       question:
-        text: {en: "A freezes for two seconds while it holds the lock. What happens to B?", zh: A 在持锁期间暂停了两秒。B 会怎样？}
+        text: {en: "A freezes for longer than its lease while it holds the lock. What happens to B?", zh: A 在持锁期间暂停，时间超过了租约。B 会怎样？}
         answers: [{en: B waits for A, zh: B 一直等 A}, {en: B gets the lock too, zh: B 也获得了锁}]
         right: 1
         claim: twice
@@ -95,12 +95,12 @@ sections:
       amount: {when: {pause: 2}, then: {sum: 496}}
     after:
       en: |
-        A reads the balances and freezes. B gets the lock and makes its own transfer. Then A wakes up and carries on, with a
-        [stale write](thing:stale) that is based on the old balances. [The later write overwrites half of the other transfer](claim:wrong).
+        A reads the balances and freezes. B gets the lock and reads the same balances. When A wakes up, it carries on with a [stale write](thing:stale).
+        Neither client has seen the other's transfer, so [whichever writes last overwrites half of it](claim:wrong).
         [After a two-second freeze, the total is ${sum}](claim:amount). Nothing crashed, and neither client saw an error.
       zh: |
-        A 读完余额就暂停了。B 获得锁，完成了自己的转账。A 恢复后继续执行，发出一次基于旧余额的[过期写入](thing:stale)。
-        [后到的写入覆盖了另一笔转账的一半](claim:wrong)。[暂停两秒时，总额变成 ${sum}](claim:amount)。没有进程崩溃，两个客户端也都没有收到错误。
+        A 读完余额就暂停了。B 获得锁，读到了相同的余额。A 恢复后继续执行，发出一次[过期写入](thing:stale)。
+        双方都没有看到对方的转账，所以[后到的写入覆盖了另一笔转账的一半](claim:wrong)。[暂停两秒时，总额变成 ${sum}](claim:amount)。没有进程崩溃，两个客户端也都没有收到错误。
 
   - name: lease
     heading: {en: "Why not use a longer lease?", zh: 为什么不把租约加长？}

@@ -63,7 +63,7 @@ const ring = {
     const styleOf = owner => dead.includes(owner) ? "arc gone" : owner === servers.at(-1) && keys.some(key => key.before !== key.owners[0]) ? "arc grows" : "arc";
     circle.append(...[...byOwner].map(([owner, d]) => thing(owner, element("path", { d, pathLength: 1, class: styleOf(owner) }))),
       ...labels.map(({ owner, place, turn }) => thing(owner, element("circle", { ...at(turn, radius), r: 7.5, class: "hollow whole" }),
-        label(at(place, radius + 20).cx, at(place, radius + 20).cy, name(owner), dead.includes(owner) ? "muted struck" : "strong"))),
+        label(at(place, radius + 20).cx, at(place, radius + 20).cy, name(owner), dead.includes(owner) ? "muted struck" : "own"))),
       ...spread.flatMap(({ turn, owners, before }) => {
         const isLost = owners.every(owner => dead.includes(owner)), { cx, cy } = at(turn, radius - 17);
         if (isLost) return [thing("lost", label(cx, cy, "✗", "own large"))];

@@ -8,6 +8,8 @@ function termColour(term) {
 
 /** Returns the values that leaders have sent, by index and term. The first entry of each leader has none. @param {Run} run */
 function entryValues(run) {
+  // A single server sends no entries. It appends the writes in order, after its empty entry in term 1.
+  if (run.servers.length === 1) return new Map(operationsOf(run).map(({ value }, index) => [`${index + 2} 1`, value]));
   return new Map(run.messages.filter(({ type }) => type === "AppendEntries").flatMap(({ event: { body } }) =>
     body.entries.map((entry, offset) => [`${body.prevLogIndex + 1 + offset} ${entry.term}`, entry.command?.value ?? ""])));
 }

@@ -1,5 +1,5 @@
 // Raft servers in a circle, with their terms, election timers, votes and messages. Options:
-//   values   true: a server shows the last value in its log instead of its term
+//   values   true: a server shows the last value in its log instead of its term, with a question mark until it knows that the value is committed
 //   logs     the number of columns in a table of the logs
 //   clients  false: omits the clients
 
@@ -9,7 +9,7 @@ function raftServer(run, { time, name }, server, { size, side }, value) {
   if (role === "down") return crashedServer(name(server), size);
   const isLeader = role === "leader", votes = state.value(server, "votes") ?? [], votedFor = !state.value(server, "leader") && state.value(server, "votedFor");
   const longest = Math.max(...run.events.filter(event => event.k === "timer.set" && event.timer === "election").map(({ t, at }) => at - t));
-  const reach = run.reachAt(Math.min(time, run.end - 1)), isPartitioned = 2 * run.servers.filter(other => other === server || reach.joins(server, other)).length < run.servers.length;
+  const isPartitioned = run.faults.some(({ kind, nodes, at, until }) => kind === "partition" && nodes.includes(server) && at <= time && !(until && until <= time));
   const y = side * (size + (isPartitioned ? 22 : 18));
   const note = isLeader ? label(0, y, say("leader"), "own halo") : role === "candidate"
     ? thing("vote", run.servers.map((_, index) => disc(13 * (index - (run.servers.length - 1) / 2), y, 5, index < votes.length ? "solid" : "panel")))
@@ -99,7 +99,8 @@ const raft = {
       return [node, { x: room / 2 + radius * Math.sin(angle), y: 169 - 111 * Math.cos(angle), size: servers.length > 5 ? 21 : 30, side: Math.cos(angle) > 0 ? -1 : 1 }];
     }));
     if (clients) run.clients.forEach((node, index) => places.set(node, { x: room / 2 + (index ? 1 : -1) * Math.min(210, room / 2 - 34), y: 24, size: 19, side: 1 }));
-    const stored = values ? logsAt(run, time).map(({ entries }) => `x = ${entries.findLast(({ value }) => value !== "")?.value ?? 0}`) : [];
+    const latest = values ? logsAt(run, time).map(({ entries }) => entries.findLast(({ value }) => value !== "")) : [];
+    const stored = latest.map(entry => `x = ${entry?.value ?? 0}${entry && !entry.isCommitted ? "?" : ""}`);
     return picture(width, HEIGHT + (isBeside ? 0 : tableHeight), [
       linksBetween(run, time, places, servers.flatMap((one, index) => servers.slice(index + 1).map(other => [one, other]))),
       servers.map((node, index) => placed(places.get(node), raftServer(run, scene, node, places.get(node), stored[index]))),

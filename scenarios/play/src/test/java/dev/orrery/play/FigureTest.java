@@ -111,6 +111,34 @@ class FigureTest {
     }
 
     @Test
+    void singleServerShowsTheValueThatItCommitted() {
+        visit("consensus.html#cost&servers=1&at=2.2", "cost");
+        assertTrue(picture().contains("|S1|x = 7|"), picture());
+    }
+
+    @Test
+    void valueWithoutAMajorityHasAQuestionMark() {
+        visit("consensus.html#majority&dead=3&at=2.5", "majority");
+        assertTrue(picture().contains("|S1|x = 2?|"), picture());
+    }
+
+    @Test
+    void ringsMarkTheServersThatThePartitionIsolates() {
+        visit("consensus.html#log&away=3&at=1.5", "log");
+        assertEquals(
+                "S3 S4 S5",
+                page.text("[...figure.picture.querySelectorAll('[data-thing=partition]')]"
+                        + ".map(ring => ring.parentNode.querySelector('text').textContent).join(' ')"));
+    }
+
+    @Test
+    void deadlockEndsWithinItsFigure() {
+        visit("isolation.html#deadlock&first=z&at=2.9", "deadlock");
+        assertTrue(page.value("figure.story.every(({ at }) => at <= figure.clock.until)")
+                .asBoolean());
+    }
+
+    @Test
     void playingSlowsDownForEachSentenceAndSkipsNone() {
         visit("locks.html#pause&at=0", "pause");
         assertEquals("", page.text("""
