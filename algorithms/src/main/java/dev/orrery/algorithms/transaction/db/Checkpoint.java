@@ -21,7 +21,7 @@ final class Checkpoint {
     /** The latest commits, so that a copy of their messages does not begin them again. */
     private final Map<TransactionId, Entry> committed = new LinkedHashMap<>() {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<TransactionId, Entry> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<TransactionId, DbLog.Entry> eldest) {
             return size() > REMEMBERED;
         }
     };
