@@ -23,18 +23,21 @@ import org.apiguardian.api.API.Status;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Code for a released version works with this one, both as source and compiled. The directory {@code api} has a file for each release with the
  * {@link Signatures} that it added. Those files never change. {@code next.txt} lists the additions since then, so that a review shows each of them.
+ * The types in a release's {@code -experimental} file have the same guarantee, but need not be marked as stable.
  */
 final class OfferedApiTest {
     private static final Path FILES = Path.of("api");
-    private static final Path NEXT = FILES.resolve("next.txt");
     private static final Pattern TYPE = Pattern.compile("dev\\.orrery\\.[\\w.$]+");
 
     private static final Map<String, Class<?>> MARKED = new TreeMap<>();
     private static final Map<String, Set<String>> RELEASED = new TreeMap<>();
+    private static final Set<String> RELEASED_AS_STABLE = new TreeSet<>();
 
     @BeforeAll
     static void readMarksAndReleases() throws IOException {
@@ -45,13 +48,17 @@ final class OfferedApiTest {
             }
         }
         try (Stream<Path> files = Files.list(FILES)) {
-            for (Path file : files.filter(each -> !each.equals(NEXT)).toList()) {
+            for (Path file : files.filter(each -> !each.getFileName().toString().startsWith("next"))
+                    .toList()) {
                 Set<String> lines = new TreeSet<>();
                 for (String line : Files.readAllLines(file)) {
                     if (line.startsWith("  ")) {
                         lines.add(line.strip());
                     } else {
                         lines = RELEASED.computeIfAbsent(line, name -> new TreeSet<>());
+                        if (!file.toString().endsWith("-experimental.txt")) {
+                            RELEASED_AS_STABLE.add(line);
+                        }
                     }
                 }
             }
@@ -59,12 +66,14 @@ final class OfferedApiTest {
     }
 
     @Test
-    void releasedTypesAreStableAndCompatible() {
+    void releasedTypesKeepTheirStatusAndAreCompatible() {
         List<String> broken = new ArrayList<>();
         RELEASED.forEach((name, released) -> {
             Class<?> type = MARKED.get(name);
-            if (type == null || status(type) != Status.STABLE) {
-                broken.add(name + " is gone, or is not marked as stable");
+            if (type == null || status(type) == Status.INTERNAL) {
+                broken.add(name + " is gone, or is marked as internal");
+            } else if (RELEASED_AS_STABLE.contains(name) && status(type) != Status.STABLE) {
+                broken.add(name + " is not marked as stable");
             } else {
                 Signatures.breaks(released, Signatures.of(type)).forEach(each -> broken.add(name + " " + each));
             }
@@ -86,19 +95,20 @@ final class OfferedApiTest {
                 Signatures.breaks(Set.of("int a()", "must implement int a()"), Set.of("int a()", "int b()")));
     }
 
-    @Test
+    @ParameterizedTest
+    @CsvSource({"STABLE, next.txt", "EXPERIMENTAL, next-experimental.txt"})
     @Tag(GoldenFile.TAG)
-    void additionsToTheStableApiAreListed() throws IOException {
+    void additionsToTheApiAreListed(Status status, String file) throws IOException {
         StringBuilder additions = new StringBuilder();
         MARKED.forEach((name, type) -> {
             Set<String> lines = Signatures.of(type);
             lines.removeAll(RELEASED.getOrDefault(name, Set.of()));
-            if (status(type) == Status.STABLE && !lines.isEmpty()) {
+            if (status(type) == status && !lines.isEmpty()) {
                 additions.append(name).append('\n');
                 lines.forEach(line -> additions.append("  ").append(line).append('\n'));
             }
         });
-        GoldenFile.assertContent(NEXT, additions.toString());
+        GoldenFile.assertContent(FILES.resolve(file), additions.toString());
     }
 
     @Test

@@ -21,25 +21,29 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Tests that each command still prints the JSON fields that 0.2.0 printed. Each paragraph of {@code offered-fields.txt} has a command, which
- * runs on the files in {@code v1-4c7c561a}, followed by the paths of its fields.
+ * Tests that each command still prints the JSON fields that the releases printed. Each paragraph of a release's list has a command, which runs
+ * on the files that this release wrote, followed by the paths of its fields.
  */
 @Tag("long")
 final class OfferedFieldsTest {
     static Stream<Arguments> commands() throws IOException {
-        try (InputStream file =
-                Objects.requireNonNull(OfferedFieldsTest.class.getResourceAsStream("offered-fields.txt"))) {
+        return Stream.concat(
+                read("offered-fields.txt", "v1-4c7c561a"), read("offered-fields-0.3.0.txt", "v1-bb514a2f"));
+    }
+
+    private static Stream<Arguments> read(String list, String release) throws IOException {
+        try (InputStream file = Objects.requireNonNull(OfferedFieldsTest.class.getResourceAsStream(list))) {
             return Stream.of(new String(file.readAllBytes(), StandardCharsets.UTF_8).split("\n\n", -1))
                     .map(paragraph -> paragraph.lines().toList())
-                    .map(lines -> Arguments.of(lines.get(0), lines.subList(1, lines.size())));
+                    .map(lines -> Arguments.of(release, lines.get(0), lines.subList(1, lines.size())));
         }
     }
 
-    @ParameterizedTest(name = "{0}")
+    @ParameterizedTest(name = "{0}: {1}")
     @MethodSource("commands")
-    void commandPrintsItsReleasedFields(String command, List<String> released, @TempDir Path directory)
+    void commandPrintsItsReleasedFields(String release, String command, List<String> released, @TempDir Path directory)
             throws IOException {
-        Outcome outcome = ReleasedFiles.copy("v1-4c7c561a", directory).run(command.split(" ", -1));
+        Outcome outcome = ReleasedFiles.copy(release, directory).run(command.split(" ", -1));
         assertFalse(released.isEmpty());
         Set<String> missing = new TreeSet<>(released);
         missing.removeAll(OfferedWordsTest.fields(JsonMapper.shared().readTree(outcome.out()), ""));

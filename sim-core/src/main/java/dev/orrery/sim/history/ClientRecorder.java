@@ -1,5 +1,8 @@
 package dev.orrery.sim.history;
 
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <p>As in Jepsen, the client's first process has the client's own number, and each later one the previous number plus the number of
  * clients: of 8 clients, client 3 is process 3, then 11, then 19. So no two clients ever share a process number.
  */
+@API(status = EXPERIMENTAL, since = "0.3.0")
 public final class ClientRecorder {
     private static final int NONE = -1;
 
