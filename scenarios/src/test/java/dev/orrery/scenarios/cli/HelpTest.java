@@ -112,7 +112,7 @@ final class HelpTest {
                     echo "${COMPREPLY[*]}"
                 done
                 """;
-        Program.Outcome outcome = new Program(List.of("bash", "-c", typing), folder, Map.of()).run();
+        Program.Outcome outcome = new Program(List.of(Program.require("bash"), "-c", typing), folder, Map.of()).run();
         assertEquals("sweep\n--scheduler\nraft-leader-isolated\n", outcome.out(), outcome::toString);
     }
 

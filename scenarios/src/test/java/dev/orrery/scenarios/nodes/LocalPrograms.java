@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.orrery.scenarios.project.Program;
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
@@ -24,7 +24,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 
 /** Real programs and stub backends on the loopback interface. A test is skipped if a program or an address is unavailable. */
 final class LocalPrograms implements AutoCloseable {
@@ -59,15 +58,7 @@ final class LocalPrograms implements AutoCloseable {
 
     Process start(String... command) throws IOException {
         List<String> words = new ArrayList<>(List.of(command));
-        String path = System.getenv("PATH") + File.pathSeparator + "/usr/sbin";
-        words.set(
-                0,
-                Stream.of(path.split(File.pathSeparator))
-                        .map(bin -> Path.of(bin, command[0]))
-                        .filter(Files::isExecutable)
-                        .map(Path::toString)
-                        .findFirst()
-                        .orElseGet(() -> abort(command[0] + " is not installed")));
+        words.set(0, Program.require(command[0]));
         Process process = new ProcessBuilder(words)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)

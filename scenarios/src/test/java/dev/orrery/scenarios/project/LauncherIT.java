@@ -2,9 +2,11 @@ package dev.orrery.scenarios.project;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -49,12 +51,12 @@ final class LauncherIT {
         Process killed = new ProcessBuilder("true").start();
         killed.waitFor();
         Path target = Files.createDirectories(copy.resolve("scenarios/target"));
-        Files.createSymbolicLink(target.resolve(".building"), Path.of("process-" + killed.pid()));
+        Files.writeString(target.resolve(".building"), killed.pid() + "\n");
         Path tools = maven("sleep 1; cp \"" + ProjectFiles.jar() + "\" scenarios/target/orrery.jar");
 
-        Path link = Files.createSymbolicLink(copy.resolve("a link"), copy.resolve("scenarios/orrery"));
-        Program.Started one = version(link, tools).start();
-        Program.Started two = version(link, tools).start();
+        Path launcher = copy.resolve("scenarios/orrery");
+        Program.Started one = version(launcher, tools).start();
+        Program.Started two = version(launcher, tools).start();
         List<Program.Outcome> outcomes = List.of(one.end(), two.end());
         for (Program.Outcome outcome : outcomes) {
             assertEquals(0, outcome.exitCode(), outcome::toString);
@@ -62,6 +64,33 @@ final class LauncherIT {
         }
         assertEquals(
                 1, outcomes.stream().filter(o -> o.err().contains(BUILDING)).count(), () -> outcomes + " built once");
+    }
+
+    @Test
+    void lockWithoutAnOwnerDoesNotBlockTheBuild() throws Exception {
+        Files.createFile(
+                Files.createDirectories(copy.resolve("scenarios/target")).resolve(".building"));
+        Path tools = maven("cp \"" + ProjectFiles.jar() + "\" scenarios/target/orrery.jar");
+
+        Program.Outcome outcome =
+                version(copy.resolve("scenarios/orrery"), tools).run();
+
+        assertEquals(0, outcome.exitCode(), outcome::toString);
+    }
+
+    @Test
+    void launcherBuildsItsCloneWhenStartedThroughALink() throws Exception {
+        Path tools = maven("cp \"" + ProjectFiles.jar() + "\" scenarios/target/orrery.jar");
+        Path link = copy.resolve("a link");
+        try {
+            Files.createSymbolicLink(link, copy.resolve("scenarios/orrery"));
+        } catch (FileSystemException denied) {
+            abort("this test needs symbolic links: " + denied);
+        }
+
+        Program.Outcome outcome = version(link, tools).run();
+
+        assertEquals(0, outcome.exitCode(), outcome::toString);
     }
 
     /** A script replaces Maven and only creates a jar, because this test is about the conditions for a build. */
@@ -79,8 +108,8 @@ final class LauncherIT {
     @Test
     void missingMavenIsReportedWithInstallationAdvice() throws Exception {
         Path tools = Files.createDirectories(copy.resolve("tools"));
-        for (String tool : List.of("sh", "cat", "cksum", "find", "ln", "mkdir", "readlink", "rm")) {
-            Files.createSymbolicLink(tools.resolve(tool), onPath(tool));
+        for (String tool : List.of("sh", "cat", "cksum", "find", "mkdir", "readlink", "rm")) {
+            script(tools.resolve(tool), "exec '" + Program.require(tool) + "' \"$@\"");
         }
         Program program = new Program(
                 List.of(copy.resolve("scenarios/orrery").toString(), "--version"),
@@ -107,9 +136,13 @@ final class LauncherIT {
     /** Creates a program {@code mvn} that runs a command, and returns its folder. */
     private Path maven(String command) throws IOException {
         Path tools = Files.createDirectories(copy.resolve("tools"));
-        Path maven = Files.writeString(tools.resolve("mvn"), "#!/bin/sh\n" + command + "\n");
-        assertTrue(maven.toFile().setExecutable(true));
+        script(tools.resolve("mvn"), command);
         return tools;
+    }
+
+    private static void script(Path file, String command) throws IOException {
+        assertTrue(
+                Files.writeString(file, "#!/bin/sh\n" + command + "\n").toFile().setExecutable(true));
     }
 
     private Program version(Path launcher, Path maven) {
@@ -126,15 +159,5 @@ final class LauncherIT {
                         "-Dmaven.repo.local=" + System.getProperty("maven.repo.local"),
                         "XDG_CACHE_HOME",
                         cache.toString()));
-    }
-
-    private static Path onPath(String tool) {
-        for (String folder : System.getenv("PATH").split(File.pathSeparator, -1)) {
-            Path candidate = Path.of(folder, tool);
-            if (Files.isExecutable(candidate)) {
-                return candidate;
-            }
-        }
-        throw new IllegalStateException(tool + " is not on the PATH");
     }
 }

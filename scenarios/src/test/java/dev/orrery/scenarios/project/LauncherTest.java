@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -113,7 +112,7 @@ final class LauncherTest {
     void capturedOutputEndsWithTheProgramInEveryShell() throws Exception {
         for (String shell : List.of("sh", "dash", "bash", "busybox sh", "ksh", "mksh", "zsh")) {
             List<String> words = new ArrayList<>(List.of(shell.split(" ", -1)));
-            if (!isOnPath(words.get(0))) {
+            if (Program.find(words.get(0)).isEmpty()) {
                 continue;
             }
             words.addAll(List.of("-c", "all=$(\"$1\" run x); echo \"${#all}\"", "test", launcher.toString()));
@@ -176,7 +175,7 @@ final class LauncherTest {
     @Test
     void launcherWorksForOtherUsersThanTheOwner() throws Exception {
         List<String> words = new ArrayList<>();
-        if (isOnPath("setpriv") && "root".equals(System.getProperty("user.name"))) {
+        if (Program.find("setpriv").isPresent() && "root".equals(System.getProperty("user.name"))) {
             words.addAll(List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"));
         }
         words.addAll(List.of(launcher.toString(), "run"));
@@ -209,10 +208,5 @@ final class LauncherTest {
     private static void executable(Path file, String text) throws IOException {
         Files.writeString(file, text);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
-    }
-
-    private static boolean isOnPath(String tool) {
-        return Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-                .anyMatch(place -> Files.isExecutable(Path.of(place, tool)));
     }
 }

@@ -1,12 +1,17 @@
 package dev.orrery.scenarios.project;
 
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * A program to run in its own process.
@@ -32,6 +37,19 @@ public record Program(List<String> words, Path folder, Map<String, String> envir
     public Program {
         words = List.copyOf(words);
         environment = Map.copyOf(environment);
+    }
+
+    /** Returns the file of an installed program. Debian installs servers outside of an ordinary user's PATH. */
+    public static Optional<Path> find(String name) {
+        return Stream.of((System.getenv("PATH") + File.pathSeparator + "/usr/sbin").split(File.pathSeparator, -1))
+                .map(directory -> Path.of(directory, name))
+                .filter(Files::isExecutable)
+                .findFirst();
+    }
+
+    /** Returns the path of an installed program, or skips the calling test. */
+    public static String require(String name) {
+        return find(name).map(Path::toString).orElseGet(() -> abort("this test needs " + name));
     }
 
     /**
@@ -69,9 +87,8 @@ public record Program(List<String> words, Path folder, Map<String, String> envir
 
         /** Interrupts the process, like Ctrl-C. */
         public void interrupt() throws IOException, InterruptedException {
-            new ProcessBuilder("kill", "-INT", Long.toString(process.pid()))
-                    .start()
-                    .waitFor();
+            // Minimal systems have kill only as a command of the shell.
+            new ProcessBuilder("sh", "-c", "kill -INT " + process.pid()).start().waitFor();
         }
 
         /** Waits for the end of the process. */

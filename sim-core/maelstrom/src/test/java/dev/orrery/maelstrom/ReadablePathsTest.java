@@ -1,8 +1,10 @@
 package dev.orrery.maelstrom;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,6 +30,14 @@ final class ReadablePathsTest {
             Files.createFile(home.resolve(name)).toFile().setExecutable(true);
         }
         return home.resolve(names[0]);
+    }
+
+    private static void link(Path link, Path target) throws IOException {
+        try {
+            Files.createSymbolicLink(link, target);
+        } catch (FileSystemException denied) {
+            abort("this test needs symbolic links: " + denied);
+        }
     }
 
     /** Returns the readable paths in the home, in whose PATH a tilde stands for it. */
@@ -58,7 +68,7 @@ final class ReadablePathsTest {
     @Test
     void interpreterOfAVirtualEnvironmentBringsItsInstallation() throws IOException {
         Path script = create("a/node.py", "venv/bin/pip", "venv/pyvenv.cfg", "python/lib/os.py");
-        Files.createSymbolicLink(home.resolve("venv/bin/python3"), create("python/bin/python3"));
+        link(home.resolve("venv/bin/python3"), create("python/bin/python3"));
         assertEquals(
                 List.of(
                         "a",
@@ -75,7 +85,7 @@ final class ReadablePathsTest {
     @Test
     void packagesAboveAScriptAreReadableUnlessTheyAreLinks() throws IOException {
         Path script = create("a/src/node.js", "a/node_modules/x", "a/package.json", "letters/one.txt");
-        Files.createSymbolicLink(home.resolve("a/src/node_modules"), home.resolve("letters"));
+        link(home.resolve("a/src/node_modules"), home.resolve("letters"));
         assertEquals(List.of("a/node_modules", "a/package.json", "a/src", "a/src/node.js"), readable(script, ""));
     }
 }

@@ -2,6 +2,7 @@ package dev.orrery.supervisor;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
@@ -9,6 +10,8 @@ import dev.orrery.sim.SimulationConfig;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.SetupException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +40,7 @@ final class Machines implements AutoCloseable {
     }
 
     static NativeProgram command(String program, String... arguments) {
+        assumeTrue(Files.isExecutable(Path.of(program)), "this test needs " + program);
         try {
             return NativeProgram.command(program, arguments);
         } catch (SetupException unavailable) {

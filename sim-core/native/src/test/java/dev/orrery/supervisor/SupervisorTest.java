@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.orrery.sim.disk.CrashPolicy;
@@ -70,7 +71,6 @@ final class SupervisorTest {
 
     @Test
     void timerfdCountsExpirationsInVirtualTime() {
-        assumeTrue(Files.exists(Path.of("/usr/bin/python3")), "this test needs /usr/bin/python3");
         assertEquals(List.of("1 at 2", "3 at 5"), output(Machines.command("/usr/bin/python3", "-uc", """
                 import ctypes, os, time
                 c, start = ctypes.CDLL(None), time.time()
@@ -131,6 +131,8 @@ final class SupervisorTest {
 
     @Test
     void seedDeterminesOutputCallsAndDigest() {
+        String warning = String.valueOf(NativeProgram.warning());
+        assumeFalse(warning.contains("address randomization"), warning);
         assertEquals(fingerprint(1), fingerprint(1));
         assertNotEquals(fingerprint(1), fingerprint(2));
     }

@@ -1,29 +1,30 @@
 package dev.orrery.scenarios.run;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.keys.KeyEffects;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.random.Seed;
-import java.util.ArrayList;
+import dev.orrery.sim.system.SetupException;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every key of the scenario language has an effect: two values give two different runs, or different verdicts. */
 final class KeyEffectsRunTest {
 
-    @Test
-    void everyKeyHasAnEffectOnTheRun() {
-        List<String> without = new ArrayList<>();
-        for (KeyEffects.Effect effect : KeyEffects.all()) {
-            if (outcome(effect.one()).isLike(outcome(effect.other()))) {
-                without.add(effect.key());
-            }
+    @ParameterizedTest
+    @MethodSource("dev.orrery.scenarios.language.keys.KeyEffects#all")
+    void everyKeyHasAnEffectOnTheRun(KeyEffects.Effect effect) {
+        try {
+            assertFalse(outcome(effect.one()).isLike(outcome(effect.other())), effect + " is read and changes nothing");
+        } catch (SetupException needsARealServer) {
+            abort(needsARealServer.getMessage());
         }
-        assertEquals(List.of(), without, "keys that are read and change nothing");
     }
 
     /** The visible result of a run, which must change with the key. */
