@@ -62,7 +62,7 @@
     <!-- Failsafe itself does not know this switch. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
-    <!-- The tests to run, by their tags. `-Dorrery.tests=long` runs those that take too long for each build, and only these. -->
+    <!-- The tests to run, by their tags. `-Dorrery.tests=long` runs only the long tests. docs/CONTRIBUTING.md lists the other tags. -->
     <orrery.tests>!long</orrery.tests>
     <orrery.rewrite>false</orrery.rewrite>
 
@@ -359,7 +359,6 @@
                 Java-serialised), and those about module-info files (there are none).
               -->
               <arg>-Xlint:auxiliaryclass,cast,dep-ann,deprecation,divzero,empty,fallthrough,finally,options,overloads,overrides,preview,rawtypes,removal,static,strictfp,synchronization,text-blocks,try,unchecked,varargs</arg>
-              <arg>-Werror</arg>
               <!-- Texts are put together by plain code, not by code that is generated at the start of each process. -->
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
@@ -467,7 +466,7 @@
         </executions>
       </plugin>
 
-      <!-- One formatter: `mvn spotless:apply` writes what `mvn verify` checks. -->
+      <!-- One formatter: `mvn spotless:apply` writes what the lint profile checks. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
@@ -483,14 +482,6 @@
             <removeUnusedImports/>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <phase>initialize</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
 
       <!-- The pom for users of a module: without a parent, and with the dependencies that they need. -->
@@ -618,84 +609,38 @@
         <enforcer.skip>true</enforcer.skip>
         <forbiddenapis.skip>true</forbiddenapis.skip>
         <maven.javadoc.skip>true</maven.javadoc.skip>
-        <spotless.check.skip>true</spotless.check.skip>
       </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <!-- The compiler creates this empty directory, which marks the module's classes as unchecked. -->
-                <generatedSourcesDirectory>${project.build.directory}/unchecked</generatedSourcesDirectory>
-                <generatedTestSourcesDirectory>${project.build.directory}/unchecked/tests</generatedTestSourcesDirectory>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
     </profile>
 
-    <!-- After a quick build, Maven would find the classes up to date, and so never run Error Prone and NullAway on them. -->
+    <!--
+      The format check, Error Prone and NullAway: `mvn -Plint clean test-compile`. Without `clean`, up-to-date classes are not checked.
+      These tools use the compiler's internals, and each JDK adds warnings, so in the default build a new JDK would break users' builds.
+      NullAway's JSpecify mode is off: it reads type annotations in a way that needs a later javac than JDK 17's.
+    -->
     <profile>
-      <id>after-quick</id>
-      <activation>
-        <property>
-          <name>!quick</name>
-        </property>
-        <file>
-          <exists>${basedir}/target/unchecked</exists>
-        </file>
-      </activation>
+      <id>lint</id>
       <build>
         <plugins>
           <plugin>
-            <artifactId>maven-clean-plugin</artifactId>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>remove-unchecked-classes</id>
-                <goals>
-                  <goal>clean</goal>
-                </goals>
                 <phase>initialize</phase>
-                <configuration>
-                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
-                  <filesets>
-                    <fileset>
-                      <directory>${project.build.directory}</directory>
-                      <includes>
-                        <include>classes/**</include>
-                        <include>test-classes/**</include>
-                        <include>unchecked/**</include>
-                      </includes>
-                    </fileset>
-                  </filesets>
-                </configuration>
+                <goals>
+                  <goal>check</goal>
+                </goals>
               </execution>
             </executions>
           </plugin>
         </plugins>
-      </build>
-    </profile>
-
-    <!--
-      The compiler's second pair of eyes. Left out of a quick build.
-      NullAway's JSpecify mode is off: it reads type annotations in a way that needs a later javac than JDK 17's.
-    -->
-    <profile>
-      <id>error-prone</id>
-      <activation>
-        <property>
-          <name>!quick</name>
-        </property>
-      </activation>
-      <build>
         <pluginManagement>
           <plugins>
             <plugin>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
                 <compilerArgs combine.children="append">
+                  <arg>-Werror</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.orrery -XepExcludedPaths:.*/generated-test-sources/.*</arg>

@@ -108,7 +108,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.home}/bin/java</executable>
               <commandlineArgs>-XX:+UseSerialGC -cp %classpath dev.orrery.play.build.PageBuilder "${project.build.directory}"</commandlineArgs>
             </configuration>
           </execution>
@@ -119,8 +119,6 @@
         <configuration>
           <!-- One browser, and one engine for the JVM's part. -->
           <forkCount>1</forkCount>
-          <!-- All tests of this module, whatever orrery.tests says. -->
-          <groups>none()</groups>
         </configuration>
       </plugin>
     </plugins>

@@ -27,6 +27,8 @@
     <release.parts>${project.build.directory}/parts</release.parts>
     <application.directory>${root.directory}/scenarios</application.directory>
 
+    <!-- A build that only compiles writes no archives, and so has no jar to check. -->
+    <assembly.skipAssembly>false</assembly.skipAssembly>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -174,7 +176,7 @@
             </goals>
             <configuration>
               <skipTests>false</skipTests>
-              <skip>false</skip>
+              <skip>${assembly.skipAssembly}</skip>
               <groups>any() | none()</groups>
               <failIfNoTests>true</failIfNoTests>
               <includes>

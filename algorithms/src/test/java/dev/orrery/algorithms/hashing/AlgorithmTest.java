@@ -11,11 +11,13 @@ import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The guarantees of each algorithm, for random members and changes. */
+@Tag("seeds")
 final class AlgorithmTest {
-    private static final int SEEDS = 15;
+    private static final int SEEDS = Boolean.getBoolean("orrery.allSeeds") ? 15 : 3;
     private static final int KEYS = 500;
 
     /** The algorithms that move more keys than necessary, or skip full members. */

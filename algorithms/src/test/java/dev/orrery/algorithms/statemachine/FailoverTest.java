@@ -15,15 +15,17 @@ import dev.orrery.sim.network.LinkCondition;
 import dev.orrery.sim.node.NodeId;
 import java.util.List;
 import java.util.function.LongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The leader and another of five servers are isolated from the rest, but not from the clients. The other three elect a leader,
  * and clients find it, whichever server is isolated together with the old leader.
  */
+@Tag("seeds")
 final class FailoverTest {
     private static final int SERVERS = 5;
-    private static final int SEEDS = 6;
+    private static final int SEEDS = Boolean.getBoolean("orrery.allSeeds") ? 6 : 2;
     private static final long CUT_AT = 2 * ClusterRun.SECOND;
     private static final long END = 6 * ClusterRun.SECOND;
 

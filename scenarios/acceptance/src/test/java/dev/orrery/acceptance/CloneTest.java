@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Does what a new user does: clones the project, starts the program, installs the libraries, and runs a copy of each example. */
 @Tag("long")
+@Tag("release")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the commands are for a POSIX shell")
 final class CloneTest {
     private static final String INSTALL = "mvn -q -Dquick -Dmaven.test.skip install";

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests of the finished program that take long: the commands of the manual, and the archive of classes that makes later starts faster. */
 @Tag("long")
+@Tag("manual")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the commands are for a POSIX shell")
 final class ManualTest {
     @BeforeAll

@@ -11,6 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,8 @@ import tools.jackson.databind.JsonNode;
 
 /** Each claim of an article is true in the figures that readers see, for all positions of the knobs that it is about. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
+@Tag("browser")
 class ArticlesTest {
     /** A function that returns the ways in which the claims of a figure are false. */
     private static final String FALSE_CLAIMS = """

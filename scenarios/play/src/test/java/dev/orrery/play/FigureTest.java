@@ -20,6 +20,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** A reader's ways through a figure, and out of it. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
+@Tag("browser")
 class FigureTest {
     @TempDir
     private static Path folder;

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,6 +20,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The goal of each lesson is open at its beginning, and its own solution reaches it. */
+@Tag("long")
+@Tag("browser")
 class LessonsTest {
     private static final Pattern SOLUTION = Pattern.compile("^# solution: .* \\| (.*)$", Pattern.MULTILINE);
 

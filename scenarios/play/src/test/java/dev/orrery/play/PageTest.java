@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Each kind of click on the page changes the future and the scenario, and leaves the past as it was. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
+@Tag("browser")
+@Tag("sample")
 class PageTest {
     /** In this scenario n2 leads from 0.77 s on. */
     private static final String SCENARIO = """

@@ -7,9 +7,13 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import org.junit.jupiter.api.Tag;
 
 /** The rules of the architecture for this module, which the normal build does not see. */
 @AnalyzeClasses(packages = "dev.orrery.play", importOptions = ImportOption.DoNotIncludeTests.class)
+@Tag("long")
+@Tag("browser")
+@Tag("sample")
 final class PlayArchitectureTest {
 
     @ArchTest

@@ -22,11 +22,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** The real PostgreSQL does what the article on isolation says about it, and what the article's figures show. */
+@Tag("long")
+@Tag("browser")
 class PostgresTest {
     /** The drawn steps and the isolation level of each figure that stands for PostgreSQL, at each position of its knob. */
     private static final String RUNS = """

@@ -15,10 +15,13 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The simulator in the browser gives the results of the JVM, character by character. */
+@Tag("long")
+@Tag("browser")
 class SameResultsTest {
     private static final String SEED = "7";
 

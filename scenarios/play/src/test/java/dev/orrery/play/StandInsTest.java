@@ -12,9 +12,12 @@ import dev.orrery.sim.random.Seed;
 import java.util.Locale;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.DoubleUnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Stand-ins for parts of the JDK give the same results. */
+@Tag("long")
+@Tag("browser")
 class StandInsTest {
     private static final int SAMPLES = 200_000;
 

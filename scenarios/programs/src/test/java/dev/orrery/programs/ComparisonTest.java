@@ -80,6 +80,9 @@ final class ComparisonTest {
 
     /** Compares each fourth program, since all of them take half a minute. */
     @TestFactory
+    @Tag("long")
+    @Tag("programs")
+    @Tag("sample")
     List<DynamicTest> someProgramsPrintInASimulationWhatTheyPrintOnTheJdk() throws Exception {
         List<String> names = List.copyOf(read(FOLDER.resolve("jdk25.txt")).keySet());
         return compare(
@@ -93,12 +96,14 @@ final class ComparisonTest {
 
     @TestFactory
     @Tag("long")
+    @Tag("programs")
     List<DynamicTest> programsPrintInASimulationWhatTheyPrintOnTheJdk() throws Exception {
         return compare(LaterJdk.find());
     }
 
     @TestFactory
     @Tag("long")
+    @Tag("programs")
     List<DynamicTest> programsPrintInASimulationWhatTheyPrintOnJdk21() throws Exception {
         return compare(LaterJdk.oldest());
     }

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Runs {@link ConsensusTrials} as {@link ProgramsTest} runs its trials. */
 @Tag("long")
+@Tag("programs")
 final class ConsensusTest {
     @TestFactory
     List<DynamicTest> trialsOfConsensusLibraries() throws Exception {

@@ -4,9 +4,13 @@ import com.example.JdkTrials;
 import com.example.ReuseTrials;
 import java.util.List;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Runs {@link JdkTrials} and {@link ReuseTrials} on a later JDK with the agent. */
+@Tag("long")
+@Tag("programs")
+@Tag("sample")
 final class JdkTest {
     @TestFactory
     List<DynamicTest> nativeCallsAndInitializersOnALaterJdk() throws Exception {

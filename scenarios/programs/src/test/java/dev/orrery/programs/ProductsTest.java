@@ -26,6 +26,7 @@ import org.junit.jupiter.api.TestFactory;
  * the first of a process or a later one, and with any number of processors.
  */
 @Tag("long")
+@Tag("programs")
 final class ProductsTest {
     private static final Path PAGE = Path.of("../../docs/products.md");
 

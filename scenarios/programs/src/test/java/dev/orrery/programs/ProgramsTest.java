@@ -66,11 +66,17 @@ final class ProgramsTest {
     }
 
     @TestFactory
+    @Tag("long")
+    @Tag("programs")
+    @Tag("sample")
     List<DynamicTest> trialsOfProgramsOnALaterJdk() throws Exception {
         return run(ProgramTrials.class, /* minutes= */ 5);
     }
 
     @TestFactory
+    @Tag("long")
+    @Tag("programs")
+    @Tag("sample")
     List<DynamicTest> verdictsOfProgramsOnALaterJdk() throws Exception {
         return run(VerdictTrials.class, /* minutes= */ 5);
     }
@@ -81,12 +87,16 @@ final class ProgramsTest {
     }
 
     @TestFactory
+    @Tag("long")
+    @Tag("programs")
+    @Tag("sample")
     List<DynamicTest> failuresOfImperativeTestsOnALaterJdk() throws Exception {
         return run(SimVerdictTrials.class, /* minutes= */ 5);
     }
 
     @TestFactory
     @Tag("long")
+    @Tag("programs")
     List<DynamicTest> realServersOnALaterJdk() throws Exception {
         try {
             NativeProgram.command("true");

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** The JDK prints what {@link ComparisonTest} expects. */
 @Tag("long")
+@Tag("programs")
 final class RecordedLinesTest {
     /** A program may be late on a busy machine, and then prints other lines. */
     private static final int MAX_TRIES = 10;

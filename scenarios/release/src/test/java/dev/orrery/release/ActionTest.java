@@ -25,6 +25,7 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Runs the steps of {@code action.yml} as a runner of GitHub does. A script replaces {@code gh}, and keeps the comment. */
 @Tag("long")
+@Tag("release")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the steps are for bash")
 final class ActionTest {
     private static final Pattern EXPRESSION = Pattern.compile("\\$\\{\\{ (\\S+) }}");

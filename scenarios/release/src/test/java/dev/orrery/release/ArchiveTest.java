@@ -28,7 +28,9 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
+@Tag("release")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the commands are for a POSIX shell")
+@Tag("sample")
 final class ArchiveTest {
     @TempDir
     private Path folder = Path.of("");

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code java -jar}, which starts a second virtual machine. */
 @Tag("long")
+@Tag("release")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the commands are for a POSIX shell")
 final class JarTest {
     private static final String ENDLESS =

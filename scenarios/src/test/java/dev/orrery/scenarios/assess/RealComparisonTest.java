@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 
 /** The profiles of Redis and etcd, compared with the installed products in the same failure modes. */
 @Tag("long")
+@Tag("servers")
 final class RealComparisonTest {
     private static final long SEED = 1;
 

@@ -25,6 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
  * node {@code writers} measures the outage and the lost writes.
  */
 @Tag("long")
+@Tag("servers")
 final class RealPatroniTest {
     private static final long SEED = 1;
     private static final int WARM_UP_SECONDS = 15;

@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>The faults are added to those of the campaigns, which use each system, option and fault. A server may refuse damaged input, or
  * believe it, so that clients get wrong answers or an assertion stops it; but it must not fail with another exception.
  */
+@Tag("long")
 final class DamagedInputTest {
     private static final String MESSAGES = """
             - {corrupt: {percent: 2%, mode: undetected, peers: all}, at: 1ms}

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +69,7 @@ final class BrokenSystemsTest {
     }
 
     @Test
+    @Tag("long")
     void systemThatNeverAdvancesTimeIsStopped() throws IOException {
         // A million messages to itself take no virtual time.
         Outcome outcome = run("spin");

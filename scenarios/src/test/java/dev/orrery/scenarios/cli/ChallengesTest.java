@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
+import dev.orrery.scenarios.project.Program;
 import dev.orrery.scenarios.project.ProjectFiles;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The command of each Fly.io challenge with correct nodes. The tutorial's wrong nodes run with the rest of the manual. */
 @Tag("long")
+@Tag("maelstrom")
 final class ChallengesTest {
     /** The title, the workload, the program, the other options, and the arguments that correct the program. */
     private static final Pattern STEP =
@@ -64,13 +65,9 @@ final class ChallengesTest {
     }
 
     private Path buildSolutions(Map<String, String> variables) throws IOException, InterruptedException {
-        assumeTrue(
-                Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
-                        .anyMatch(path -> Files.isExecutable(Path.of(path, "go"))),
-                "this test needs Go 1.21 or later on the PATH");
         Path program = folder.resolve("solutions");
         ProcessBuilder go = new ProcessBuilder(
-                "go",
+                Program.require("go"),
                 "build",
                 "-o",
                 program.toString(),
@@ -96,6 +93,7 @@ final class ChallengesTest {
     }
 
     @Test
+    @Tag("sample")
     void nativeGoSolutionRepeatsItself() throws IOException, InterruptedException {
         assertPasses(
                 "g-counter", buildSolutions(Map.of()), "--time-limit 4 --rate 100 --seed 1 --paranoid -- g-counter");

@@ -108,6 +108,7 @@ final class ChartFilesTest {
 
     @Test
     @Tag("long")
+    @Tag("reports")
     void everyBundledScenarioCanBeRunReportedReplayedAndExported() {
         assertAll(Library.names().parallelStream().map(this::tryAllCommands).toList());
     }

@@ -45,6 +45,7 @@ final class GalleryTest {
     @ParameterizedTest
     @MethodSource("pictures")
     @Tag("long")
+    @Tag("reports")
     void picturesAreUpToDate(GalleryItem picture, @TempDir Path runs) throws IOException {
         String kept = new JsonMapper()
                 .readTree(Files.readString(FOLDER.resolve(GalleryCommand.INDEX)))

@@ -154,6 +154,7 @@ final class MaelstromCommandTest {
     }
 
     @Tag("long")
+    @Tag("maelstrom")
     @ParameterizedTest
     @CsvSource({"loop, never waits", "flood, never waits", "eat, needs more than 512 MB"})
     void programThatUsesUpTheMachineEndsTheRun(String fault, String text) {
@@ -182,6 +183,7 @@ final class MaelstromCommandTest {
 
     /** The scenario that the command writes takes any fault. */
     @Tag("long")
+    @Tag("maelstrom")
     @Test
     void killTakesTheMessagesOfAProgramThatStoresNothing() throws IOException {
         maelstrom("broadcast", "--time-limit", "20", "--rate", "10", "--seed", "1");
@@ -253,6 +255,7 @@ final class MaelstromCommandTest {
     }
 
     @Tag("long")
+    @Tag("maelstrom")
     @Test
     void scriptThatUsesTooMuchMemoryEndsTheRun() throws IOException {
         usePython("#!/usr/bin/python3\ndata = b'x' * (1100 << 20)\nwhile True: pass\n");

@@ -79,6 +79,7 @@ final class MaelstromVerdictsTest {
     }
 
     @Tag("long")
+    @Tag("maelstrom")
     @Test
     void messageStormEndsTheRun() {
         assertTrue(maelstrom("echo", "storm").out().contains("forwarded forever"));

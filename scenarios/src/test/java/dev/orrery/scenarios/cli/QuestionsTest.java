@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The scenarios in {@code questions} pass with seed 1, and fail with the value that their descriptions suggest to try. */
 @Tag("long")
+@Tag("manual")
 final class QuestionsTest {
     private static final Pattern SUGGESTED = Pattern.compile("With\\s+--set\\s+(\\S*[^\\s,])");
 

@@ -32,6 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Tests of the viewer in a real browser, with the run of a planted bug. What the page shows is compared with the trace.
  */
 @Tag("long")
+@Tag("reports")
 final class ViewerTest {
     private static final JsonMapper JSON = new JsonMapper();
 

@@ -9,6 +9,7 @@ import dev.orrery.scenarios.project.Program;
 import dev.orrery.scenarios.project.ProjectFiles;
 import dev.orrery.scenarios.project.SecondJdk;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,9 +21,10 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests that the same scenario and seed give the same digest and the same bytes of the trace: after other runs, in
- * another process, on another Java version, and in another locale and time zone. {@link OtherJdkTest} repeats all runs there.
+ * another process, on another Java version, and in another locale and time zone. By default, it runs a sample of the bundled scenarios.
  */
 @Tag(GoldenFile.TAG)
+@Tag("seeds")
 final class DeterminismTest {
     /** Runs that are repeated once more are those of one of this number of scenarios. */
     private static final int ONE_IN = 11;
@@ -31,14 +33,17 @@ final class DeterminismTest {
     private static final Path RECORD =
             Path.of("src/test/resources/dev/orrery/scenarios/determinism/golden-digests.txt");
 
+    private static final boolean RUNS_ALL = Boolean.getBoolean("orrery.allSeeds") || GoldenFile.isRewriting();
+    private static final List<String> SCENARIOS = RUNS_ALL ? Library.names() : some(Library.names());
+
     private static List<String> expected = List.of();
     private static Machine elsewhere;
 
-    /** Runs all scenarios here, and some at the same time elsewhere. */
+    /** Runs the scenarios here, and at the same time elsewhere. */
     @BeforeAll
-    static void runAllScenarios() throws IOException {
-        elsewhere = Machine.elsewhere(some(Library.names()));
-        expected = Fingerprints.of(Library.names(), false);
+    static void runScenarios() throws IOException {
+        elsewhere = Machine.elsewhere(SCENARIOS);
+        expected = Fingerprints.of(SCENARIOS, false);
     }
 
     static List<String> some(List<String> scenarios) {
@@ -53,26 +58,26 @@ final class DeterminismTest {
         assertTrue(some(Library.names()).size() >= 12, () -> Library.names().toString());
         List<String> digests =
                 expected.stream().map(line -> line.split(" ", -1)[2]).distinct().toList();
-        assertEquals(3 * Library.names().size(), digests.size());
+        assertEquals(3 * SCENARIOS.size(), digests.size());
     }
 
     /** Runs some scenarios in reverse order, as the other processes do with all. */
     @Test
     void earlierRunsInTheSameProcessDoNotChangeARun() {
         List<String> some = some(Library.names());
-        assertEquals(of(some), Fingerprints.of(some, true));
+        assertEquals(of(some, expected), Fingerprints.of(some, true));
     }
 
-    /** Returns the expected lines of some scenarios. */
-    private static List<String> of(List<String> scenarios) {
-        return expected.stream()
+    /** Returns the lines that belong to some scenarios. */
+    private static List<String> of(List<String> scenarios, List<String> lines) {
+        return lines.stream()
                 .filter(line -> scenarios.contains(line.substring(0, line.indexOf(' '))))
                 .toList();
     }
 
     @Test
     void runsAreEqualOnALaterJdkWithAnotherLocaleTimeZoneAndEncoding() throws Exception {
-        assertEquals(of(some(Library.names())), elsewhere.fingerprints());
+        assertEquals(expected, elsewhere.fingerprints());
     }
 
     @Test
@@ -80,8 +85,12 @@ final class DeterminismTest {
         List<String> digests = expected.stream()
                 .map(line -> line.substring(0, line.lastIndexOf(' ')))
                 .toList();
-        GoldenFile.assertContent(
-                RECORD, "# scenario, seed, digest of its compressed run\n" + String.join("\n", digests) + "\n");
+        if (RUNS_ALL) {
+            GoldenFile.assertContent(
+                    RECORD, "# scenario, seed, digest of its compressed run\n" + String.join("\n", digests) + "\n");
+        } else {
+            assertEquals(of(SCENARIOS, Files.readAllLines(RECORD)), digests);
+        }
     }
 
     /** Another virtual machine, which runs the scenarios in reverse order. */

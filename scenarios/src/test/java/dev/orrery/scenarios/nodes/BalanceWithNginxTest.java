@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Sends requests through a real nginx, and gives its configuration and its access log to {@code balance}. */
+@Tag("long")
+@Tag("reports")
+@Tag("sample")
 final class BalanceWithNginxTest {
     private static final long SEED = 1;
     private static final int REQUESTS = 1_000;

@@ -29,6 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@link RecordedBalancersTest}.
  */
 @Tag("long")
+@Tag("reports")
+@Tag("sample")
 final class RealBalancersTest {
     private static final int KEYS = 1000;
     private static final boolean RECORD = Boolean.getBoolean("orrery.record");
@@ -148,8 +150,8 @@ final class RealBalancersTest {
 
     private static Result kafkaClients(Recording recording) throws Exception {
         Path jar = Path.of(
-                System.getProperty("user.home"),
-                ".m2/repository/org/apache/kafka/kafka-clients/" + KAFKA + "/kafka-clients-" + KAFKA + ".jar");
+                System.getProperty("maven.repo.local"),
+                "org/apache/kafka/kafka-clients/" + KAFKA + "/kafka-clients-" + KAFKA + ".jar");
         assumeTrue(Files.exists(jar), "run: mvn dependency:get -Dartifact=org.apache.kafka:kafka-clients:" + KAFKA);
         try (URLClassLoader loader = new URLClassLoader(new URL[] {jar.toUri().toURL()})) {
             Method partition = loader.loadClass("org.apache.kafka.clients.producer.internals.BuiltInPartitioner")

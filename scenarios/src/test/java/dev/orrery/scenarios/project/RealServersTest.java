@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The program with the installed Redis and etcd. Each scenario runs with its own seed. */
 @Tag("long")
+@Tag("servers")
 final class RealServersTest {
     @TempDir
     private Path directory;
@@ -75,6 +76,7 @@ final class RealServersTest {
     }
 
     @Test
+    @Tag("sample")
     void lockOnEtcdExcludesUnderALeaderCrash() throws Exception {
         Files.writeString(directory.resolve("lock.yaml"), """
                 name: lock

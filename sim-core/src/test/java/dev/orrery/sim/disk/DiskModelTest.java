@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,8 +21,9 @@ import org.junit.jupiter.api.Test;
  * draw the losses of a kill: it follows the disk's report, change by change, and requires that it names each unsynced change exactly
  * once, and no others.
  */
+@Tag("seeds")
 class DiskModelTest {
-    private static final int SEEDS = 1_500;
+    private static final int SEEDS = Boolean.getBoolean("orrery.allSeeds") ? 1_500 : 300;
     private static final List<String> NAMES = List.of("a", "b", "c", "d");
 
     @Test

@@ -10,15 +10,17 @@ import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.network.LinkCondition;
 import dev.orrery.sim.random.Probability;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Clusters under random faults: all invariants hold, the history is linearizable, and clients are served again after a heal.
  */
+@Tag("seeds")
 final class RaftKvChaosTest {
     private static final long MS = KvRun.MS;
     private static final long SECOND = KvRun.SECOND;
-    private static final int SEEDS = 20;
+    private static final int SEEDS = Boolean.getBoolean("orrery.allSeeds") ? 20 : 4;
 
     private static KvRun run(long seed, int servers, boolean disks, String... options) {
         KvRun run = new KvRun(new RaftKv(), seed, KvRun.weather(), servers, options).clients(4, 20 * MS, SECOND);

@@ -13,12 +13,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares the lock table with {@link LockModel} while random transactions lock, prepare, commit and abort. */
+@Tag("seeds")
 final class LockTablePropertyTest {
-    private static final int SEEDS = 60;
+    private static final int SEEDS = Boolean.getBoolean("orrery.allSeeds") ? 60 : 10;
     private static final int CALLS = 120;
     private static final int TRANSACTIONS = 8;
     private static final List<String> OBJECTS = List.of("a", "b", "c", "d", "e");

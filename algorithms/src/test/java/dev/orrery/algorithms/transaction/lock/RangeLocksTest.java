@@ -14,12 +14,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests locks on ranges: single cases, and random transactions beside a naive model that compares each range with each written key. */
+@Tag("seeds")
 final class RangeLocksTest implements LockTable.Listener {
+    private static final int SEEDS = Boolean.getBoolean("orrery.allSeeds") ? 300 : 50;
+
     private final LockTable table = new LockTable(DeadlockPolicy.DETECT, new LockRules(), this);
     private final RangeLocks ranges = new RangeLocks(table, KeyRange.ORDER);
 
@@ -103,7 +107,7 @@ final class RangeLocksTest implements LockTable.Listener {
     @ParameterizedTest
     @EnumSource(DeadlockPolicy.class)
     void noKeyIsWrittenInARangeThatAnotherTransactionHasRead(DeadlockPolicy policy) {
-        for (int seed = 0; seed < 300; seed++) {
+        for (int seed = 0; seed < SEEDS; seed++) {
             new Run(policy, seed).run();
         }
     }

@@ -19,12 +19,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the replicated lock service as a state machine. */
+@Tag("seeds")
 final class LockServiceTest {
+    private static final int SEEDS = Boolean.getBoolean("orrery.allSeeds") ? 30 : 5;
+
     private static final long LEASE = 100;
 
     private static TransactionId transaction(long age) {
@@ -59,7 +63,7 @@ final class LockServiceTest {
     @ParameterizedTest
     @EnumSource(DeadlockPolicy.class)
     void restoredReplicaGivesTheSameAnswers(DeadlockPolicy policy) {
-        for (int seed = 0; seed < 30; seed++) {
+        for (int seed = 0; seed < SEEDS; seed++) {
             RandomStream random = new RandomStream(seed);
             LockService service = new LockService(policy, LEASE);
             LockService replica = new LockService(policy, LEASE);

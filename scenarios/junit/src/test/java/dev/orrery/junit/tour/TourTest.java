@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,6 +63,8 @@ final class TourTest {
                     everyVisitCountsOnce  | although the count was
                     theCountNeverGoesBack | n1 went back from
                     """)
+    @Tag("long")
+    @Tag("manual")
     void aTestWithABugFails(String method, String message) {
         String failure = Launched.run(Tour.class, method, "orrery.shrink", "0s").failure();
         assertTrue(failure.contains(message), failure);

@@ -18,12 +18,15 @@ import dev.orrery.sim.history.Interval;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("seeds")
 final class DependenciesTest {
-    private static final int HISTORIES = Integer.getInteger("histories", 60);
+    private static final int HISTORIES =
+            Integer.getInteger("histories", Boolean.getBoolean("orrery.allSeeds") ? 60 : 6);
 
     private final History history = new History();
 

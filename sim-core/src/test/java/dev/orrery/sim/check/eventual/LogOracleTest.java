@@ -11,11 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The check of logs agrees on small random histories with its definition, written down pair by pair. */
+@Tag("seeds")
 class LogOracleTest {
-    private static final int HISTORIES = 4_000;
+    private static final int HISTORIES = Boolean.getBoolean("orrery.allSeeds") ? 4_000 : 800;
     private static final int CLIENTS = 2;
 
     /** A message that a client sent or polled. */

@@ -9,6 +9,7 @@ import dev.orrery.sim.check.model.Models;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -17,8 +18,10 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Compares the check with a brute-force search on random histories of every model. {@code -Dhistories=N} sets the number of
  * histories for each model and shape.
  */
+@Tag("seeds")
 class BruteForceAgreementTest {
-    private static final int HISTORIES = Integer.getInteger("histories", 400);
+    private static final int HISTORIES =
+            Integer.getInteger("histories", Boolean.getBoolean("orrery.allSeeds") ? 400 : 40);
     private static final long AMPLE = 1_000_000;
 
     /** Clients, operations, keys, unknown %, failed %, and the share of the model's usual rate of wrong answers in %. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
@@ -20,8 +21,9 @@ import org.junit.jupiter.params.provider.EnumSource.Mode;
  * Long histories that are legal by construction pass, and fail when their last answer is changed. {@code -Dlength=100000} sets
  * the number of operations.
  */
+@Tag("seeds")
 final class LongHistoryTest {
-    private static final int LENGTH = Integer.getInteger("length", 1_000);
+    private static final int LENGTH = Integer.getInteger("length", Boolean.getBoolean("orrery.allSeeds") ? 1_000 : 100);
     private static final long STEPS = 500L * LENGTH;
     private static final RandomHistory.Shape SHAPE = new RandomHistory.Shape(5, LENGTH, 1, 0, 2, 0);
 

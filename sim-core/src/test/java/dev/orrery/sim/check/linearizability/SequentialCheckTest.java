@@ -16,13 +16,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Sequential consistency: examples, and small histories compared with all orders. */
+@Tag("seeds")
 final class SequentialCheckTest {
-    private static final int HISTORIES = 600;
+    private static final int HISTORIES = Boolean.getBoolean("orrery.allSeeds") ? 600 : 100;
 
     private final History history = new History();
 

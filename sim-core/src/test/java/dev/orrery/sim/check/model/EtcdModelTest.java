@@ -17,9 +17,13 @@ import dev.orrery.sim.random.RandomStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("seeds")
 final class EtcdModelTest {
+    private static final int SEEDS = Boolean.getBoolean("orrery.allSeeds") ? 20 : 2;
+
     private static final Keys ALL = new Keys("a", "z", 0);
 
     @Test
@@ -77,7 +81,7 @@ final class EtcdModelTest {
 
     @Test
     void overlappingRequestsPassAndAWrongRevisionFails() {
-        for (long seed = 0; seed < 20; seed++) {
+        for (long seed = 0; seed < SEEDS; seed++) {
             RandomStream random = new RandomStream(seed);
             List<EtcdRequest> requests = new ArrayList<>();
             List<EtcdResponse> responses = new ArrayList<>();

@@ -18,11 +18,14 @@ import java.util.function.BiFunction;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The session checks compared with all orders of the versions of a few keys, and all causal paths. */
+@Tag("seeds")
 final class SessionOracleTest {
-    private static final int HISTORIES = Integer.getInteger("oracle.histories", 2_000);
+    private static final int HISTORIES =
+            Integer.getInteger("oracle.histories", Boolean.getBoolean("orrery.allSeeds") ? 2_000 : 300);
     private static final int OPERATIONS = 8;
 
     /** The guarantees that the check of each guarantee assumes. */

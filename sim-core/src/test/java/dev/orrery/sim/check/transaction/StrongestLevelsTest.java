@@ -8,11 +8,13 @@ import dev.orrery.sim.check.transaction.dependency.SearchLimits;
 import dev.orrery.sim.check.transaction.isolation.IsolationLevel;
 import dev.orrery.sim.history.History;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The strongest levels that a result names, compared with the verdicts of these levels when they are asked for. */
+@Tag("seeds")
 final class StrongestLevelsTest {
-    private static final int HISTORIES = 400;
+    private static final int HISTORIES = Boolean.getBoolean("orrery.allSeeds") ? 400 : 80;
     private static final RandomTransactions.Shape SHAPE =
             new RandomTransactions.Shape(TransactionModel.RW_REGISTER, 7, 4, 3, 3, 10, true);
 

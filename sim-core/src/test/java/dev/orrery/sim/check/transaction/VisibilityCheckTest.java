@@ -18,13 +18,15 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Read atomicity and prefix consistency: examples, and small histories compared with all orders of their transactions. */
+@Tag("seeds")
 final class VisibilityCheckTest {
-    private static final int HISTORIES = 700;
+    private static final int HISTORIES = Boolean.getBoolean("orrery.allSeeds") ? 700 : 70;
 
     /** A transaction that reads each of its keys once and then writes. */
     private record Transaction(int session, List<MicroOperation> micros) {

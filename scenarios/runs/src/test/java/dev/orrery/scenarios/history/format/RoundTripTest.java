@@ -18,11 +18,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A history that is written in a format and read again has the same verdict. */
+@Tag("seeds")
 final class RoundTripTest {
-    private static final int HISTORIES = 10;
+    private static final int HISTORIES = Boolean.getBoolean("orrery.allSeeds") ? 10 : 2;
 
     private static final List<HistoryFormat> GENERAL_FORMATS =
             List.of(HistoryFormat.JEPSEN_EDN, HistoryFormat.ELLE_JSON, HistoryFormat.PORCUPINE_JSON);

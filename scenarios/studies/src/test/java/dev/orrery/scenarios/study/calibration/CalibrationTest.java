@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** The profiles, compared with the outages and lost writes that were measured with the real products. */
 @Tag("long")
+@Tag("reports")
 final class CalibrationTest {
 
     @Test

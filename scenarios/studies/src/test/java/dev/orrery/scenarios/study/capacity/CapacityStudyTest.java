@@ -81,6 +81,7 @@ class CapacityStudyTest {
 
     @Test
     @Tag("long")
+    @Tag("reports")
     void answerHardlyDependsOnTheSeed() throws IOException {
         String answer = measure(CLUSTER, 1, Map.of("duration", "2s", "seeds", "5"))
                 .settings()
@@ -93,6 +94,7 @@ class CapacityStudyTest {
 
     @Test
     @Tag("long")
+    @Tag("reports")
     void answerHardlyDependsOnTheDuration() throws IOException {
         double rate = rate(measure(CLUSTER, 1, Map.of("duration", "2s")));
         for (String duration : List.of("5s", "10s")) {
@@ -102,6 +104,9 @@ class CapacityStudyTest {
 
     /** The load begins after the first election, since its backlog would overload this cluster for good. */
     @Test
+    @Tag("long")
+    @Tag("reports")
+    @Tag("sample")
     void plainRunKeepsTheLatencyBelowTheAnswerAndNotAboveIt() throws IOException {
         double rate = rate(measure(CLUSTER, 1, Map.of()));
         assertTrue(latency(Math.round(0.9 * rate)) <= LIMIT);
@@ -123,6 +128,7 @@ class CapacityStudyTest {
 
     @Test
     @Tag("long")
+    @Tag("reports")
     void fewClientsAreNamedAsTheLimit() throws IOException {
         String answer = measure(CLUSTER, 1, Map.of("clients", "3")).settings().get(0);
         assertTrue(answer.endsWith("; the 3 clients are the limit"), answer);
@@ -130,6 +136,7 @@ class CapacityStudyTest {
 
     @Test
     @Tag("long")
+    @Tag("reports")
     void batchesAreNamedAsTheLimitOfAnIdleCluster() throws IOException {
         String answer = measure(
                         CLUSTER.replace("heartbeat: 100ms", "heartbeat: 100ms, max-entries: 2")

@@ -7,11 +7,13 @@ import dev.orrery.sim.check.transaction.dependency.OrderSolver.Answer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the solver with a brute-force search of all assignments. */
+@Tag("seeds")
 final class OrderSolverTest {
-    private static final int PROBLEMS = 3_000;
+    private static final int PROBLEMS = Boolean.getBoolean("orrery.allSeeds") ? 3_000 : 300;
     private static final int NODES = 9;
     private static final int VARIABLES = 7;
 
