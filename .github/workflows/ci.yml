@@ -1,26 +1,46 @@
 name: ci
 
-on: [push, pull_request]
+on:
+  push:
+  pull_request:
+  workflow_dispatch:
+  schedule:
+    - cron: '17 2 * * *'
 
 permissions:
   contents: read
 
 jobs:
-  binaries:
-    runs-on: ubuntu-latest
-    container: debian:12
-    steps:
-      - uses: actions/checkout@v4
-      - run: .ci/binaries
-  check:
-    runs-on: ubuntu-latest
+  # The README's two commands.
+  platforms:
     strategy:
       fail-fast: false
       matrix:
-        parts: [lint, verify long]
+        os: [ubuntu-latest, macos-latest, windows-latest]
+        java: [17, 21, 25]
+    runs-on: ${{ matrix.os }}
     steps:
       - uses: actions/checkout@v4
-      # The last version is the default JDK. The tests of unmodified programs use the other two.
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+          cache: maven
+      - run: scenarios/orrery${{ runner.os == 'Windows' && '.cmd' || '' }} run raft-leader-isolated --seed 42
+      - run: mvn -B -ntp verify
+
+  # The default checks for each change, and all checks every night or on request.
+  checks:
+    runs-on: ubuntu-latest
+    # The checked-in binaries and the measured servers are Debian 12's. Namespaces and the minimal root file system need privileges.
+    container:
+      image: debian:12
+      options: --privileged --init
+    env:
+      LANG: C.UTF-8
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git maven procps unzip
+      - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
@@ -28,6 +48,14 @@ jobs:
             21
             25
             17
-          cache: maven
-      - run: sudo .ci/install redis-server etcd-server postgresql patroni python3-etcd python3-psycopg2
-      - run: ORRERY_JDK21=$JAVA_HOME_21_X64 ORRERY_JDK25=$JAVA_HOME_25_X64 .ci/run ${{ matrix.parts }}
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      # Maven uses root's home directory, whatever HOME says.
+      - run: |
+          export HOME=~root
+          git config --global --add safe.directory "$PWD"
+          .ci/run ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'full' || '' }}
