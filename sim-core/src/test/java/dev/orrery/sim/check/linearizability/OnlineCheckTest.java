@@ -14,16 +14,13 @@ import dev.orrery.sim.history.synthetic.AtomicRegister.Operations;
 import dev.orrery.sim.history.synthetic.ConcurrentClients;
 import dev.orrery.sim.random.Probability;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The online check compared with a brute-force search after each event. */
-@Tag("seeds")
 class OnlineCheckTest {
-    private static final int HISTORIES =
-            Integer.getInteger("histories", Boolean.getBoolean("orrery.allSeeds") ? 150 : 30);
+    private static final int HISTORIES = Integer.getInteger("histories", 150);
     private static final int NEVER = -1;
 
     private OnlineCheck watch = new OnlineCheck(new KeyValueModel());
