@@ -101,6 +101,13 @@ final class PlacementOptionsTest {
             -n a=300,b -a haproxy              | weights up to 256
             -n a=2000000000,b -a nginx         | but the limit is
             -n 3 -a kafka --hash crc32         | add --client librdkafka
+            -n a,b -a ring --size 2147483647       | at most 100000000 for ring
+            -n a,b -a partitions --size 2147483647 | at most 100000000 for partitions
+            -n a,b -a maglev --size 2147483647     | at most 100000000 for maglev
+            -n a,b -a anchor --size 2147483647     | at most 100000000 for anchor
+            -n a,b -a dx --size 2147483647         | at most 100000000 for dx
+            -n a,b -a multiprobe --size 2147483647 | at most 1000000 for multiprobe
+            -n a,b -a envoy --size 2147483647      | must be from 1 to 8388608
             -n 0 -a kafka                      | the number of partitions must be
             """)
     void invalidCombinationIsRejected(String arguments, String reason) {

@@ -24,6 +24,12 @@ import org.jspecify.annotations.Nullable;
  * combinations throw {@link IllegalArgumentException}.
  */
 final class PlacementChooser {
+    /** The maximum of {@code --size}, above which a table needs gigabytes. */
+    private static final int MAX_SIZE = 100_000_000;
+
+    /** The maximum of {@code --size} for multi-probe hashing, which computes that many hashes for each key. */
+    private static final int MAX_PROBES = 1_000_000;
+
     private final @Nullable Algorithm requested;
     private final @Nullable String method;
     private final @Nullable String hash;
@@ -234,6 +240,12 @@ final class PlacementChooser {
             placement = algorithm.placeAsGiven(members);
         } else if (size != null) {
             details.add("size " + size);
+            int max = algorithm == Algorithm.MULTIPROBE ? MAX_PROBES : MAX_SIZE;
+            // The size of bounded is a percentage, which costs neither memory nor time.
+            if (size > max && algorithm != Algorithm.BOUNDED) {
+                throw new IllegalArgumentException(
+                        "--size must be at most " + max + " for " + algorithm + ", not " + size);
+            }
             placement = algorithm.place(members, size);
         } else {
             placement = algorithm.place(members);

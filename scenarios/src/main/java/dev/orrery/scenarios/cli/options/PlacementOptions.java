@@ -103,6 +103,10 @@ public final class PlacementOptions {
             return choose(strict);
         } catch (IllegalArgumentException impossible) {
             throw wrong(ControlCharacters.escape(String.valueOf(impossible.getMessage())));
+        } catch (OutOfMemoryError full) {
+            throw wrong(
+                    "the lookup table does not fit into memory; use a lower --size or lower weights, or increase the"
+                            + " heap, for example with JAVA_TOOL_OPTIONS=-Xmx8g");
         }
     }
 
