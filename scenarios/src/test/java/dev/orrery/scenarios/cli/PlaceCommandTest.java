@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.Placement;
+import dev.orrery.algorithms.hashing.RedisSlots;
 import dev.orrery.scenarios.cli.options.NodeList;
 import dev.orrery.scenarios.cli.options.UnreadableFileException;
 import dev.orrery.scenarios.cli.output.KeyPlacementOutput;
@@ -22,12 +23,22 @@ import org.junit.jupiter.api.io.TempDir;
 final class PlaceCommandTest {
 
     @Test
-    void keysAreWrittenByteForByte() throws Exception {
+    void printableBytesAreWrittenUnchanged() throws Exception {
         Placement redis = Algorithm.REDIS.place(Members.named("a", "b", "c"));
         // The last key has no end of line. The slots are 12182, 0 and 5061.
         assertEquals("foo\tc\t12182\tfoo\n\ta\t0\t\n{bar}1\ta\t5061\tbar\n", placed(redis, "foo\n\n{bar}1"));
         String notUtf8 = "\u00ff\u0000\r";
-        assertTrue(placed(redis, notUtf8 + "\n").startsWith(notUtf8 + "\t"));
+        assertTrue(placed(redis, notUtf8 + "\n").startsWith("\u00ff\\u0000\\r\t"));
+    }
+
+    @Test
+    void controlCharactersAreHashedUnchangedAndPrintedAsEscapes() throws Exception {
+        // The bytes C2 9B are the control character CSI, and E2 82 AC are the euro sign.
+        String key = "a\tb\u001b\u00c2\u009b\u00e2\u0082\u00ac";
+        String shown = "a\\tb\\u001b\\u009b\u00e2\u0082\u00ac";
+        assertEquals(
+                shown + "\ta\t" + RedisSlots.slot(key.getBytes(ISO_8859_1)) + "\t" + shown + "\n",
+                placed(Algorithm.REDIS.place(Members.named("a")), key));
     }
 
     @Test

@@ -6,19 +6,27 @@ import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.algorithms.hashing.RedisSlots;
 import dev.orrery.algorithms.hashing.ReplicatedPlacement;
 import dev.orrery.scenarios.keys.KeyFileException;
+import dev.orrery.sim.history.ControlCharacters;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints the nodes of keys. Each line of the output is a key, byte for byte, followed by its nodes with tabs between; for
- * Redis, also by its slot and the part of the key that is hashed.
+ * Prints the nodes of keys. Each line of the output is a key, followed by its nodes with tabs between; for
+ * Redis, also by its slot and the part of the key that is hashed. Control characters are escaped, and all other bytes
+ * are unchanged.
  */
 public final class KeyPlacementOutput {
     private static final String HEXADECIMAL = "0x";
+
+    /** The UTF-8 sequences that may be control characters. They are found as bytes, because a key need not be valid UTF-8. */
+    private static final Pattern POSSIBLE_CONTROL =
+            Pattern.compile("\\p{Cntrl}|\\xc2[\\x80-\\x9f]|\\xe2[\\x80-\\xbf]{2}");
 
     /** A source of keys. */
     @FunctionalInterface
@@ -118,16 +126,34 @@ public final class KeyPlacementOutput {
     }
 
     private void print(byte[] key, List<Member> nodes) throws IOException {
-        out.write(key);
+        out.write(escaped(key));
         for (Member node : nodes) {
             out.write('\t');
             out.write(node.name().getBytes(StandardCharsets.UTF_8));
         }
         if (placement instanceof RedisSlots) {
             out.write(("\t" + RedisSlots.slot(key) + "\t").getBytes(StandardCharsets.UTF_8));
-            out.write(RedisSlots.hashed(key));
+            out.write(escaped(RedisSlots.hashed(key)));
         }
         out.write('\n');
+    }
+
+    private static byte[] escaped(byte[] key) {
+        for (byte unit : key) {
+            if (unit < ' ' || unit > '~') {
+                return POSSIBLE_CONTROL
+                        .matcher(new String(key, StandardCharsets.ISO_8859_1))
+                        .replaceAll(found -> Matcher.quoteReplacement(escapedSequence(found.group())))
+                        .getBytes(StandardCharsets.ISO_8859_1);
+            }
+        }
+        return key;
+    }
+
+    private static String escapedSequence(String bytes) {
+        String character = new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+        String escaped = ControlCharacters.escape(character);
+        return escaped.equals(character) ? bytes : escaped;
     }
 
     private static List<byte[]> readAll(Keys keys) throws IOException, KeyFileException {
