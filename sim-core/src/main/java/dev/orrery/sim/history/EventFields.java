@@ -102,6 +102,7 @@ final class EventFields {
                 isWhole = chooseOfRequestLog(isWhole);
             }
             if (!isWhole) {
+                rejectInvalidInterval();
                 chosen.remove(FieldRole.START);
             }
             if (!isWhole && !chosen.containsKey(FieldRole.TYPE) && names.contains(FieldRole.TYPE.field())) {
@@ -122,6 +123,30 @@ final class EventFields {
         choose(FieldRole.ID, EventFields::isScalar);
     }
 
+    /** Reports the first invalid time if the records have a start and an end, but one of the two is never a time. */
+    private void rejectInvalidInterval() throws UnreadableHistoryException {
+        List<String> starts = chosen.getOrDefault(FieldRole.START, FieldRole.START.among(names));
+        List<String> ends = FieldRole.END.among(names);
+        // Transactions and invocations need no times.
+        if (starts.isEmpty()
+                || ends.isEmpty()
+                || events.stream().anyMatch(event -> "invoke".equals(event.word("type")) || hasTransaction(event))) {
+            return;
+        }
+        for (RecordedEvent event : events) {
+            for (String name : List.of(starts.get(0), ends.get(0))) {
+                Object value = event.get(name);
+                if (value != null && !EventTimes.isTime(value)) {
+                    throw text.error(event.placeOf(name), EventTimes.notATime(value));
+                }
+            }
+        }
+    }
+
+    private static boolean hasTransaction(RecordedEvent event) {
+        return event.names().stream().anyMatch(name -> TransactionFormat.isTransaction(event.get(name)));
+    }
+
     /** Chooses the columns of a {@link RequestLog}, and returns whether each row is a whole operation. */
     private boolean chooseOfRequestLog(boolean hasEnd) throws UnreadableHistoryException {
         if (!hasEnd) {
@@ -135,6 +160,7 @@ final class EventFields {
             chosen.put(FieldRole.END, starts.subList(0, 1));
             chosen.put(FieldRole.DURATION, List.of(duration));
         }
+        RequestLog.rejectTotal(text, events, field(hasEnd ? FieldRole.END : FieldRole.DURATION));
         String outcomes = RequestLog.outcomes(text, events, names);
         if (outcomes != null) {
             chosen.put(FieldRole.TYPE, List.of(outcomes));

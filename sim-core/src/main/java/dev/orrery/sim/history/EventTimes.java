@@ -54,6 +54,13 @@ final class EventTimes {
         return value instanceof Long || value instanceof BigDecimal || isDate(value) || isNumber(value);
     }
 
+    /** Returns the message for a value that cannot be a time. */
+    static String notATime(Object value) {
+        return (value instanceof Number ? value.toString() : EdnWriter.text(value))
+                + " is not a valid time; write a number with at most " + MAX_DIGITS
+                + " digits, or a date such as 2026-01-31T12:00:00Z";
+    }
+
     /**
      * Converts the field {@link #FIELD} of all events that have one.
      *
@@ -69,10 +76,9 @@ final class EventTimes {
                 if (time == null) {
                     throw text.error(
                             event.placeOf(FIELD),
-                            ":" + name
-                                    + (dates
-                                            ? " is not a date, although it is in other events"
-                                            : " is not a number of nanoseconds"));
+                            dates && !isDate(value)
+                                    ? ":" + name + " is not a date, although it is in other events"
+                                    : notATime(value));
                 }
                 fractions |= time instanceof BigDecimal;
                 event.set(FIELD, time);
@@ -94,7 +100,7 @@ final class EventTimes {
                 if (event.get(FIELD) instanceof Number time) {
                     Long nanos = nanos(time, unit);
                     if (nanos == null) {
-                        throw text.error(event.placeOf(FIELD), "this " + name + " is too large to be in " + unit);
+                        throw text.error(event.placeOf(FIELD), "this time is too large to be in " + unit);
                     }
                     event.set(FIELD, nanos);
                 }
@@ -159,8 +165,8 @@ final class EventTimes {
             String date =
                     value.toString().replaceFirst(" ", "T").replace(" ", "").replace(',', '.');
             Instant instant = Instant.from(DATES.parse(date));
-            return instant.getEpochSecond() * 1_000_000_000L + instant.getNano();
-        } catch (DateTimeException malformed) {
+            return Math.addExact(Math.multiplyExact(instant.getEpochSecond(), 1_000_000_000L), instant.getNano());
+        } catch (DateTimeException | ArithmeticException invalid) {
             return null;
         }
     }

@@ -38,6 +38,23 @@ final class RequestLog {
                 : rows;
     }
 
+    /** Rejects a last row in which a spreadsheet has added up the times, because it would count as a very slow request. */
+    static void rejectTotal(HistoryText text, List<RecordedEvent> rows, String column)
+            throws UnreadableHistoryException {
+        RecordedEvent last = rows.get(rows.size() - 1);
+        boolean isLabelled = last.names().stream()
+                .anyMatch(name -> last.get(name) instanceof String word && word.matches("(?i)(grand )?totals?:?|sum"));
+        if (rows.size() > 2 && isLabelled && last.get(column) instanceof Number total) {
+            BigDecimal sum = rows.subList(0, rows.size() - 1).stream()
+                    .map(row ->
+                            row.get(column) instanceof Number time ? new BigDecimal(time.toString()) : BigDecimal.ZERO)
+                    .reduce(BigDecimal.ZERO, BigDecimal::add);
+            if (sum.signum() > 0 && EventOrder.compare(sum, total) == 0) {
+                throw text.error(last.place(), "this row is the total of the rows above, not a request; remove it");
+            }
+        }
+    }
+
     /** Adds {@link #NANOS} to all rows, and returns the column that it came from; null if there is none. */
     static @Nullable String durations(HistoryText text, List<RecordedEvent> rows, Collection<String> columns)
             throws UnreadableHistoryException {
@@ -62,7 +79,9 @@ final class RequestLog {
                     ? EventTimes.nanos((Number) value, unit)
                     : null;
             if (nanos == null || nanos < 0) {
-                throw text.error(row.placeOf(column), "'" + column + "' must be a duration of at least 0 " + unit);
+                throw text.error(
+                        row.placeOf(column),
+                        "'" + column + "' must be a duration of at least 0 " + unit + " and at most 292 years");
             }
             row.set(NANOS, nanos);
         }

@@ -334,10 +334,10 @@ final class EdnReaderTest {
                 "line 1, column 34: a process must be a number from 0 to 2147483647",
                 "{:type :invoke :f :read :process -1}");
         assertRejected(
-                "line 1, column 42: :time is not a number of nanoseconds",
+                "line 1, column 42: :now is not a valid time; write a number with at most 18 digits, or a date such as 2026-01-31T12:00:00Z",
                 "{:type :invoke :f :read :process 1 :time :now}");
         assertRejected(
-                "line 1, column 42: :time is not a number of nanoseconds",
+                "line 1, column 42: 1E+30 is not a valid time; write a number with at most 18 digits, or a date such as 2026-01-31T12:00:00Z",
                 "{:type :invoke :f :read :process 1 :time 1e30}");
     }
 

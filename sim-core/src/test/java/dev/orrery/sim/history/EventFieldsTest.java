@@ -65,7 +65,9 @@ final class EventFieldsTest {
 
     @Test
     void valueThatIsNoTimeIsRejected() {
-        assertRejected("line 1, column 42: :t-ns is not a number of nanoseconds", """
+        assertRejected(
+                "line 1, column 42: \"n/a\" is not a valid time; write a number with at most 18 digits, or a date such as 2026-01-31T12:00:00Z",
+                """
                 {:process 0 :type :invoke :f :read :t-ns "n/a"}
                 {:process 0 :type :ok :f :read     :t-ns 7}
                 """);

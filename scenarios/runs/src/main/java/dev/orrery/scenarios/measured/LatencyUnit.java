@@ -16,6 +16,9 @@ public enum LatencyUnit {
     /** Seconds. */
     S(9, "s|secs?|seconds?");
 
+    /** The maximum latency in a file, one day in nanoseconds. A larger number is a placeholder or has another unit. */
+    public static final long MAX_NANOS = 86_400_000_000_000L;
+
     private final int zeros;
     private final String spellings;
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** The parser of a {@link PingMatrix}: finds the header, the layout and the unit of a table. */
 final class PingTableParser {
     private static final Pattern TIME =
-            Pattern.compile("([0-9][0-9.,]{0,40}|[.,][0-9]{1,40})([eE][-+]?[0-9]{1,2})? ?(\\p{L}*)");
+            Pattern.compile("([0-9][0-9.,]{0,40}|[.,][0-9]{1,40})([eE][-+]?[0-9]{1,3})? ?(\\p{L}*)");
     private static final Pattern MISSING = Pattern.compile("(?i)[-–—]*|#?n/?a|nan|null|none|x");
     private static final Pattern GROUPED = Pattern.compile("[1-9][0-9]{0,2}([.,][0-9]{3})+");
     private static final Pattern FROM = Pattern.compile("(from|source|src|origin)(region|zone|az|dc|city|site)?");
@@ -222,7 +222,14 @@ final class PingTableParser {
                 matrix.setUnit(unit + (givenUnit == null && named == null ? " (assumed)" : ""));
             }
         }
-        return unit.nanos(number);
+        long nanos = unit.nanos(number);
+        if (nanos > LatencyUnit.MAX_NANOS) {
+            throw new MeasurementException(
+                    row.line(),
+                    quoted(cell) + " in column " + (column + 1) + " is more than a day in " + unit
+                            + ": correct the number or its unit, or leave the cell empty");
+        }
+        return nanos;
     }
 
     /** Returns the unit in a header such as {@code rtt_us} or {@code Latency (ms)}, or null. */

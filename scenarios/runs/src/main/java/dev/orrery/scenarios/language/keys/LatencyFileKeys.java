@@ -210,6 +210,10 @@ final class LatencyFileKeys {
                             .map(each -> Durations.brief(each.nanos(median)) + " with 'unit: " + each + "'")
                             .collect(Collectors.joining(", ")));
         }
+        if (histogram.percentiles().values().stream().anyMatch(value -> unit.nanos(value) > LatencyUnit.MAX_NANOS)) {
+            throw new MeasurementException(
+                    "the maximum is more than a day in " + unit + ": correct the value or 'unit'");
+        }
         int divisor = values.get(HISTOGRAM_ROUND_TRIP) ? 2 : 1;
         Distribution distribution = Distribution.percentiles(
                 histogram.percentiles().keySet().stream()
