@@ -69,6 +69,8 @@
     <!-- Run time -->
     <apiguardian.version>1.1.2</apiguardian.version>
     <asm.version>9.9.1</asm.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
+    <fastcsv.version>4.4.0</fastcsv.version>
     <hash4j.version>0.31.0</hash4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>3.2.4</jackson.version>
@@ -186,6 +188,18 @@
         <artifactId>hash4j</artifactId>
         <version>${hash4j.version}</version>
       </dependency>
+      <!-- Reads gzip. The JDK's reader silently ignores trailing data and a truncated second member. -->
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>${commons-compress.version}</version>
+      </dependency>
+      <!-- Splits CSV rows. It has no dependencies, and reports whether a cell was quoted. -->
+      <dependency>
+        <groupId>de.siegmar</groupId>
+        <artifactId>fastcsv</artifactId>
+        <version>${fastcsv.version}</version>
+      </dependency>
       <!-- Latency percentiles without storing every sample. -->
       <dependency>
         <groupId>org.hdrhistogram</groupId>
@@ -284,6 +298,17 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- The jar of runs contains these two libraries, but `mvn test` and IDEs use its classes without building the jar. -->
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>de.siegmar</groupId>
+      <artifactId>fastcsv</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -1,5 +1,7 @@
 package dev.orrery.acceptance;
 
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
@@ -94,6 +96,20 @@ final class ArchitectureTest {
     static final ArchRule everyPackageSaysWhatLivesInIt = classes()
             .should(resideInAPackageMarkedNullMarked())
             .because("package-info.java is where a package explains itself");
+
+    @ArchTest
+    static final ArchRule onlyTheInputPackageDecompressesDecodesAndTokenizes = noClasses()
+            .that()
+            .resideOutsideOfPackage("dev.orrery.scenarios.input")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching(".*\\.(GZIPInputStream|Inflater|InflaterInputStream|CharsetDecoder)")
+            .orShould()
+            .dependOnClassesThat()
+            .resideInAnyPackage("..commons.compress..", "..fastcsv..")
+            .orShould()
+            .accessFieldWhere(target(nameMatching("UTF_16.*")))
+            .because("all commands must read a user's file in the same way: use TextFile, TextStream and CsvRow");
 
     /** Returns the classes in the folder of a module. */
     private static DescribedPredicate<JavaClass> module(String name) {

@@ -2,6 +2,7 @@ package dev.orrery.junit;
 
 import dev.orrery.junit.SeedSearch.Failure;
 import dev.orrery.junit.Trial.Played;
+import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.corpus.Corpus;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.RunOptions;
@@ -83,7 +84,7 @@ final class ScenarioTestExtension implements TestTemplateInvocationContextProvid
                 throws Throwable {
             invocation.skip();
             TestMethod method = new TestMethod(context);
-            String text = Files.readString(file);
+            String text = TextFile.read(file);
             Matcher written = SEED.matcher(text);
             Seed seed = written.find() ? Seed.parse(written.group(1)) : new Seed(0);
             Optional<Failure> failure = SeedSearch.firstFailure(

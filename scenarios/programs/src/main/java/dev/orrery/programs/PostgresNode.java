@@ -2,20 +2,24 @@ package dev.orrery.programs;
 
 import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 
+import dev.orrery.reports.text.TextFile;
+import dev.orrery.scenarios.input.TextDecoder;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.supervisor.NativeProgram;
 import dev.orrery.supervisor.RealServers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 
 /** A node that runs the real PostgreSQL. */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public final class PostgresNode extends Node {
+    private static final Pattern SQL_COMMENT = Pattern.compile("(?s)--[^\r\n]*|/\\*.*?\\*/");
+
     private final long addedAt;
 
     NativeProgram program;
@@ -47,10 +51,12 @@ public final class PostgresNode extends Node {
                 throw new IllegalArgumentException("the script '" + script
                         + "' is neither on the class path nor a file: put it in src/test/resources");
             }
-            byte[] bytes = resource == null ? Files.readAllBytes(Path.of(script)) : resource.readAllBytes();
-            return new String(bytes, StandardCharsets.UTF_8).replaceFirst("^\uFEFF", "");
+            try (InputStream in = resource == null ? Files.newInputStream(Path.of(script)) : resource) {
+                return TextDecoder.decode(TextFile.bytes(in), SQL_COMMENT);
+            }
         } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
+            throw new UncheckedIOException(
+                    "cannot read the script '" + script + "': " + unreadable.getMessage(), unreadable);
         }
     }
 

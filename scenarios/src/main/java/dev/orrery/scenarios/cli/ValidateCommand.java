@@ -1,10 +1,12 @@
 package dev.orrery.scenarios.cli;
 
+import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.cli.options.OverrideOption;
 import dev.orrery.scenarios.cli.options.ScenarioSource;
 import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.scenarios.input.TextDecoder;
 import dev.orrery.scenarios.language.InputNotes;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.Problem;
@@ -107,8 +109,8 @@ final class ValidateCommand implements Callable<Integer> {
 
     private ScenarioReader.Reading read(String file) {
         try (InputStream in = ScenarioSource.open(spec.commandLine(), file)) {
-            byte[] bytes = in.readNBytes(YamlReader.MAX_BYTES + 1);
-            Overrides values = override.values(spec.commandLine(), YamlReader.decode(bytes));
+            byte[] bytes = TextFile.bytes(in, YamlReader.MAX_BYTES);
+            Overrides values = override.values(spec.commandLine(), TextDecoder.decodeLeniently(bytes));
             override.warnOfUnusedFiles(spec.commandLine());
             return ScenarioReader.read(
                     ScenarioSource.name(file),

@@ -1,5 +1,7 @@
 package dev.orrery.scenarios.config;
 
+import dev.orrery.scenarios.input.NotTextException;
+import dev.orrery.scenarios.input.TextDecoder;
 import dev.orrery.scenarios.language.YamlReader;
 import java.util.regex.Pattern;
 
@@ -14,11 +16,13 @@ public record Source(String file, String text, int firstLine, boolean keepsLines
     /** The replacement for a template expression. It is a plain word in every syntax. */
     static final String TEMPLATE = "$TEMPLATE";
 
+    private static final Pattern ANY_LINE = Pattern.compile("[^\r\n]+");
+
     private static final Pattern EXPRESSION =
             Pattern.compile("\\{\\{(?!\\{\\{).{0,500}?}}|\\{%.{0,500}?%}|<%.{0,500}?%>");
 
     /**
-     * Decodes a file in UTF-8, or in UTF-16 with a byte order mark.
+     * Decodes a file. Invalid UTF-8 is tolerated, because products accept it in comments and in settings that are not simulated.
      *
      * @throws ConfigurationException if the file is too large, or is binary
      */
@@ -27,7 +31,12 @@ public record Source(String file, String text, int firstLine, boolean keepsLines
             throw new ConfigurationException(
                     file + " is larger than 1 MiB; specify a file with only the product's configuration");
         }
-        String text = YamlReader.decode(bytes);
+        String text;
+        try {
+            text = TextDecoder.decode(bytes, ANY_LINE);
+        } catch (NotTextException invalid) {
+            throw new ConfigurationException(file + ":" + invalid.line() + ": " + invalid.problem());
+        }
         if (text.indexOf('\0') >= 0) {
             throw new ConfigurationException(file + " is not a text file; specify a configuration file in UTF-8");
         }

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.export;
 
 import dev.orrery.reports.export.Window;
+import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.folder.RunFolder;
@@ -50,7 +51,7 @@ public record ExportedRun(
         Path file = folder == null ? null : folder.resolve(RunFolder.HISTORY);
         if (file != null && Files.exists(file)) {
             try {
-                return EdnReader.read(Files.readString(file));
+                return EdnReader.read(TextFile.read(file));
             } catch (UnreadableHistoryException damaged) {
                 return again(RunOptions.LEAN).history();
             }

@@ -534,7 +534,8 @@ final class CheckCommandTest {
         Files.write(path, new byte[] {(byte) 0xFF, 0});
 
         assertEquals(
-                new Outcome(2, "", "error: " + path + ":1:1: this is not UTF-8 or UTF-16 text; save it as UTF-8\n"),
+                new Outcome(
+                        2, "", "error: " + path + ":1:1: the byte 0xFF is not valid UTF-8: save the file as UTF-8\n"),
                 orrery("check", path.toString()));
     }
 

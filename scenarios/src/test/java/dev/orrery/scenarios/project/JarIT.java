@@ -62,6 +62,8 @@ final class JarIT {
         try (JarFile jar = new JarFile(ProjectFiles.jar().toFile())) {
             List<String> names = jar.stream().map(ZipEntry::getName).toList();
             assertTrue(names.contains("META-INF/licenses/LGPL-2.1.txt"), "the licence of JFreeChart");
+            assertTrue(names.contains("META-INF/licenses/FastCSV.txt"), "the licence of FastCSV");
+            assertTrue(names.contains("META-INF/NOTICE.txt"), "the notices of Apache Commons");
             assertTrue(names.contains("META-INF/LICENSE") && names.contains("META-INF/NOTICE"), "the others' licences");
             assertEquals(List.of(), names.stream().filter(JarIT::isOfAPart).toList());
             assertEquals("true", jar.getManifest().getMainAttributes().getValue("Multi-Release"));

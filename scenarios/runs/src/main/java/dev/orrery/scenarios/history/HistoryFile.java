@@ -4,16 +4,12 @@ import dev.orrery.scenarios.history.format.HistoryFormat;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.HistoryText;
 import dev.orrery.sim.history.UnreadableHistoryException;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.zip.GZIPInputStream;
 
 /**
  * A history that was read, with its format.
@@ -21,9 +17,6 @@ import java.util.zip.GZIPInputStream;
  * @param format the format of the text
  */
 public record HistoryFile(HistoryFormat format, History history) {
-    /** The first bytes of a file that gzip compressed. */
-    private static final byte[] GZIP = {0x1F, (byte) 0x8B};
-
     /** The first bytes of the binary file in which Jepsen stores a test. */
     private static final byte[] JEPSEN_STORE = "JEPSEN".getBytes(StandardCharsets.US_ASCII);
 
@@ -52,20 +45,9 @@ public record HistoryFile(HistoryFormat format, History history) {
         return ModelGuess.of(renamed, models).isPresent() ? new HistoryFile(format, renamed) : this;
     }
 
-    /** Returns the bytes of a file, decompressed if gzip compressed them. */
-    public static byte[] bytes(InputStream in) throws IOException {
-        byte[] bytes = in.readAllBytes();
-        return startsWith(bytes, GZIP) ? new GZIPInputStream(new ByteArrayInputStream(bytes)).readAllBytes() : bytes;
-    }
-
     /** Returns whether this is the binary file in which Jepsen stores a test, beside its {@code history.edn}. */
     public static boolean isJepsenStore(byte[] bytes) {
-        return startsWith(bytes, JEPSEN_STORE);
-    }
-
-    private static boolean startsWith(byte[] bytes, byte[] beginning) {
-        return bytes.length >= beginning.length
-                && Arrays.equals(bytes, 0, beginning.length, beginning, 0, beginning.length);
+        return Arrays.equals(Arrays.copyOf(bytes, JEPSEN_STORE.length), JEPSEN_STORE);
     }
 
     /**

@@ -1,12 +1,14 @@
 package dev.orrery.scenarios.keys;
 
+import dev.orrery.scenarios.input.CsvRow;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The separator of a table's cells. Cells may be quoted as in RFC 4180. */
+/** The separator of a table's cells. */
 enum Delimiter {
     TAB('\t', "TSV"),
     SEMICOLON(';', "CSV with semicolons"),
@@ -36,11 +38,10 @@ enum Delimiter {
                     && 2 * bestLines >= sample.content().size()) {
                 break;
             }
-            int width = delimiter.width(sample);
-            long lines = sample.content().stream()
-                    .filter(line -> delimiter.count(line) == width)
-                    .count();
-            if (lines > bestLines && sample.mostly(line -> delimiter.count(line) > 1)) {
+            List<Integer> widths = delimiter.widths(sample);
+            int lines = Collections.frequency(widths, mostFrequent(widths));
+            long split = widths.stream().filter(cells -> cells > 1).count();
+            if (lines > bestLines && 2 * split > widths.size()) {
                 best = delimiter;
                 bestLines = lines;
             }
@@ -50,57 +51,46 @@ enum Delimiter {
 
     /** Returns the most frequent number of cells in a line, not counting single cells; 1 if there are only those. */
     int width(Sample sample) {
+        return mostFrequent(widths(sample));
+    }
+
+    private static int mostFrequent(List<Integer> widths) {
         Map<Integer, Integer> lines = new TreeMap<>();
-        sample.content().stream()
-                .map(this::count)
-                .filter(cells -> cells > 1)
-                .forEach(cells -> lines.merge(cells, 1, Integer::sum));
+        widths.stream().filter(cells -> cells > 1).forEach(cells -> lines.merge(cells, 1, Integer::sum));
         return lines.entrySet().stream()
                 .max(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
                 .orElse(1);
     }
 
-    private int count(String line) {
-        List<String> cells = split(line);
-        return cells == null ? 0 : cells.size();
+    /** Returns, for each line, the number of cells in the row that it belongs to; 0 if its quote is never closed. */
+    private List<Integer> widths(Sample sample) {
+        List<String> lines = sample.content();
+        List<Integer> widths = new ArrayList<>();
+        while (widths.size() < lines.size()) {
+            int next = widths.size();
+            CsvRow row = row(lines.get(next++));
+            while (row.isOpen() && next < lines.size()) {
+                row.append("\n" + lines.get(next++));
+            }
+            widths.addAll(
+                    row.isOpen()
+                            ? List.of(0)
+                            : Collections.nCopies(
+                                    next - widths.size(), row.cells().size()));
+        }
+        return widths;
     }
 
-    /** Returns the cells of a row, or null if a quoted cell continues on the next line. */
-    @Nullable
+    /** Returns the cells of a line, or no cells if a quoted cell continues on the next line. */
     List<String> split(String line) {
-        String row = this == SPACES ? line.trim() : line;
-        List<String> cells = new ArrayList<>();
-        int at = 0;
-        while (true) {
-            int start = at;
-            while (start < row.length() && row.charAt(start) == ' ') {
-                start++;
-            }
-            int close = row.startsWith("\"", start) ? closingQuote(row, start) : start;
-            if (close < 0) {
-                return null;
-            }
-            int next = row.indexOf(separator, close);
-            int end = next < 0 ? row.length() : next;
-            boolean quoted = close > start && row.substring(close + 1, end).isBlank();
-            cells.add(
-                    quoted
-                            ? row.substring(start + 1, close).replace("\"\"", "\"")
-                            : row.substring(start, end).trim());
-            if (next < 0) {
-                return cells;
-            }
-            at = next + 1;
-        }
+        CsvRow row = row(line);
+        return row.isOpen() ? List.of() : row.texts();
     }
 
-    private static int closingQuote(String row, int open) {
-        int at = row.indexOf('"', open + 1);
-        while (at >= 0 && row.startsWith("\"", at + 1)) {
-            at = row.indexOf('"', at + 2);
-        }
-        return at;
+    /** Starts a row with its first line. */
+    CsvRow row(String line) {
+        return new CsvRow(line, separator);
     }
 
     @Override

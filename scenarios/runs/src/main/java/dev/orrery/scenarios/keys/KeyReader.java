@@ -3,14 +3,14 @@ package dev.orrery.scenarios.keys;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.orrery.scenarios.input.CorruptInputException;
+import dev.orrery.scenarios.input.TextStream;
 import dev.orrery.scenarios.keys.KeyFormat.Entry;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /** A stream of the keys in a file. The caller closes the file. */
@@ -23,17 +23,17 @@ public final class KeyReader {
 
     private static final Pattern JSON = Pattern.compile("\\s*+(?:\\[\\s*+[\"{]|\\[\\s*+$|\\{?\\s*+\"[^\"]*+\"\\s*+:)");
 
-    private final Decoding decoding;
+    private final TextStream input;
     private final Lines lines;
     private final KeyFormat format;
     private final Anomalies anomalies = new Anomalies();
     private Entry entry = new Entry("", 0, 0);
 
-    private KeyReader(Decoding decoding, KeyFormat format, boolean anyEnding, int maxLineBytes) {
-        this.decoding = decoding;
+    private KeyReader(TextStream input, KeyFormat format, boolean anyEnding, int maxLineBytes) {
+        this.input = input;
         this.format = format;
-        this.lines = new Lines(decoding.content(), anyEnding, maxLineBytes);
-        String text = new String(decoding.head().getBytes(ISO_8859_1), UTF_8);
+        this.lines = new Lines(input.content(), anyEnding, maxLineBytes);
+        String text = new String(input.head().getBytes(ISO_8859_1), UTF_8);
         int invalid = text.indexOf('\uFFFD');
         // The head may end in the middle of a character.
         if (invalid >= 0 && invalid < text.length() - 1) {
@@ -47,12 +47,12 @@ public final class KeyReader {
      * @throws KeyFileException if the file is not text, lacks a field, or can be read in more than one way
      */
     public static KeyReader open(InputStream file, KeyFields fields) throws IOException, KeyFileException {
-        Decoding decoding = decode(file);
-        String notText = decoding.whyNotText();
+        TextStream input = decode(file);
+        String notText = input.whyNotText();
         if (notText != null && !KeyFields.LINE.equals(fields.key())) {
             throw new KeyFileException(1, notText);
         }
-        return new KeyReader(decoding, format(Sample.of(decoding.head()), fields), true, MAX_LINE_BYTES);
+        return new KeyReader(input, format(Sample.of(input.head()), fields), true, MAX_LINE_BYTES);
     }
 
     /**
@@ -62,13 +62,13 @@ public final class KeyReader {
      * @param fix the advice at the end of that warning
      */
     public static KeyReader wholeLines(InputStream file, String fix) throws IOException, KeyFileException {
-        Decoding decoding = decode(file);
-        String head = decoding.head();
-        String notText = decoding.whyNotText();
+        TextStream input = decode(file);
+        String head = input.head();
+        String notText = input.whyNotText();
         boolean anyEnding = notText == null
                 && head.contains("\r")
                 && !head.replace("\r\n", "").contains("\n");
-        KeyReader reader = new KeyReader(decoding, new PlainList(true), anyEnding, MAX_WHOLE_LINE_BYTES);
+        KeyReader reader = new KeyReader(input, new PlainList(true), anyEnding, MAX_WHOLE_LINE_BYTES);
         String other = otherThanList(Sample.of(head));
         if (notText != null) {
             reader.anomalies.add(notText);
@@ -78,11 +78,11 @@ public final class KeyReader {
         return reader;
     }
 
-    private static Decoding decode(InputStream file) throws IOException, KeyFileException {
+    private static TextStream decode(InputStream file) throws IOException, KeyFileException {
         try {
-            return Decoding.of(file);
-        } catch (EOFException | ZipException broken) {
-            throw Lines.brokenGzip(1);
+            return TextStream.open(file);
+        } catch (CorruptInputException broken) {
+            throw new KeyFileException(1, String.valueOf(broken.getMessage()));
         }
     }
 
@@ -173,9 +173,8 @@ public final class KeyReader {
 
     /** Returns what was detected, such as {@code access log, key: url (gzip)}. */
     public String description() {
-        List<String> steps = new ArrayList<>(decoding.steps());
-        if (decoding.head().contains("\r\n")
-                && !decoding.head().replace("\r\n", "").contains("\n")) {
+        List<String> steps = new ArrayList<>(input.steps());
+        if (input.head().contains("\r\n") && !input.head().replace("\r\n", "").contains("\n")) {
             steps.add("CRLF line endings");
         }
         return format.description() + (steps.isEmpty() ? "" : " (" + String.join(", ", steps) + ")");

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.input.CsvRow;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -47,9 +47,7 @@ final class KeyTable implements KeyFormat {
     KeyTable(Sample sample, Delimiter delimiter, KeyFields fields) throws KeyFileException {
         this.delimiter = delimiter;
         List<List<String>> rows = sample.lines().stream()
-                .map(line -> line.startsWith(Sample.FIELDS)
-                        ? columnsOfLog(line)
-                        : Objects.requireNonNullElse(delimiter.split(line), List.<String>of()))
+                .map(line -> line.startsWith(Sample.FIELDS) ? columnsOfLog(line) : delimiter.split(line))
                 .toList();
         isLog = sample.fieldsDirective() >= 0;
         int usual = delimiter.width(sample);
@@ -198,7 +196,7 @@ final class KeyTable implements KeyFormat {
                             + Format.count(width, "column")
                             + "; fix or remove the row, and quote cells that contain the separator");
         }
-        if (key >= cells.size() || cells.get(key).isEmpty()) {
+        if (key >= cells.size() || cells.get(key).isEmpty() || line.trim().isEmpty()) {
             anomalies.add("skipped %s without a key", number);
             return null;
         }
@@ -219,22 +217,22 @@ final class KeyTable implements KeyFormat {
     /** Returns whether a row is blank, or has only empty cells past the table's last column. */
     private boolean isPadded(List<String> cells) {
         return cells.subList(cells.size() < width ? 0 : width, cells.size()).stream()
-                .allMatch(String::isEmpty);
+                .allMatch(cell -> cell.trim().isEmpty());
     }
 
     private List<String> row(String line, Lines rest) throws IOException, KeyFileException {
         long start = rest.number();
-        String row = line;
-        List<String> cells = delimiter.split(row);
-        while (cells == null) {
+        CsvRow row = delimiter.row(line);
+        int length = line.length();
+        while (row.isOpen()) {
             String next = rest.next();
-            if (next == null || row.length() > KeyReader.MAX_LINE_BYTES) {
-                throw new KeyFileException(start, "a quoted cell starts on this line and is never closed");
+            if (next == null || length > KeyReader.MAX_LINE_BYTES) {
+                throw new KeyFileException(start, CsvRow.NEVER_CLOSED);
             }
-            row += "\n" + next;
-            cells = next.indexOf('"') < 0 ? null : delimiter.split(row);
+            row.append("\n" + next);
+            length += 1 + next.length();
         }
-        return cells;
+        return row.texts();
     }
 
     private long number(List<String> cells, int column, long line) throws KeyFileException {

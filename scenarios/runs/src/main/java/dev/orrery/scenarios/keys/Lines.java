@@ -4,12 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.input.CorruptInputException;
 import dev.orrery.sim.history.ControlCharacters;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
-import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /** The lines of a stream, with a limit on their length. */
@@ -100,12 +99,8 @@ final class Lines {
             int count = in.read(buffer, end, buffer.length - end);
             end += Math.max(0, count);
             return count > 0;
-        } catch (EOFException | ZipException broken) {
-            throw brokenGzip(number + 1);
+        } catch (CorruptInputException broken) {
+            throw new KeyFileException(number + 1, String.valueOf(broken.getMessage()));
         }
-    }
-
-    static KeyFileException brokenGzip(long line) {
-        return new KeyFileException(line, "the gzip data is truncated or corrupt; copy or compress the file again");
     }
 }

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.keys;
 
+import dev.orrery.scenarios.input.TextStream;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -16,7 +17,7 @@ record Sample(List<String> lines) {
 
     static Sample of(String head) {
         List<String> lines = head.lines().limit(MAX_LINES + 1).toList();
-        boolean lastIsCut = lines.size() > MAX_LINES || (head.length() == Decoding.HEAD_BYTES && lines.size() > 1);
+        boolean lastIsCut = lines.size() > MAX_LINES || (head.length() == TextStream.HEAD_BYTES && lines.size() > 1);
         return new Sample(lastIsCut ? lines.subList(0, lines.size() - 1) : lines);
     }
 

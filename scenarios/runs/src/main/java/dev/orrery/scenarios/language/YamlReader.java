@@ -1,17 +1,13 @@
 package dev.orrery.scenarios.language;
 
+import dev.orrery.scenarios.input.NotTextException;
+import dev.orrery.scenarios.input.TextDecoder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.Charset;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +20,6 @@ public final class YamlReader {
 
     /** The maximum size of a file in bytes: 1 MiB. */
     public static final int MAX_BYTES = 1 << 20;
-
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private YamlReader() {}
 
@@ -55,12 +49,10 @@ public final class YamlReader {
             problems.add(ProblemCode.TOO_LARGE, 1, 1, 1, "the file is larger than 1 MiB");
             return new Reading(new SourceText(name, List.of()), null, problems.sorted());
         }
-        Charset charset = charset(bytes);
-        String text = withoutMark(decode(bytes));
+        String text = TextDecoder.decodeLeniently(bytes);
         SourceText source = SourceText.of(name, text);
         YamlNode root = null;
-        if ((!charset.equals(StandardCharsets.UTF_8) || isUtf8(bytes, problems))
-                && CharacterCheck.structureIsReadable(source, problems)) {
+        if (isText(bytes, problems) && CharacterCheck.structureIsReadable(source, problems)) {
             root = YamlTree.read(source, CharacterCheck.withoutSeparatingTabs(text), problems);
         }
         return new Reading(source, root, problems.sorted());
@@ -102,38 +94,13 @@ public final class YamlReader {
         }
     }
 
-    /** Returns the text of a file, in the encoding in which {@link #read} reads it. */
-    public static String decode(byte[] bytes) {
-        return new String(bytes, charset(bytes));
-    }
-
-    /** Returns UTF-16 if there is a byte order mark for it, as Windows PowerShell writes; otherwise UTF-8. */
-    private static Charset charset(byte[] bytes) {
-        if (bytes.length >= 2 && bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xFE) {
-            return StandardCharsets.UTF_16LE;
-        }
-        boolean isBigEndian = bytes.length >= 2 && bytes[0] == (byte) 0xFE && bytes[1] == (byte) 0xFF;
-        return isBigEndian ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_8;
-    }
-
-    private static boolean isUtf8(byte[] bytes, Problems problems) {
-        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        CharBuffer out = CharBuffer.allocate(bytes.length);
-        CoderResult result = decoder.decode(in, out, true);
-        if (!result.isError()) {
+    private static boolean isText(byte[] bytes, Problems problems) {
+        try {
+            TextDecoder.decode(bytes);
             return true;
+        } catch (NotTextException invalid) {
+            problems.add(ProblemCode.NOT_TEXT, invalid.line(), invalid.column(), 1, invalid.problem());
+            return false;
         }
-        List<String> before =
-                SourceText.of("", withoutMark(out.flip().toString())).lines();
-        String last = before.get(before.size() - 1);
-        String message = String.format(
-                Locale.ROOT, "the byte 0x%02X is not valid UTF-8: save the file as UTF-8", bytes[in.position()]);
-        problems.add(ProblemCode.NOT_TEXT, before.size(), last.codePointCount(0, last.length()) + 1, 1, message);
-        return false;
-    }
-
-    private static String withoutMark(String text) {
-        return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
     }
 }

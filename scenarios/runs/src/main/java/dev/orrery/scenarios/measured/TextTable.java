@@ -1,7 +1,9 @@
 package dev.orrery.scenarios.measured;
 
+import dev.orrery.scenarios.input.CsvRow;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.ListIterator;
 
 /**
  * The cells of a CSV, TSV or Markdown table, without blank lines and comments.
@@ -37,10 +39,19 @@ record TextTable(char separator, List<Row> rows, List<String> comments) {
                 .toList();
         char separator = separator(lines);
         List<Row> rows = new ArrayList<>();
-        for (int i = 0; i < lines.size(); i++) {
-            List<String> cells = cells(lines.get(i), separator, i + 1);
+        ListIterator<String> rest = lines.listIterator();
+        while (rest.hasNext()) {
+            int number = rest.nextIndex() + 1;
+            CsvRow row = row(rest.next(), separator);
+            while (row.isOpen()) {
+                if (!rest.hasNext()) {
+                    throw new MeasurementException(number, CsvRow.NEVER_CLOSED);
+                }
+                row.append("\n" + rest.next());
+            }
+            List<String> cells = cells(row);
             if (!cells.stream().allMatch(String::isEmpty)) {
-                rows.add(new Row(i + 1, cells));
+                rows.add(new Row(number, cells));
             }
         }
         // Spreadsheets often have empty columns to the left of a table.
@@ -51,10 +62,10 @@ record TextTable(char separator, List<Row> rows, List<String> comments) {
     }
 
     /** Returns the comment before the first row as a header, if it has as many cells as that row. Otherwise returns an empty row. */
-    Row commentedHeader() throws MeasurementException {
+    Row commentedHeader() {
         int line = comments.size();
         String comment = line == 0 ? "" : comments.get(line - 1);
-        List<String> cells = cells(comment.replace("\"", ""), separator, line);
+        List<String> cells = cells(row(comment, separator));
         return cells.size() == rows.get(0).cells().size() ? new Row(line, cells) : new Row(1, List.of());
     }
 
@@ -71,30 +82,14 @@ record TextTable(char separator, List<Row> rows, List<String> comments) {
         return ' ';
     }
 
-    private static List<String> cells(String line, char separator, int number) throws MeasurementException {
-        String text = separator == ' ' ? line.strip().replaceAll("\\s+", " ") : line;
-        List<String> cells = new ArrayList<>();
-        StringBuilder cell = new StringBuilder();
-        boolean quoted = false;
-        for (int i = 0; i < text.length(); i++) {
-            char next = text.charAt(i);
-            if (next == '"') {
-                quoted = !quoted;
-            } else if (next == separator && !quoted) {
-                cells.add(cleaned(cell));
-                cell.setLength(0);
-            } else {
-                cell.append(next);
-            }
-        }
-        if (quoted) {
-            throw new MeasurementException(number, "a quote is never closed: keep each cell on one line");
-        }
-        cells.add(cleaned(cell));
-        return cells;
+    private static CsvRow row(String line, char separator) {
+        return new CsvRow(separator == ' ' ? line.replaceAll("\\s+", " ") : line, separator);
     }
 
-    private static String cleaned(StringBuilder cell) {
-        return cell.toString().replace("**", "").replaceAll("\\h", " ").strip();
+    private static List<String> cells(CsvRow row) {
+        List<String> cells = row.texts();
+        cells.replaceAll(
+                cell -> cell.replace("**", "").replaceAll("[\\h\\n]", " ").strip());
+        return cells;
     }
 }

@@ -6,11 +6,12 @@ import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.history.HistoryFile;
 import dev.orrery.scenarios.history.format.HistoryFormat;
+import dev.orrery.scenarios.input.NotTextException;
+import dev.orrery.scenarios.input.TextDecoder;
 import dev.orrery.sim.history.HistoryText;
 import dev.orrery.sim.history.UnreadableHistoryException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -116,7 +117,10 @@ public final class HistoryArgument {
                             1,
                             1,
                             "unrecognized format; the supported formats are "
-                                    + String.join(", ", HistoryFormat.names())));
+                                    + String.join(", ", HistoryFormat.names())
+                                    + (name().contains(".csv")
+                                            ? ". A CSV file must start with its header, so remove any lines above it"
+                                            : "")));
         } catch (UnreadableHistoryException wrong) {
             HistoryText.File file = text.files().get(wrong.file());
             throw new UnreadableFileException(
@@ -161,7 +165,7 @@ public final class HistoryArgument {
         Path path = Path.of(word);
         String name = ScenarioSource.name(word);
         try (InputStream in = open(word, path)) {
-            byte[] bytes = HistoryFile.bytes(in);
+            byte[] bytes = TextFile.bytes(in);
             if (HistoryFile.isJepsenStore(bytes)) {
                 throw new UnreadableFileException(
                         name,
@@ -170,9 +174,9 @@ public final class HistoryArgument {
                         1,
                         "this is a binary Jepsen test store; check the " + IN_A_RUN + " in the same directory");
             }
-            return TextFile.decode(bytes);
-        } catch (CharacterCodingException binary) {
-            throw new UnreadableFileException(name, "", 1, 1, "this is not UTF-8 or UTF-16 text; save it as UTF-8");
+            return TextDecoder.decode(bytes);
+        } catch (NotTextException invalid) {
+            throw new UnreadableFileException(name, "", invalid.line(), invalid.column(), invalid.problem());
         } catch (IOException failed) {
             throw FolderException.of("read", path, failed);
         }

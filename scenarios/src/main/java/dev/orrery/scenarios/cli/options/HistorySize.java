@@ -28,6 +28,10 @@ public record HistorySize(long operations, long neededBytes) {
 
     /** Returns the size of a file. In a format without invocations, a line counts as an operation. */
     static HistorySize of(Path file) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            // A sample from a pipe would be missing from the history.
+            return UNKNOWN;
+        }
         long size = Files.size(file);
         try (InputStream in = Files.newInputStream(file)) {
             String sample = new String(in.readNBytes(SAMPLE_BYTES), StandardCharsets.ISO_8859_1);

@@ -1,11 +1,10 @@
 package dev.orrery.scenarios.cli.options;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.input.TextDecoder;
 import dev.orrery.scenarios.nodes.NodeFile;
 import dev.orrery.scenarios.nodes.NodeFileException;
 import dev.orrery.scenarios.nodes.NodeGroup;
@@ -13,15 +12,18 @@ import dev.orrery.scenarios.nodes.PlainList;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the value of {@code --nodes} or {@code --then}: a list of nodes, or {@code @} and the name of a file. */
 public final class NodeList {
     private static final String FILE = "@";
     private static final int MAX_MEGABYTES = 32;
+
+    /** A comment. It may be in any encoding, since the load balancers do not read it either. */
+    private static final Pattern COMMENT = Pattern.compile("(?<![^\\s;])#[^\r\n]*");
 
     private NodeList() {}
 
@@ -71,24 +73,14 @@ public final class NodeList {
                 || (!text.contains(",") && new File(text).isFile());
     }
 
-    /** Decodes a file. Comments may be in any encoding, since the load balancers do not read them either. */
-    private static String decode(byte[] bytes) throws CharacterCodingException {
-        try {
-            return TextFile.decode(bytes);
-        } catch (CharacterCodingException notText) {
-            String code = new String(bytes, ISO_8859_1).replaceAll("(?<![^\\s;])#[^\r\n]*", "");
-            return TextFile.decode(code.getBytes(ISO_8859_1));
-        }
-    }
-
     private static String content(String name) throws FolderException {
         try (InputStream in = Files.newInputStream(Path.of(name))) {
-            byte[] bytes = in.readNBytes(MAX_MEGABYTES << 20);
-            if (in.read() >= 0) {
+            byte[] bytes = TextFile.bytes(in, MAX_MEGABYTES << 20);
+            if (bytes.length > MAX_MEGABYTES << 20) {
                 throw new IllegalArgumentException(name + " is larger than " + MAX_MEGABYTES
                         + " MB, the limit for a node file. Did you mean --keys?");
             }
-            return decode(bytes);
+            return TextDecoder.decode(bytes, COMMENT);
         } catch (IOException failed) {
             throw FolderException.of("read", Path.of(name), failed);
         }

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli.options;
 
+import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.config.ConfigurationException;
 import dev.orrery.scenarios.config.ProductConfiguration;
 import dev.orrery.scenarios.config.Source;
@@ -118,8 +119,7 @@ public final class OverrideOption {
 
     private static Source source(CommandLine command, Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            // One byte more than the maximum, so that a larger file is reported.
-            return Source.of(file.toString(), in.readNBytes(YamlReader.MAX_BYTES + 1));
+            return Source.of(file.toString(), TextFile.bytes(in, YamlReader.MAX_BYTES));
         } catch (IOException unreadable) {
             throw new ParameterException(
                     command, FolderException.of("read", file, unreadable).getMessage(), unreadable);

@@ -1,8 +1,10 @@
 package dev.orrery.scenarios.cli.options;
 
+import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.StudySpec;
 import dev.orrery.scenarios.cli.output.Terminal;
+import dev.orrery.scenarios.input.TextDecoder;
 import dev.orrery.scenarios.language.InputNotes;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.ProblemReport;
@@ -46,8 +48,7 @@ public final class ScenarioText {
      */
     public static ScenarioText read(CommandLine command, String word) {
         try (InputStream in = ScenarioSource.open(command, word)) {
-            // One byte more than the maximum, so that the reader reports a larger scenario.
-            return new ScenarioText(word, in.readNBytes(YamlReader.MAX_BYTES + 1));
+            return new ScenarioText(word, TextFile.bytes(in, YamlReader.MAX_BYTES));
         } catch (IOException failed) {
             throw new ParameterException(command, "cannot read " + word + ": " + failed.getMessage(), failed);
         }
@@ -55,7 +56,7 @@ public final class ScenarioText {
 
     /** Returns the text as it was written. */
     public String text() {
-        return YamlReader.decode(bytes);
+        return TextDecoder.decodeLeniently(bytes);
     }
 
     /** Parses a scenario, as {@link #parse(CommandLine, String, Overrides, Consumer)} does. A study is an error. */
@@ -133,7 +134,9 @@ public final class ScenarioText {
             return null;
         }
         String resolved = reading.resolved();
-        String text = resolved != null ? resolved : InputNotes.withoutOverridden(YamlReader.decode(bytes), overrides);
+        String text = resolved != null
+                ? resolved
+                : InputNotes.withoutOverridden(TextDecoder.decodeLeniently(bytes), overrides);
         return Subject.of(scenario, text, overrides);
     }
 }

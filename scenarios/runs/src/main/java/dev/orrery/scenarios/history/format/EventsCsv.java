@@ -1,5 +1,7 @@
 package dev.orrery.scenarios.history.format;
 
+import dev.orrery.scenarios.input.CsvRow;
+import dev.orrery.scenarios.input.CsvRow.Cell;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.HistoryAssembler;
 import dev.orrery.sim.history.HistoryText;
@@ -24,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 final class EventsCsv {
     private static final String SEPARATORS = ",;\t";
     private static final Pattern NAMES =
-            Pattern.compile("\"?[A-Za-z_][\\w .-]*\"?([,;\t] *\"?[A-Za-z_][\\w .-]*\"?){2,}[,;\t]*");
+            Pattern.compile("\"?[A-Za-z_][\\w .-]*+\"?( *[,;\t] *\"?[A-Za-z_][\\w .-]*+\"?){2,}[,;\t]*");
     private static final Pattern ONLY_TIMES =
-            Pattern.compile("(?i)\"?(start|begin|time)\\w*\"?[,;\t] *\"?[a-z]\\w*\"?");
+            Pattern.compile("(?i)\"?(start|begin|time)\\w*\"? *[,;\t] *\"?[a-z]\\w*\"?");
     private static final Pattern WHOLE = Pattern.compile("-?(0|[1-9]\\d{0,17})");
     private static final Pattern DECIMAL = Pattern.compile("-?\\d+(\\.\\d+)?([eE][-+]?\\d{1,3})?");
     private static final Pattern DECIMAL_COMMA =
@@ -38,8 +40,8 @@ final class EventsCsv {
     private final String text;
     private int at;
 
-    /** The separators that the header of the current table uses. */
-    private String separators = SEPARATORS;
+    /** The separator that the header of the current table uses. */
+    private char separator = ',';
 
     /** Whether a number in the current table has a comma that can only be a decimal comma. */
     private boolean hasDecimalCommas;
@@ -71,9 +73,6 @@ final class EventsCsv {
         return HistoryAssembler.assemble(source, events);
     }
 
-    /** A cell with its place; the text is without the quotes. */
-    private record Cell(String text, boolean quoted, int place) {}
-
     private void readTable(int end, List<RecordedEvent> to) throws UnreadableHistoryException {
         List<Cell> names = List.of();
         RecordedEvent latest = new RecordedEvent(0);
@@ -98,12 +97,12 @@ final class EventsCsv {
             for (int i = 0; i < cells.size(); i++) {
                 Object value = value(cells.get(i));
                 if (value != null && names.get(i).text().isBlank()) {
-                    throw source.error(cells.get(i).place(), "this column has no name");
+                    throw source.error(cells.get(i).offset(), "this column has no name");
                 }
                 if (value != null
                         && !latest.add(
-                                names.get(i).text().strip(), value, cells.get(i).place())) {
-                    throw source.error(names.get(i).place(), "two columns have this name");
+                                names.get(i).text().strip(), value, cells.get(i).offset())) {
+                    throw source.error(names.get(i).offset(), "two columns have this name");
                 }
             }
             to.add(latest);
@@ -116,15 +115,22 @@ final class EventsCsv {
                 .filter(line -> !line.isBlank())
                 .findFirst()
                 .orElse("");
-        separators = header.replaceAll("[^" + SEPARATORS + "]", "");
+        int mostCells = 0;
+        for (int i = 0; i < SEPARATORS.length(); i++) {
+            List<Cell> cells = new CsvRow(header, SEPARATORS.charAt(i)).cells();
+            removeBlankEnd(cells, 0);
+            if (cells.size() > mostCells) {
+                mostCells = cells.size();
+                separator = SEPARATORS.charAt(i);
+            }
+        }
         hasDecimalCommas = false;
         int start = at;
-        while (at < end && !separators.contains(",") && !hasDecimalCommas) {
+        while (at < end && separator != ',' && !hasDecimalCommas) {
             hasDecimalCommas = line(end).stream()
                     .map(Cell::text)
                     .anyMatch(word -> DECIMAL_COMMA.matcher(word).matches()
-                            && (separators.contains(";")
-                                    || !MAYBE_GROUPED.matcher(word).matches()));
+                            && (separator == ';' || !MAYBE_GROUPED.matcher(word).matches()));
         }
         at = start;
     }
@@ -136,45 +142,31 @@ final class EventsCsv {
         }
     }
 
-    /** Reads the next line. */
+    /** Reads the next row. The offsets of its cells count from the start of the text. */
     private List<Cell> line(int end) throws UnreadableHistoryException {
-        List<Cell> cells = new ArrayList<>();
-        while (true) {
-            while (at < end && text.charAt(at) == ' ') {
-                at++;
+        int start = at;
+        at = endOfLine(start, end);
+        CsvRow row = new CsvRow(text.substring(start, at), separator);
+        while (row.isOpen()) {
+            if (at == end) {
+                throw source.error(start + row.openQuote(), CsvRow.NEVER_CLOSED);
             }
-            int start = at;
-            boolean quoted = at < end && text.charAt(at) == '"';
-            StringBuilder cell = new StringBuilder();
-            if (quoted) {
-                readQuoted(end, cell);
-            }
-            while (at < end && separators.indexOf(text.charAt(at)) < 0 && text.charAt(at) != '\n') {
-                cell.append(text.charAt(at++));
-            }
-            cells.add(new Cell(quoted ? cell.toString() : cell.toString().strip(), quoted, start));
-            if (at >= end || text.charAt(at++) == '\n') {
-                return cells;
-            }
+            int lineBreak = at;
+            at = endOfLine(at + 1, end);
+            row.append(text.substring(lineBreak, at));
         }
+        at += text.startsWith("\r\n", at) ? 2 : 1;
+        List<Cell> cells = row.cells();
+        cells.replaceAll(cell -> new Cell(cell.text(), cell.quoted(), start + cell.offset()));
+        return cells;
     }
 
-    /** Reads a value in quotes; two quotes inside stand for one. */
-    private void readQuoted(int end, StringBuilder cell) throws UnreadableHistoryException {
-        int start = at++;
-        while (true) {
-            int quote = text.indexOf('"', at);
-            if (quote < 0 || quote >= end) {
-                throw source.error(start, "the quote is never closed");
-            }
-            cell.append(text, at, quote);
-            at = quote + 1;
-            if (at >= end || text.charAt(at) != '"') {
-                return;
-            }
-            cell.append('"');
-            at++;
+    private int endOfLine(int from, int end) {
+        int index = from;
+        while (index < end && text.charAt(index) != '\n' && text.charAt(index) != '\r') {
+            index++;
         }
+        return index;
     }
 
     private @Nullable Object value(Cell cell) throws UnreadableHistoryException {
@@ -183,7 +175,7 @@ final class EventsCsv {
             try {
                 return ElleJson.parts(JsonEvents.document(new HistoryText(word)));
             } catch (UnreadableHistoryException malformed) {
-                throw source.error(cell.place(), malformed.what());
+                throw source.error(cell.offset(), malformed.what());
             }
         }
         if (MISSING.contains(word) && !cell.quoted()) {
@@ -198,7 +190,7 @@ final class EventsCsv {
         boolean isAmbiguous = hasDecimalCommas || (word.contains(",") && !cell.quoted());
         if (isAmbiguous && MAYBE_GROUPED.matcher(word).matches()) {
             throw source.error(
-                    cell.place(),
+                    cell.offset(),
                     word + " may have a thousands separator: write all numbers with a decimal point and without"
                             + " thousands separators");
         }

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.language.keys;
 
 import dev.orrery.reports.text.TextFile;
+import dev.orrery.scenarios.input.TextDecoder;
 import dev.orrery.scenarios.keys.KeyCounts;
 import dev.orrery.scenarios.keys.KeyFileException;
 import dev.orrery.scenarios.language.InputNotes;
@@ -15,7 +16,6 @@ import dev.orrery.scenarios.measured.LatencyHistogram;
 import dev.orrery.scenarios.measured.LatencyUnit;
 import dev.orrery.scenarios.measured.MeasurementException;
 import dev.orrery.scenarios.measured.PingMatrix;
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.StringJoiner;
-import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /** The data files that one scenario refers to, and the values that were read from them. */
@@ -84,16 +83,13 @@ final class InputFiles implements FileForm.Source {
     }
 
     private String text(String file) throws IOException, MeasurementException {
-        try (InputStream raw = new BufferedInputStream(Files.newInputStream(path(file)))) {
-            raw.mark(2);
-            boolean isGzip = (raw.read() | raw.read() << 8) == GZIPInputStream.GZIP_MAGIC;
-            raw.reset();
-            byte[] bytes = (isGzip ? new GZIPInputStream(raw) : raw).readNBytes((MAX_MEBIBYTES << 20) + 1);
+        try (InputStream in = Files.newInputStream(path(file))) {
+            byte[] bytes = TextFile.bytes(in, MAX_MEBIBYTES << 20);
             if (bytes.length > MAX_MEBIBYTES << 20) {
                 throw new MeasurementException(
                         "the file is larger than " + MAX_MEBIBYTES + " MiB: use only part of it");
             }
-            return TextFile.decode(bytes);
+            return TextDecoder.decode(bytes);
         }
     }
 

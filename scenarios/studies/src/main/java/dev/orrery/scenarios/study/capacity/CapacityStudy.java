@@ -2,6 +2,7 @@ package dev.orrery.scenarios.study.capacity;
 
 import dev.orrery.reports.plot.Table;
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.input.TextStream;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.study.ParallelSteps;
@@ -87,7 +88,9 @@ public final class CapacityStudy implements StudyProvider {
             throw new IOException(name + " does not exist");
         }
         try (InputStream in = isFile ? Files.newInputStream(Path.of(name)) : Library.open(name)) {
-            return Optional.ofNullable(ScenarioReader.read(name, in).scenario());
+            return Optional.ofNullable(
+                    ScenarioReader.read(name, TextStream.decompressed(in).content())
+                            .scenario());
         }
     }
 

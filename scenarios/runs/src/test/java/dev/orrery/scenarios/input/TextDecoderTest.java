@@ -1,4 +1,4 @@
-package dev.orrery.reports.text;
+package dev.orrery.scenarios.input;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -7,16 +7,16 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-final class TextFileTest {
+final class TextDecoderTest {
 
     @Test
     void textIsReadInTheEncodingsOfUsualEditors() throws CharacterCodingException {
         String text = "name: Größe\n";
-        assertEquals(text, TextFile.decode(text.getBytes(StandardCharsets.UTF_8)));
-        assertEquals(text, TextFile.decode(("\uFEFF" + text).getBytes(StandardCharsets.UTF_8)));
-        assertEquals(text, TextFile.decode(("\uFEFF" + text).getBytes(StandardCharsets.UTF_16LE)));
-        assertEquals(text, TextFile.decode(text.getBytes(StandardCharsets.UTF_16BE)));
-        assertEquals("a\nb", TextFile.decode("a\rb".getBytes(StandardCharsets.UTF_8)));
+        assertEquals(text, TextDecoder.decode(text.getBytes(StandardCharsets.UTF_8)));
+        assertEquals(text, TextDecoder.decode(("\uFEFF" + text).getBytes(StandardCharsets.UTF_8)));
+        assertEquals(text, TextDecoder.decode(("\uFEFF" + text).getBytes(StandardCharsets.UTF_16LE)));
+        assertEquals(text, TextDecoder.decode(text.getBytes(StandardCharsets.UTF_16BE)));
+        assertEquals("a\nb", TextDecoder.decode("a\rb".getBytes(StandardCharsets.UTF_8)));
     }
 
     @Test
@@ -24,7 +24,7 @@ final class TextFileTest {
         byte[] latin = "name: x\nplace: Köln\n".getBytes(StandardCharsets.ISO_8859_1);
         assertEquals(
                 "line 2: the byte 0xF6 is not valid UTF-8: save the file as UTF-8",
-                assertThrows(CharacterCodingException.class, () -> TextFile.decode(latin))
+                assertThrows(CharacterCodingException.class, () -> TextDecoder.decode(latin))
                         .getMessage());
     }
 }
