@@ -88,7 +88,7 @@ public final class CsvRow {
     }
 
     private void split() {
-        while (next < row.length() && !tokenizeRest()) {
+        while (row.indexOf('"', next) >= 0 && !tokenizeRest()) {
             Matcher quoted = QUOTED.matcher(row).region(next, row.length());
             if (!quoted.lookingAt()) {
                 continuation = new StringBuilder();
@@ -101,8 +101,10 @@ public final class CsvRow {
             // TSV files and logs do not escape quotes, so a cell such as "new york" hotels is taken literally.
             addPlain(row.substring(next, endOfCell(quoted.end())));
         }
-        if (next == row.length()) {
-            addPlain("");
+        // Without quotes there is nothing to parse, and a parser for each row would dominate the time to read a large
+        // file.
+        while (next <= row.length()) {
+            addPlain(row.substring(next, endOfCell(next)));
         }
     }
 
@@ -136,7 +138,8 @@ public final class CsvRow {
     private void addQuoted(String text) {
         int start = row.indexOf('"', next);
         cells.add(new Cell(text, true, start));
-        next = endOfCell(start + text.replace("\"", "\"\"").length() + 2) + 1;
+        String escaped = text.indexOf('"') < 0 ? text : text.replace("\"", "\"\"");
+        next = endOfCell(start + escaped.length() + 2) + 1;
     }
 
     private int endOfCell(int from) {
