@@ -13,6 +13,7 @@ import dev.orrery.play.standin.HexFormat;
 import dev.orrery.play.standin.JdkMethods;
 import dev.orrery.play.standin.MessageDigest;
 import dev.orrery.play.standin.Normalizer;
+import dev.orrery.play.standin.PlainFile;
 import dev.orrery.play.standin.RecordComponent;
 import dev.orrery.play.standin.StringJoiner;
 import dev.orrery.play.standin.TreeMap;
@@ -91,6 +92,7 @@ final class Adapter {
                 "dev/orrery/scenarios/run/CancellableCheck.result(Ldev/orrery/sim/check/HistoryCheck;"
                         + "Ldev/orrery/sim/history/History;Ldev/orrery/sim/check/Witness;Ldev/orrery/sim/Progress;)",
                 DirectCheck.class);
+        METHODS.put("dev/orrery/scenarios/input/TextStream.decompressed(Ljava/io/InputStream;)", PlainFile.class);
     }
 
     private Adapter() {}
