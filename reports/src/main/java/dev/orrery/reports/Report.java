@@ -11,26 +11,23 @@ import dev.orrery.reports.page.Page;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.trace.PackedTrace;
+import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.LatestRun;
+import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.result.ExecutedPlan.Step;
 import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.sim.history.History;
-import java.io.BufferedWriter;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.OutputStreamWriter;
-import java.io.Writer;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /**
@@ -39,8 +36,9 @@ import org.apiguardian.api.API;
  * <p>The HTML report is fast enough to generate for every run. The chart files are for use elsewhere, such as in a README. To write them,
  * your project must declare the optional dependency {@code org.jfree:jfreechart}.
  *
- * <p>Files are replaced atomically, so readers never see a partial file. If the directory does not contain a readable run, the methods that
- * read it throw a {@link RunFolderException} and write nothing. An {@link IOException} means that a file could not be read or written.
+ * <p>Files are replaced when all are complete, so readers never see a partial file. If the directory does not contain a readable run, the methods that
+ * read it throw a {@link RunFolderException} and write nothing. An {@link IOException} means that a file could not be read or written,
+ * or that it exists and Orrery did not write it. If Java cannot draw text on this machine, the PNG files are omitted with a warning.
  */
 @API(status = STABLE, since = "0.1.0")
 public final class Report {
@@ -66,10 +64,28 @@ public final class Report {
             throw new RunFolderException("no run found in " + folder + " or its subdirectories");
         }
         SortedMap<Path, List<Plot>> charts = IndexCharts.of(all);
-        for (Map.Entry<Path, List<Plot>> drawn : charts.entrySet()) {
-            writeCharts(folder.resolve(drawn.getKey()), PlotFiles.of(drawn.getValue(), Figure.HALF_WIDTH));
+        // Each directory records its own charts, so that the overview of another parent directory can replace them.
+        Map<Path, Draft> drafts = new TreeMap<>();
+        try (Draft index = Draft.begin(folder, OutputKind.SUMMARY)) {
+            drafts.put(folder, index);
+            index.check(List.of(INDEX));
+            index.write(INDEX, IndexPage.of(folder, all, charts));
+            for (Map.Entry<Path, List<Plot>> drawn : charts.entrySet()) {
+                Path directory = folder.resolve(drawn.getKey());
+                Draft draft = directory.equals(folder) ? index : Draft.begin(directory, OutputKind.SUMMARY);
+                drafts.put(directory, draft);
+                PlotFiles.write(draft, PlotFiles.of(drawn.getValue(), Figure.HALF_WIDTH));
+                draft.check(List.of());
+            }
+            for (Draft draft : drafts.values()) {
+                draft.commit();
+            }
+        } catch (FolderException failed) {
+            throw new IOException(failed.getMessage(), failed);
+        } finally {
+            drafts.values().forEach(Draft::close);
         }
-        return replace(folder.resolve(INDEX), out -> out.write(bytes(IndexPage.of(folder, all, charts))));
+        return folder.resolve(INDEX);
     }
 
     /**
@@ -78,9 +94,7 @@ public final class Report {
      * @return the path of the HTML report
      */
     public static Path write(Path runFolder) throws RunFolderException, IOException {
-        SavedRun run = SavedRun.read(runFolder);
-        writeCharts(runFolder, PlotFiles.of(run));
-        return writePage(runFolder, run);
+        return writeFiles(LatestRun.resolve(runFolder), SavedRun.read(runFolder), true);
     }
 
     /**
@@ -113,12 +127,7 @@ public final class Report {
      * @return the path of the HTML report
      */
     public static Path writePage(Path runFolder, SavedRun run) throws IOException {
-        PackedTrace trace = PackedTrace.read(runFolder, turns(run.result()));
-        return replace(runFolder.resolve(PAGE), out -> {
-            Writer text = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
-            Page.write(run, trace, text);
-            text.flush();
-        });
+        return writeFiles(LatestRun.resolve(runFolder), run, false);
     }
 
     /**
@@ -127,11 +136,7 @@ public final class Report {
      * @throws FolderException if the file cannot be written
      */
     public static void writePage(RunFolder folder, SavedRun run) throws FolderException {
-        try {
-            writePage(folder.unfinished(), run);
-        } catch (IOException failed) {
-            throw FolderException.of("write", folder.path().resolve(PAGE), failed);
-        }
+        folder.write(PAGE, page(folder.unfinished(), run));
     }
 
     /**
@@ -140,10 +145,8 @@ public final class Report {
      * @throws FolderException if a file cannot be written
      */
     public static void writeCharts(RunFolder folder, SavedRun run) throws FolderException {
-        try {
-            writeCharts(folder.unfinished(), PlotFiles.of(run));
-        } catch (IOException failed) {
-            throw FolderException.of("write", folder.path().resolve(CHARTS), failed);
+        for (Map.Entry<String, byte[]> file : PlotFiles.of(run).entrySet()) {
+            folder.writeBytes(CHARTS + "/" + file.getKey(), out -> out.write(file.getValue()));
         }
     }
 
@@ -162,30 +165,21 @@ public final class Report {
         return turns;
     }
 
-    private static void writeCharts(Path folderOfRun, SortedMap<String, byte[]> files) throws IOException {
-        Path folder = Files.createDirectories(folderOfRun.resolve(CHARTS));
-        for (Map.Entry<String, byte[]> file : files.entrySet()) {
-            replace(folder.resolve(file.getKey()), out -> out.write(file.getValue()));
-        }
+    private static RunFolder.Text page(Path runFolder, SavedRun run) {
+        return out -> Page.write(run, PackedTrace.read(runFolder, turns(run.result())), out);
     }
 
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
-    }
-
-    private interface Content {
-        void writeTo(OutputStream out) throws IOException;
-    }
-
-    private static Path replace(Path file, Content content) throws IOException {
-        Path unfinished = file.resolveSibling(file.getFileName() + ".unfinished");
-        try {
-            try (OutputStream out = Files.newOutputStream(unfinished)) {
-                content.writeTo(out);
+    private static Path writeFiles(Path runFolder, SavedRun run, boolean charts) throws IOException {
+        try (Draft draft = Draft.begin(runFolder, OutputKind.RUN)) {
+            draft.check(List.of(PAGE));
+            draft.writeText(PAGE, page(runFolder, run));
+            if (charts) {
+                PlotFiles.write(draft, PlotFiles.of(run));
             }
-            return Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
-        } finally {
-            Files.deleteIfExists(unfinished);
+            draft.commit();
+        } catch (FolderException failed) {
+            throw new IOException(failed.getMessage(), failed);
         }
+        return runFolder.resolve(PAGE);
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.reports.chart.PlotFiles;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +49,7 @@ final class ChartsTest {
 
     @Test
     void pngHasDoubleResolutionAndTheBackgroundOfItsStyle() throws Exception {
+        PlotFiles.pngProblem().ifPresent(Assumptions::abort);
         BufferedImage light = ImageIO.read(chart("throughput.png").toFile());
         BufferedImage dark = ImageIO.read(chart("throughput-dark.png").toFile());
 
@@ -75,6 +78,7 @@ final class ChartsTest {
 
     @Test
     void chartsDoNotDependOnTheLocale() throws Exception {
+        PlotFiles.pngProblem().ifPresent(Assumptions::abort);
         Locale before = Locale.getDefault();
         byte[] first = Files.readAllBytes(chart("latency.png"));
         try {
@@ -89,6 +93,7 @@ final class ChartsTest {
 
     @Test
     void emptyRunHasOnlyTheChartOfMessages(@TempDir Path empty) throws Exception {
+        PlotFiles.pngProblem().ifPresent(Assumptions::abort);
         SampleRun run = SampleRun.small();
         run.operations = 0;
         run.nodes = 0;
@@ -99,6 +104,7 @@ final class ChartsTest {
     }
 
     private static List<String> pictures() throws IOException {
+        PlotFiles.pngProblem().ifPresent(Assumptions::abort);
         return charts(folder).stream()
                 .filter(name -> name.endsWith(".png") && !name.endsWith("-dark.png"))
                 .map(name -> name.replace(".png", ""))

@@ -17,7 +17,8 @@ import org.jfree.chart.JFreeChart;
 
 /**
  * The charts of a finished run as {@link JFreeChart} objects, which you can restyle, embed or save. Each call creates a new
- * chart. Your project has to declare the optional dependency {@code org.jfree:jfreechart}.
+ * chart. Your project has to declare the optional dependency {@code org.jfree:jfreechart}. If Java cannot draw text on this
+ * machine, creating a chart throws an {@link IllegalStateException} that says what to install.
  *
  * <p>A line chart has an {@code XYPlot} with one dataset and one renderer for each line, in the order of the legend. Times are
  * in seconds, and latencies in milliseconds. A bar chart has a {@code CategoryPlot} with one row for each legend entry.
@@ -89,6 +90,8 @@ public final class RunCharts {
                 .findFirst()
                 .orElseThrow(() -> new NoSuchElementException(
                         "this run has no chart '" + name + "'; its charts are " + String.join(", ", names())));
+        // JFreeChart would start the font system without the fallback for machines that have no fonts.
+        Fonts.get();
         return SizedChart.of(plot, titlePrefix + plot.title(), mode, Figure.WIDTH);
     }
 }

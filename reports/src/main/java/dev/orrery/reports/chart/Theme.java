@@ -11,7 +11,6 @@ import dev.orrery.reports.plot.Style.Tint;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.Font;
-import java.awt.FontFormatException;
 import java.awt.Graphics2D;
 import java.awt.Paint;
 import java.awt.Polygon;
@@ -22,9 +21,6 @@ import java.awt.TexturePaint;
 import java.awt.geom.Ellipse2D;
 import java.awt.geom.Rectangle2D;
 import java.awt.image.BufferedImage;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +34,6 @@ final class Theme {
     static final Color TRANSPARENT = new Color(0, 0, 0, 0);
     static final Stroke THIN = new BasicStroke(0.8f);
 
-    private static final Font REGULAR = load("Inter-Regular.otf");
-    private static final Font STRONG = load("Inter-SemiBold.otf");
     private static final List<MatchResult> DECLARATIONS = Pattern.compile("(--[a-z-]+): (#[0-9a-f]{6})")
             .matcher(StyleSheet.text())
             .results()
@@ -61,23 +55,15 @@ final class Theme {
         }
     }
 
-    private static Font load(String name) {
-        try (InputStream stream = Objects.requireNonNull(Theme.class.getResourceAsStream(name), name)) {
-            return Font.createFont(Font.TRUETYPE_FONT, stream);
-        } catch (FontFormatException e) {
-            throw new IllegalStateException(name + " is not a font", e);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     /** Returns the bundled font, or a font of the machine if the bundled font lacks a character of the text. */
     static Font font(float size, String text) {
-        return (REGULAR.canDisplayUpTo(text) < 0 ? REGULAR : new Font(Font.SANS_SERIF, Font.PLAIN, 1)).deriveFont(size);
+        Font regular = Fonts.get().regular();
+        return (regular.canDisplayUpTo(text) < 0 ? regular : new Font(Font.SANS_SERIF, Font.PLAIN, 1)).deriveFont(size);
     }
 
     static Font strongFont(float size, String text) {
-        return (STRONG.canDisplayUpTo(text) < 0 ? STRONG : new Font(Font.SANS_SERIF, Font.BOLD, 1)).deriveFont(size);
+        Font strong = Fonts.get().strong();
+        return (strong.canDisplayUpTo(text) < 0 ? strong : new Font(Font.SANS_SERIF, Font.BOLD, 1)).deriveFont(size);
     }
 
     Color background() {

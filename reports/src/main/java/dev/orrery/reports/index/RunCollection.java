@@ -3,11 +3,11 @@ package dev.orrery.reports.index;
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.document.JsonReader;
+import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.result.RunResult;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 
 /**
@@ -120,7 +119,7 @@ public record RunCollection(
         List<Path> studies = new ArrayList<>();
         List<String> notices = new ArrayList<>();
         int read = 0;
-        for (Path file : files(folder)) {
+        for (Path file : Draft.finishedFiles(folder, MAX_DEPTH)) {
             String name = String.valueOf(file.getFileName());
             Path where = folder.relativize(file.resolveSibling(""));
             if (name.equals(STUDY)) {
@@ -152,12 +151,6 @@ public record RunCollection(
                 .forEach(list -> list.sort(Comparator.comparing(
                         entry -> entry.result().source().seed().toString())));
         return new RunCollection(runs, sweeps, comparisons, campaigns, studies, notices);
-    }
-
-    private static List<Path> files(Path folder) throws IOException {
-        try (Stream<Path> files = Files.find(folder, MAX_DEPTH, (path, attributes) -> attributes.isRegularFile())) {
-            return files.sorted().toList();
-        }
     }
 
     /** Reads a JSON document; empty if it is damaged. */

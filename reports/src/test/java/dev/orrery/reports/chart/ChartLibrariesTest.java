@@ -13,12 +13,14 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ChartLibrariesTest {
     @Test
     void missingChartLibraryIsNamed(@TempDir Path folder) throws Exception {
+        PlotFiles.pngProblem().ifPresent(Assumptions::abort);
         SampleRun.small().writeTo(folder);
         String classPath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         try (URLClassLoader others = new URLClassLoader(without("jfreechart", classPath), null)) {

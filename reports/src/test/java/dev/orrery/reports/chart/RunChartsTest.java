@@ -15,6 +15,7 @@ import java.util.NoSuchElementException;
 import javax.imageio.ImageIO;
 import org.jfree.chart.ChartUtils;
 import org.jfree.chart.JFreeChart;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ final class RunChartsTest {
 
     @Test
     void exampleSavesARestyledChart() throws Exception {
+        PlotFiles.pngProblem().ifPresent(Assumptions::abort);
         RunCharts charts = RunCharts.read(runDirectory);
 
         JFreeChart latency = charts.latency();
@@ -60,6 +62,7 @@ final class RunChartsTest {
 
     @Test
     void legendFollowsARestyledSeries() throws Exception {
+        PlotFiles.pngProblem().ifPresent(Assumptions::abort);
         JFreeChart latency = RunCharts.read(runDirectory).latency();
 
         latency.getXYPlot().getRenderer(0).setSeriesPaint(0, Color.MAGENTA);

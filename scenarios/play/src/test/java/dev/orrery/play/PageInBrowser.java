@@ -1,5 +1,7 @@
 package dev.orrery.play;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
 import dev.orrery.scenarios.cli.output.PlayPage;
 import dev.orrery.scenarios.cli.output.PlaySite;
 import dev.orrery.scenarios.project.Chromium;
@@ -30,7 +32,7 @@ final class PageInBrowser implements AutoCloseable {
     /** Opens the page with a scenario, or with the lessons. Skips the test if no browser is installed. */
     static PageInBrowser open(Path folder, @Nullable String scenario) throws IOException {
         Path file = folder.resolve("play.html");
-        Objects.requireNonNull(PlayPage.find()).write(file, scenario, 0L);
+        assertDoesNotThrow(() -> Objects.requireNonNull(PlayPage.find()).write(file, scenario, 0L));
         PageInBrowser page = new PageInBrowser(start(folder), file);
         page.go("");
         return page;
@@ -38,7 +40,7 @@ final class PageInBrowser implements AutoCloseable {
 
     /** Writes the site, and starts a browser for {@link #visit}. Skips the test if no browser is installed. */
     static PageInBrowser openSite(Path folder) throws IOException {
-        PlaySite.write(Objects.requireNonNull(PlayPage.find()), folder, null);
+        assertDoesNotThrow(() -> PlaySite.write(Objects.requireNonNull(PlayPage.find()), folder, null));
         return new PageInBrowser(start(folder), folder.resolve("play.html"));
     }
 

@@ -16,8 +16,6 @@ import java.util.stream.Stream;
 
 /** The charts of a load-balance report. A chart that would have no data is absent. */
 record BalancePlots(BalanceAnalysis analysis) {
-    /** The base names of all chart files that a report can have. */
-    static final List<String> NAMES = List.of("load", "moved", "failure", "algorithms");
 
     private static final int MAX_NODES = 16;
     private static final Axis LOAD = Axis.linear("load (1 = fair share)");

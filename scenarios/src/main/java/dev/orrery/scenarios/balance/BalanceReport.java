@@ -4,17 +4,17 @@ import dev.orrery.reports.chart.PlotFiles;
 import dev.orrery.reports.figure.Figure;
 import dev.orrery.reports.plot.Table;
 import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
-import dev.orrery.scenarios.folder.RunFolder.NewFile;
 import dev.orrery.scenarios.version.Version;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A load-balance report in all its forms: tables and sentences for the terminal, JSON, and files. */
@@ -179,6 +179,17 @@ public final class BalanceReport {
                 .column("passed", "", Sheet.Kind.TEXT, Threshold.Verdict::passed);
     }
 
+    /** Checks that a report can be written to a directory, before the keys are read. */
+    public static void check(Path directory) throws FolderException {
+        Stream<String> tables = Stream.of(
+                        "nodes", "balance", "hot-keys", "changes", "moves", "failures", "failover", "algorithms")
+                .map(name -> name + ".csv");
+        Draft.check(
+                directory,
+                OutputKind.BALANCE,
+                Stream.concat(tables, Stream.of(JSON, RunFolder.REPORT)).toArray(String[]::new));
+    }
+
     /**
      * Writes all files into a directory, and removes the files of an earlier report that this one lacks.
      *
@@ -186,35 +197,24 @@ public final class BalanceReport {
      * @return the path of the HTML report
      */
     public Path write(Path directory, boolean charts) throws FolderException {
-        for (Sheet<?> sheet : List.of(
-                tables.nodes(Integer.MAX_VALUE),
-                tables.balance(),
-                tables.hotKeys(),
-                tables.changes(),
-                BalanceTables.transfers("moves", "change", analysis.changes),
-                tables.failures(),
-                BalanceTables.transfers("failover", "failed", analysis.failures),
-                tables.algorithms())) {
-            NewFile.write(directory.resolve(sheet.name() + ".csv"), sheet.csv());
-        }
-        NewFile.write(directory.resolve(JSON), json());
-        NewFile.write(directory.resolve(RunFolder.REPORT), new BalancePage(this, analysis).html());
-        Path chartDirectory = directory.resolve(RunFolder.CHARTS);
-        try {
-            for (String name : BalancePlots.NAMES) {
-                for (String ending : List.of(".png", "-dark.png", ".svg", ".csv")) {
-                    Files.deleteIfExists(chartDirectory.resolve(name + ending));
-                }
+        try (Draft draft = Draft.begin(directory, OutputKind.BALANCE)) {
+            for (Sheet<?> sheet : List.of(
+                    tables.nodes(Integer.MAX_VALUE),
+                    tables.balance(),
+                    tables.hotKeys(),
+                    tables.changes(),
+                    BalanceTables.transfers("moves", "change", analysis.changes),
+                    tables.failures(),
+                    BalanceTables.transfers("failover", "failed", analysis.failures),
+                    tables.algorithms())) {
+                draft.write(sheet.name() + ".csv", sheet.csv());
             }
+            draft.write(JSON, json());
+            draft.write(RunFolder.REPORT, new BalancePage(this, analysis).html());
             if (charts) {
-                Files.createDirectories(chartDirectory);
-                for (Map.Entry<String, byte[]> file : PlotFiles.of(new BalancePlots(analysis).all(), Figure.WIDTH)
-                        .entrySet()) {
-                    Files.write(chartDirectory.resolve(file.getKey()), file.getValue());
-                }
+                PlotFiles.write(draft, PlotFiles.of(new BalancePlots(analysis).all(), Figure.WIDTH));
             }
-        } catch (IOException failed) {
-            throw FolderException.of("write", chartDirectory, failed);
+            draft.replaceResult();
         }
         return directory.resolve(RunFolder.REPORT);
     }

@@ -22,16 +22,16 @@ import dev.orrery.scenarios.cli.output.Browser;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.cli.output.Reproduction;
+import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
-import dev.orrery.scenarios.folder.RunFolder.NewFile;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.language.keys.Profile;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.SeedRange;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -155,7 +155,7 @@ final class AssessCommand implements Callable<Integer> {
                     "'" + cluster + "' has settings that apply after the assessment ends, or that depend on its own"
                             + " faults; remove them");
         }
-        requireWritable(directory(argument));
+        Draft.check(directory(argument), OutputKind.SUMMARY, FILE, RunFolder.REPORT);
         CommandOutput output = outputOptions.of(spec.commandLine(), json);
         if (output.isDetailed()) {
             output.print(List.of(AssessmentSummary.heading(
@@ -201,18 +201,6 @@ final class AssessCommand implements Callable<Integer> {
                 .resolve(seeds().toString());
     }
 
-    /** Checks the output directory before the runs, which can take minutes. */
-    private static void requireWritable(Path directory) throws FolderException {
-        try {
-            if (!Files.isDirectory(directory)) {
-                Files.createDirectories(directory);
-            }
-            NewFile.begin(directory.resolve(FILE)).close();
-        } catch (IOException failed) {
-            throw FolderException.of("write to the directory", directory, failed);
-        }
-    }
-
     private void report(ScenarioArgument argument, Assessment assessment, CommandOutput output) throws FolderException {
         List<String> words = new ArrayList<>(List.of("assess", cluster));
         words.addAll(argument.options());
@@ -234,8 +222,16 @@ final class AssessCommand implements Callable<Integer> {
         }
         override.repeatWarnings(spec.commandLine());
         Path page = directory(argument).resolve(RunFolder.REPORT);
-        NewFile.write(directory(argument).resolve(FILE), report.json());
-        NewFile.write(page, report.page());
+        if (assessment.isInterrupted() && Files.exists(page)) {
+            output.report("this assessment was interrupted, so " + directory(argument)
+                    + " still contains the earlier assessment");
+            return;
+        }
+        try (Draft draft = Draft.begin(directory(argument), OutputKind.SUMMARY)) {
+            draft.write(FILE, report.json());
+            draft.write(RunFolder.REPORT, report.page());
+            draft.commit();
+        }
         if (!json) {
             output.printField("report", page.toString());
         }

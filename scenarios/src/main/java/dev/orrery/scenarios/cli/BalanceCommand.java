@@ -164,6 +164,7 @@ final class BalanceCommand implements Callable<Integer> {
         int replicas = keyOptions.replicas(chosen);
         checkSize(chosen.placement());
         checkSize(chosen.then());
+        BalanceReport.check(out);
         KeyCounts keys = readKeys(chosen, output.progress());
         BalanceInput input = new BalanceInput(
                 keys,

@@ -19,10 +19,12 @@ import dev.orrery.scenarios.compare.ComparisonPage;
 import dev.orrery.scenarios.compare.ComparisonState;
 import dev.orrery.scenarios.compare.PairedRuns;
 import dev.orrery.scenarios.compare.Variant;
+import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.FolderName;
+import dev.orrery.scenarios.folder.OutputFile;
+import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
-import dev.orrery.scenarios.folder.RunFolder.NewFile;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.sim.Progress;
@@ -156,6 +158,7 @@ final class CompareCommand implements Callable<Integer> {
             output.report("fewer than " + MIN_SEEDS + " seeds are usually too few to find a difference");
         }
         Path folder = folder(variants);
+        Draft.check(folder, OutputKind.SUMMARY, PART, RunFolder.COMPARISON, RunFolder.REPORT);
         ComparisonState state = startingState(compared, folder);
         try (Interruption interruption = Interruption.watch()) {
             Comparison comparison = compare(state, folder, output, interruption);
@@ -264,7 +267,11 @@ final class CompareCommand implements Callable<Integer> {
         Progress progress = interruption.cancelling(display.ofSteps("seeds", 0));
         try {
             return PairedRuns.compare(
-                    state, jobs, timeLimit, progress, () -> NewFile.write(folder.resolve(PART), state.text()));
+                    state,
+                    jobs,
+                    timeLimit,
+                    progress,
+                    () -> OutputFile.write(folder.resolve(PART), OutputKind.SUMMARY, state.text()));
         } finally {
             display.end();
         }
@@ -292,8 +299,11 @@ final class CompareCommand implements Callable<Integer> {
             throws FolderException {
         Path page = folder.resolve(RunFolder.REPORT);
         String text = ComparisonPage.of(comparison, reproduce(), reproduction.andThen(Reproduction::anywhere));
-        NewFile.write(folder.resolve(RunFolder.COMPARISON), document);
-        NewFile.write(page, text);
+        try (Draft draft = Draft.begin(folder, OutputKind.SUMMARY)) {
+            draft.write(RunFolder.COMPARISON, document);
+            draft.write(RunFolder.REPORT, text);
+            draft.commit();
+        }
         if (output.isDetailed()) {
             output.printField("report", page.toString());
         }

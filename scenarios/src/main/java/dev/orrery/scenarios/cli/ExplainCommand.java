@@ -15,9 +15,11 @@ import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.explain.Explanation;
 import dev.orrery.scenarios.explain.RunExplainer;
 import dev.orrery.scenarios.explore.PathTrace;
+import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.OutputFile;
+import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
-import dev.orrery.scenarios.folder.RunFolder.NewFile;
 import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.replay.RecordedPath;
 import dev.orrery.scenarios.replay.TraceFile;
@@ -168,6 +170,9 @@ final class ExplainCommand implements Callable<Integer> {
             return ExitCode.USAGE;
         }
         RunArgument argument = named.in(scheduler);
+        if (argument.folder() != null) {
+            Draft.check(argument.folder(), OutputKind.RUN, RunFolder.EXPLANATION);
+        }
         try (Interruption interruption = Interruption.watch()) {
             ParseResult given = spec.commandLine().getParseResult();
             boolean thresholds = given.hasMatchedOption("--points") || given.hasMatchedOption("--tries");
@@ -186,8 +191,9 @@ final class ExplainCommand implements Callable<Integer> {
                         + argument.seed().brief() + " has neither a failure nor an outage");
             }
             if (argument.folder() != null) {
-                NewFile.write(
+                OutputFile.write(
                         argument.folder().resolve(RunFolder.EXPLANATION),
+                        OutputKind.RUN,
                         new ExplanationSummary(explanation.get()).json());
             }
             print(explanation.get());

@@ -17,6 +17,8 @@ import dev.orrery.scenarios.export.RunFormat;
 import dev.orrery.scenarios.export.UnsupportedRunException;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.NotDeterministicException;
+import dev.orrery.scenarios.folder.OutputFile;
+import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.history.HistoryKeys;
@@ -228,9 +230,11 @@ final class ExportCommand implements Callable<Integer> {
             return;
         }
         Path path = Path.of(target);
-        try (RunFolder.NewFile file = RunFolder.NewFile.begin(path)) {
+        // Not all formats have a header, so an existing file may be recognized only by comparing it with the finished
+        // export.
+        try (OutputFile file = OutputFile.begin(path, OutputKind.EXPORT)) {
             writeTo(new BufferedWriter(new OutputStreamWriter(file.out(), StandardCharsets.UTF_8)), document);
-            file.keep();
+            file.commit();
         } catch (IOException failed) {
             throw FolderException.of("write", path, failed);
         }

@@ -1,10 +1,13 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.chart.ChartMode;
+import dev.orrery.reports.chart.PlotFiles;
 import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.BrowserScreenshot;
 import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -12,8 +15,10 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -55,25 +60,30 @@ final class GalleryCommand implements Callable<Integer> {
     public Integer call() throws FolderException {
         PrintWriter printer = spec.commandLine().getOut();
         Map<String, Object> index = new LinkedHashMap<>();
-        try {
-            Files.createDirectories(out);
-            Path runs = Files.createTempDirectory("orrery-gallery");
-            try {
-                for (GalleryItem picture : GalleryItem.ALL) {
-                    Path folder = run(picture, runs);
-                    if (picture.isViewer()) {
-                        takeScreenshot(picture, folder);
-                    } else {
-                        copy(picture, folder);
-                    }
-                    index.put(picture.name(), identity(folder));
-                    printer.println("  " + picture.name() + "  orrery " + String.join(" ", picture.words()));
-                    printer.flush();
-                }
-            } finally {
-                delete(runs);
+        try (Draft draft = Draft.begin(out, OutputKind.GALLERY)) {
+            draft.check(List.of(INDEX));
+            for (ChartMode mode : ChartMode.values()) {
+                draft.check(GalleryItem.ALL.stream()
+                        .map(picture -> mode.file(picture.name()))
+                        .toList());
             }
-            Files.writeString(out.resolve(INDEX), JsonText.of(index));
+            Optional<String> problem = PlotFiles.pngProblem();
+            if (problem.isPresent()) {
+                throw new IOException(problem.get());
+            }
+            for (GalleryItem picture : GalleryItem.ALL) {
+                Path folder = run(picture, draft.scratch());
+                if (picture.isViewer()) {
+                    takeScreenshot(picture, folder, draft);
+                } else {
+                    copy(picture, folder, draft);
+                }
+                index.put(picture.name(), identity(folder));
+                printer.println("  " + picture.name() + "  orrery " + String.join(" ", picture.words()));
+                printer.flush();
+            }
+            draft.write(INDEX, JsonText.of(index));
+            draft.commit();
             return ExitCode.OK;
         } catch (IOException failed) {
             throw FolderException.of("write the gallery to", out, failed);
@@ -117,27 +127,24 @@ final class GalleryCommand implements Callable<Integer> {
                 .asString();
     }
 
-    private void copy(GalleryItem picture, Path folder) throws IOException {
+    private void copy(GalleryItem picture, Path folder, Draft draft) throws IOException, FolderException {
         for (ChartMode mode : ChartMode.values()) {
             byte[] chart = Files.readAllBytes(folder.resolve(mode.file(picture.file())));
-            Files.write(out.resolve(mode.file(picture.name())), chart);
+            draft.writeBytes(mode.file(picture.name()), file -> file.write(chart));
         }
     }
 
-    private void takeScreenshot(GalleryItem picture, Path folder) throws IOException {
+    private void takeScreenshot(GalleryItem picture, Path folder, Draft draft) throws IOException {
         for (ChartMode mode : ChartMode.values()) {
-            Path target = out.resolve(mode.file(picture.name()));
-            if (!BrowserScreenshot.takeViewer(folder.resolve(RunFolder.REPORT), mode == ChartMode.DARK, target)) {
-                spec.commandLine().getErr().println("orrery: no browser is installed, so " + target + " is skipped");
+            String name = mode.file(picture.name());
+            if (!BrowserScreenshot.takeViewer(
+                    folder.resolve(RunFolder.REPORT),
+                    mode == ChartMode.DARK,
+                    draft.path().resolve(name))) {
+                spec.commandLine()
+                        .getErr()
+                        .println("orrery: no browser is installed, so " + out.resolve(name) + " is skipped");
                 spec.commandLine().getErr().flush();
-            }
-        }
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted((a, b) -> b.compareTo(a)).toList()) {
-                Files.delete(file);
             }
         }
     }

@@ -9,7 +9,9 @@ import dev.orrery.reports.series.HistoryFaults;
 import dev.orrery.reports.series.HistoryPlots;
 import dev.orrery.scenarios.cli.output.Numbers;
 import dev.orrery.scenarios.cli.output.TextLayout;
+import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.history.TimedHistory;
 import dev.orrery.scenarios.result.LatencyFigures;
@@ -17,12 +19,9 @@ import dev.orrery.scenarios.result.OperationCounts;
 import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.time.Durations;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
@@ -65,25 +64,8 @@ final class HistoryReport {
      * @return the path of the HTML report
      */
     Path write(Path directory, String command) throws FolderException {
-        HistoryPlots charts = HistoryPlots.of(history, HistoryFaults.frame(history));
-        List<Plot> plots = charts.all();
-        Path files = directory.resolve(RunFolder.CHARTS);
-        try {
-            Files.createDirectories(files);
-            // An earlier report in this directory may have charts for which this history has no data.
-            for (Plot plot :
-                    List.of(charts.quantiles(), charts.percentiles(), charts.distribution(), charts.byZone())) {
-                for (String ending : List.of(".png", "-dark.png", ".svg", ".csv")) {
-                    Files.deleteIfExists(files.resolve(plot.name() + ending));
-                }
-            }
-            for (Map.Entry<String, byte[]> file :
-                    PlotFiles.of(plots, Figure.WIDTH).entrySet()) {
-                Files.write(files.resolve(file.getKey()), file.getValue());
-            }
-        } catch (IOException failed) {
-            throw FolderException.of("write", files, failed);
-        }
+        List<Plot> plots =
+                HistoryPlots.of(history, HistoryFaults.frame(history)).all();
         List<String> settings = List.of(
                 "Format: " + recorded.format().text() + ". Timestamps: " + recorded.timestamps() + "."
                         + ignoredFields()
@@ -93,10 +75,14 @@ final class HistoryReport {
         List<Table> tables = latencies.isEmpty()
                 ? List.of()
                 : List.of(new Table("latencies", "Latency of successful operations", COLUMNS, rows()));
-        Path page = directory.resolve(RunFolder.REPORT);
-        RunFolder.NewFile.write(
-                page, new StudyPage("Latency of " + name, headline(), command, settings, tables, plots).html());
-        return page;
+        try (Draft draft = Draft.begin(directory, OutputKind.LATENCY)) {
+            draft.write(
+                    RunFolder.REPORT,
+                    new StudyPage("Latency of " + name, headline(), command, settings, tables, plots).html());
+            PlotFiles.write(draft, PlotFiles.of(plots, Figure.WIDTH));
+            draft.replaceResult();
+        }
+        return directory.resolve(RunFolder.REPORT);
     }
 
     /** Returns the fields that were not read. If one of them has the outcomes, failures were counted as successes. */

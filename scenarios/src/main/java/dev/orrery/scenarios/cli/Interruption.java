@@ -1,6 +1,9 @@
 package dev.orrery.scenarios.cli;
 
+import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.sim.Progress;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -13,16 +16,22 @@ import java.util.concurrent.TimeUnit;
 final class Interruption implements AutoCloseable {
     private static final int TIMEOUT_SECONDS = 10;
 
+    private static final Set<Interruption> WATCHING = ConcurrentHashMap.newKeySet();
+    private static volatile boolean requested;
+
     private final CountDownLatch finished = new CountDownLatch(1);
-    private final Thread hook = new Thread(this::shutDown, "interruption");
-    private volatile boolean requested;
 
     private Interruption() {}
+
+    /** Makes the end of the process wait for the commands that watch for it, and then delete unfinished output. */
+    static void install() {
+        Runtime.getRuntime().addShutdownHook(new Thread(Interruption::shutDown, "interruption"));
+    }
 
     /** Starts to watch for termination. */
     static Interruption watch() {
         Interruption interruption = new Interruption();
-        Runtime.getRuntime().addShutdownHook(interruption.hook);
+        WATCHING.add(interruption);
         return interruption;
     }
 
@@ -41,12 +50,15 @@ final class Interruption implements AutoCloseable {
         return progress.cancelledWhen(this::isRequested);
     }
 
-    private void shutDown() {
+    private static void shutDown() {
         requested = true;
         try {
-            if (!finished.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                System.err.println("orrery: timed out waiting for the run to stop");
+            for (Interruption command : WATCHING) {
+                if (!command.finished.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                    System.err.println("orrery: timed out waiting for the run to stop");
+                }
             }
+            Draft.shutDown();
         } catch (InterruptedException impatient) {
             Thread.currentThread().interrupt();
         }
@@ -56,11 +68,6 @@ final class Interruption implements AutoCloseable {
     @Override
     public void close() {
         finished.countDown();
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException underWay) {
-            // The process is already being terminated, and the hook no longer waits.
-            requested = true;
-        }
+        WATCHING.remove(this);
     }
 }

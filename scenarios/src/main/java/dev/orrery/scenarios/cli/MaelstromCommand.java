@@ -5,7 +5,8 @@ import dev.orrery.scenarios.cli.maelstrom.MaelstromScenario;
 import dev.orrery.scenarios.cli.options.ScenarioSource;
 import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.folder.RunFolder.NewFile;
+import dev.orrery.scenarios.folder.OutputFile;
+import dev.orrery.scenarios.folder.OutputKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,7 +112,7 @@ final class MaelstromCommand implements Callable<Integer> {
                     spec.commandLine(), "--resume continues a sweep; add the same --seeds as before");
         }
         Path file = out.resolve(scenario.name() + ".yaml");
-        NewFile.write(file, scenario.text());
+        OutputFile.write(file, OutputKind.CASE, scenario.text());
         String[] arguments = command(file).toArray(String[]::new);
         return ScenarioSource.withText(
                 file,

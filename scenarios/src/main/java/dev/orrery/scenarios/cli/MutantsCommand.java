@@ -15,12 +15,15 @@ import dev.orrery.scenarios.cli.output.MutantsTable;
 import dev.orrery.scenarios.cli.output.Suggestions;
 import dev.orrery.scenarios.corpus.SavedCase;
 import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.folder.RunFolder.NewFile;
+import dev.orrery.scenarios.folder.OutputFile;
+import dev.orrery.scenarios.folder.OutputKind;
+import dev.orrery.scenarios.invocation.Invocation;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.shrink.ShrinkResult;
 import dev.orrery.scenarios.shrink.Shrinker;
 import dev.orrery.sim.Progress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -170,6 +173,8 @@ final class MutantsCommand implements Callable<Integer> {
             }
             base = argument.subject().scenario();
         }
+        Path result = out.resolve("mutants").resolve(RESULT);
+        OutputFile.check(result, OutputKind.SUMMARY);
         MutantsTable table = new MutantsTable(outputOptions.of(spec.commandLine(), json), correct);
         try (Interruption interruption = Interruption.watch()) {
             for (MutantFamily each : family == null ? List.of(MutantFamily.values()) : List.of(family)) {
@@ -177,7 +182,12 @@ final class MutantsCommand implements Callable<Integer> {
                     search(each, code, table, interruption);
                 }
             }
-            NewFile.write(out.resolve("mutants").resolve(RESULT), table.document());
+            if (interruption.isRequested() && Files.exists(result)) {
+                Invocation.report(
+                        "this campaign was interrupted, so " + result + " still contains the earlier campaign");
+            } else {
+                OutputFile.write(result, OutputKind.SUMMARY, table.document());
+            }
             table.end();
             return ExitCode.of(table.isAsExpected() ? Verdict.PASS : Verdict.FAIL, interruption.isRequested());
         }
@@ -278,7 +288,7 @@ final class MutantsCommand implements Callable<Integer> {
 
     private Path write(String name, String scenario) throws FolderException {
         Path file = out.resolve("mutants").resolve(name + ".yaml");
-        NewFile.write(file, scenario);
+        OutputFile.write(file, OutputKind.SUMMARY, scenario);
         return file;
     }
 }

@@ -4,6 +4,9 @@ import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.Reproduction;
 import dev.orrery.scenarios.cli.output.Suggestions;
+import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.OutputFile;
+import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.library.Library;
 import java.io.IOException;
@@ -11,12 +14,11 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
-import java.nio.file.OpenOption;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Locale;
+import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +49,7 @@ import picocli.CommandLine.Spec;
             "  orrery new my-scenario --template raft-nemesis",
             "  orrery list scenarios       lists the templates"
         })
-final class NewCommand implements Runnable {
+final class NewCommand implements Callable<Integer> {
 
     /** The template for those who choose none. */
     private static final String USUAL = "raft-leader-isolated";
@@ -95,22 +97,18 @@ final class NewCommand implements Runnable {
     private boolean force;
 
     @Override
-    public void run() {
+    public Integer call() throws FolderException {
         String text = rendered();
         Path file = folder.resolve(name + ".yaml").normalize();
-        try {
-            Files.writeString(file, text, options());
-        } catch (FileAlreadyExistsException there) {
-            throw new ParameterException(
-                    spec.commandLine(), "'" + file + "' already exists; use -f to overwrite it", there);
-        } catch (IOException broken) {
-            throw new ParameterException(
-                    spec.commandLine(), "cannot write '" + file + "': " + broken.getMessage(), broken);
+        if (!force && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            throw new ParameterException(spec.commandLine(), "'" + file + "' already exists; use -f to overwrite it");
         }
+        OutputFile.write(file, force ? OutputKind.FORCED : OutputKind.NEW, text);
         PrintWriter out = spec.commandLine().getOut();
         out.println("wrote " + file);
         out.println("run it: " + Reproduction.typed("run", file.toString()));
         out.flush();
+        return ExitCode.OK;
     }
 
     /**
@@ -150,13 +148,5 @@ final class NewCommand implements Runnable {
         } catch (IOException broken) {
             throw new UncheckedIOException("cannot read the bundled scenario " + template, broken);
         }
-    }
-
-    private OpenOption[] options() {
-        return force
-                ? new OpenOption[] {
-                    StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE
-                }
-                : new OpenOption[] {StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE};
     }
 }

@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 import dev.orrery.scenarios.cli.help.CommandGroup;
 import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.Terminal;
+import dev.orrery.scenarios.folder.LatestRun;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -86,6 +87,7 @@ public final class Orrery {
     public static void main(String[] args) {
         // Charts need no display. Without this, an unreachable DISPLAY fails, and macOS shows an icon in the Dock.
         System.getProperties().putIfAbsent("java.awt.headless", "true");
+        Interruption.install();
         int exitCode = execute(args);
         // Spark on YARN takes a driver that calls exit for one that failed, and restarts it.
         if (exitCode != ExitCode.OK || System.getProperty("spark.master") == null) {
@@ -159,6 +161,8 @@ public final class Orrery {
         return orrery.setCaseInsensitiveEnumValuesAllowed(true)
                 // Arguments that begin with @ have a meaning of their own, as in place --nodes @FILE.
                 .setExpandAtFiles(false)
+                .registerConverter(String.class, FileArguments::resolveLatest)
+                .registerConverter(Path.class, word -> LatestRun.resolve(Path.of(word)))
                 .setExecutionStrategy(Orrery::helpOrRun)
                 .setParameterExceptionHandler(new UsageErrorHandler())
                 .setExecutionExceptionHandler(new ExecutionErrorHandler());
@@ -172,7 +176,7 @@ public final class Orrery {
             }
         }
         parsed.asCommandLineList().forEach(OptionalLibraries::requireFor);
-        return new RunLast().execute(parsed);
+        return FileArguments.invocation(parsed).run(() -> new RunLast().execute(parsed));
     }
 
     /** Returns the command list of the help: the commands for the three main uses, and then all others. */

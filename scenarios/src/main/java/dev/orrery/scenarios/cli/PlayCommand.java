@@ -120,15 +120,12 @@ final class PlayCommand implements Callable<Integer> {
             }
         }
         Path target = out == null ? Path.of(DEFAULT_PAGE) : out.resolve("index.html");
-        try {
-            if (site == null) {
-                page.write(target, text, at);
-            } else {
-                PlaySite.write(page, site, url);
-            }
-        } catch (IOException failed) {
-            throw FolderException.of("write", target, failed);
+        if (site == null) {
+            page.write(target, text, at);
+        } else {
+            PlaySite.write(page, site, url);
         }
+
         report(target);
         return ExitCode.OK;
     }

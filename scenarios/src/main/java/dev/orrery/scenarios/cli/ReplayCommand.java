@@ -12,9 +12,10 @@ import dev.orrery.scenarios.cli.output.ReplaySummary;
 import dev.orrery.scenarios.cli.output.StatusSymbols;
 import dev.orrery.scenarios.corpus.Corpus;
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.OutputFile;
+import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.ProgramHash;
 import dev.orrery.scenarios.folder.RunFolder;
-import dev.orrery.scenarios.folder.RunFolder.NewFile;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.folder.StoredComparison;
 import dev.orrery.scenarios.replay.Replay;
@@ -100,6 +101,9 @@ final class ReplayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws FolderException {
+        if (junit != null) {
+            OutputFile.check(junit, OutputKind.JUNIT);
+        }
         try (Interruption interruption = Interruption.watch()) {
             List<Path> cases = cases();
             if (!cases.isEmpty()) {
@@ -149,7 +153,7 @@ final class ReplayCommand implements Callable<Integer> {
             output().print(List.of(report.json(verdict)));
         }
         if (junit != null) {
-            NewFile.write(junit, report.junit());
+            OutputFile.write(junit, OutputKind.JUNIT, report.junit());
         }
         return exitCode;
     }

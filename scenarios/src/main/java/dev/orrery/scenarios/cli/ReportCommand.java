@@ -9,8 +9,10 @@ import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.Browser;
 import dev.orrery.scenarios.cli.output.Reproduction;
 import dev.orrery.scenarios.cli.output.TextLayout;
+import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.FolderName;
+import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.history.TimedHistory;
 import dev.orrery.scenarios.measured.LatencyUnit;
@@ -109,6 +111,8 @@ final class ReportCommand implements Callable<Integer> {
                     spec.commandLine(), "--time-unit must be ns, us, ms or s, not '" + timeUnit + "'");
         }
         HistoryArgument argument = HistoryArgument.of(spec, words, format);
+        Path target = directory != null ? directory : Path.of("runs", "history", directoryName());
+        Draft.check(target, OutputKind.LATENCY, RunFolder.REPORT);
         TimedHistory history;
         try {
             history = TimedHistory.of(argument.readLatencies(unit == null ? "" : unit.toString()), unit);
@@ -118,7 +122,7 @@ final class ReportCommand implements Callable<Integer> {
                     "cannot report the latencies of " + argument.name() + ": " + unusable.getMessage(),
                     unusable);
         }
-        Path target = directory != null ? directory : Path.of("runs", "history", directoryName());
+
         HistoryReport report = new HistoryReport(argument.name(), history);
         Path page = report.write(
                 target,

@@ -15,9 +15,11 @@ import dev.orrery.scenarios.cli.output.ShrinkSummary;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.corpus.InvalidCaseException;
 import dev.orrery.scenarios.corpus.SavedCase;
+import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.OutputFile;
+import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
-import dev.orrery.scenarios.folder.RunFolder.NewFile;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.shrink.ShrinkResult;
 import dev.orrery.scenarios.shrink.Shrinker;
@@ -116,6 +118,8 @@ final class ShrinkCommand implements Callable<Integer> {
             return ExitCode.USAGE;
         }
         RunArgument argument = named.in(scheduler);
+        Path file = target(argument);
+        OutputFile.check(file, OutputKind.CASE);
         CommandOutput output = outputOptions.of(spec.commandLine(), json);
         try (Interruption interruption = Interruption.watch()) {
             ProgressDisplay display = new ProgressDisplay(output.err(), !output.isDetailed(), Terminal.isError());
@@ -142,15 +146,12 @@ final class ShrinkCommand implements Callable<Integer> {
             if (shrunk.isEmpty()) {
                 return reportPassed(argument);
             }
-            Path file = target(argument);
+
             ShrinkSummary summary =
                     new ShrinkSummary(argument.subject().scenario().name(), shrunk.get(), file);
             boolean keepsEarlier = holdsSmallerCase(file, shrunk.get());
             if (!keepsEarlier) {
-                NewFile.write(file, SavedCase.text(shrunk.get()));
-                if (out == null) {
-                    NewFile.write(file.resolveSibling(RunFolder.SHRINKING), summary.json());
-                }
+                write(file, SavedCase.text(shrunk.get()), summary);
             }
             output.print(
                     json ? List.of(summary.json()) : summary.lines(argument.seed(), output.symbols(), output.quiet()));
@@ -162,9 +163,21 @@ final class ShrinkCommand implements Callable<Integer> {
         }
     }
 
+    private void write(Path file, String scenario, ShrinkSummary summary) throws FolderException {
+        if (out != null) {
+            OutputFile.write(file, OutputKind.CASE, scenario);
+            return;
+        }
+        try (Draft draft = Draft.begin(file.resolveSibling(""), OutputKind.CASE)) {
+            draft.write(RunFolder.SHRUNK, scenario);
+            draft.write(RunFolder.SHRINKING, summary.json());
+            draft.commit();
+        }
+    }
+
     /** Returns whether a search that was cut short would replace a smaller case of the same failure. */
     private static boolean holdsSmallerCase(Path file, ShrinkResult shrunk) {
-        if (shrunk.atFixedPoint() || Files.notExists(file)) {
+        if (shrunk.atFixedPoint() || !Files.isRegularFile(file)) {
             return false;
         }
         try {

@@ -15,10 +15,12 @@ import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.cli.output.Reproduction;
 import dev.orrery.scenarios.cli.output.SweepOutput;
 import dev.orrery.scenarios.corpus.Corpus;
+import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.NotDeterministicException;
+import dev.orrery.scenarios.folder.OutputFile;
+import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
-import dev.orrery.scenarios.folder.RunFolder.NewFile;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.run.FinishedRun;
@@ -200,11 +202,18 @@ final class SweepCommand implements Callable<Integer> {
         if (named == null) {
             return ExitCode.USAGE;
         }
+        if (junit != null) {
+            OutputFile.check(junit, OutputKind.JUNIT);
+        }
+        if (corpus != null) {
+            Draft.check(corpus, OutputKind.CASE);
+        }
         // Events are counted in the run of the first seed of the whole sweep, so that all parts use the same number.
         ScenarioArgument argument = scheduler.apply(
                 named, subject -> firstRun(subject).result().extent().events());
         SweepPlan plan = plan(argument);
         SweepFolder folder = SweepFolder.of(out, plan);
+        folder.check();
         Part state = startingState(folder, plan);
         SweepOutput output = new SweepOutput(outputOptions.of(spec.commandLine(), json));
         output.begin(argument.subject(), plan);
@@ -379,8 +388,9 @@ final class SweepCommand implements Callable<Integer> {
     private void writeJUnit(Summary summary, Function<Seed, Reproduction> reproduction, Pace pace)
             throws FolderException {
         if (junit != null) {
-            NewFile.write(
+            OutputFile.write(
                     junit,
+                    OutputKind.JUNIT,
                     JUnitReport.of(
                             summary,
                             pace.nanos() / 1e9,

@@ -1,10 +1,11 @@
 package dev.orrery.scenarios.sweep;
 
 import dev.orrery.reports.text.TextFile;
+import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.folder.RunFolder.NewFile;
+import dev.orrery.scenarios.folder.OutputFile;
+import dev.orrery.scenarios.folder.OutputKind;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -25,7 +26,7 @@ public final class SweepFolder {
     }
 
     /**
-     * Creates the folder of a sweep, unless it exists.
+     * Returns the directory of a sweep, which need not exist.
      *
      * @param base the folder of all runs
      * @throws FolderException if the folder cannot be created
@@ -34,12 +35,14 @@ public final class SweepFolder {
         Path path = base.resolve(plan.scenario())
                 .resolve("sweep")
                 .resolve(plan.seeds().toString());
-        try {
-            Files.createDirectories(path);
-        } catch (IOException failed) {
-            throw FolderException.of("create the directory", path, failed);
-        }
+        Draft.check(path, OutputKind.SUMMARY);
         return new SweepFolder(path, plan);
+    }
+
+    /** Checks that the state and the summary can be written. */
+    public void check() throws FolderException {
+        OutputFile.check(part(), OutputKind.SUMMARY);
+        OutputFile.check(summary(), OutputKind.SUMMARY);
     }
 
     private long done(SweepPlan plan) {
@@ -101,7 +104,7 @@ public final class SweepFolder {
      */
     public void save(long done, String part) throws FolderException {
         if (done >= earlier) {
-            NewFile.write(part(), part);
+            OutputFile.write(part(), OutputKind.SUMMARY, part);
         }
     }
 
@@ -115,10 +118,11 @@ public final class SweepFolder {
         if (summary.part().done() < earlier) {
             return false;
         }
-        NewFile.write(part(), PartFile.text(summary.part()));
-        StringWriter text = new StringWriter();
-        SummaryJson.write(summary, null, text);
-        NewFile.write(summary(), text.toString());
+        try (Draft draft = Draft.begin(path, OutputKind.SUMMARY)) {
+            draft.write(String.valueOf(part().getFileName()), PartFile.text(summary.part()));
+            draft.writeText(String.valueOf(summary().getFileName()), out -> SummaryJson.write(summary, null, out));
+            draft.commit();
+        }
         return true;
     }
 }

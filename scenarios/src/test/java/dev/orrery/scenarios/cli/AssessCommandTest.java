@@ -118,7 +118,7 @@ final class AssessCommandTest {
         Outcome outcome =
                 orrery("assess", "etcd-cluster", "--out", file.resolve("runs").toString());
         assertEquals(2, outcome.exitCode(), outcome::toString);
-        assertTrue(outcome.err().contains("cannot write to the directory " + file), outcome::toString);
+        assertTrue(outcome.err().contains("cannot create the directory " + file), outcome::toString);
         assertEquals("", outcome.out());
     }
 

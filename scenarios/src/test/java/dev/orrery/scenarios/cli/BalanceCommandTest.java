@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.reports.chart.PlotFiles;
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -313,13 +315,15 @@ final class BalanceCommandTest {
         balance(TABLE, REDIS + " --no-ranking");
         List<String> chart = Files.readAllLines(directory.resolve("report/charts/load.csv"));
         assertTrue(chart.containsAll(List.of("c,keys,0.75", "c,requests,1.5", "c,bytes,1.8")), chart.toString());
+        PlotFiles.pngProblem().ifPresent(Assumptions::abort);
         assertTrue(Files.size(directory.resolve("report/charts/load.png")) > 0);
     }
 
     @Test
     void chartsOfAnEarlierReportAreRemoved() throws IOException {
-        Path stale = Files.createDirectories(directory.resolve("report/charts")).resolve("algorithms.png");
-        Files.writeString(stale, "");
+        balance(TABLE, REDIS + " --no-ranking");
+        Path stale = directory.resolve("report/charts/load.svg");
+        assertTrue(Files.exists(stale));
         json(TABLE, REDIS);
         assertFalse(Files.exists(stale));
     }

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.reports.chart.PlotFiles;
 import dev.orrery.reports.chart.RunCharts;
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
+import dev.orrery.scenarios.folder.LatestRun;
 import dev.orrery.scenarios.library.Library;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jfree.data.category.CategoryDataset;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -80,6 +83,7 @@ final class ChartFilesTest {
 
     @Test
     void balanceChartIsAvailableAsAnObject() throws Exception {
+        PlotFiles.pngProblem().ifPresent(Assumptions::abort);
         CategoryDataset data =
                 RunCharts.read(run(halfBusy())).balance().getCategoryPlot().getDataset();
 
@@ -143,7 +147,7 @@ final class ChartFilesTest {
                 List.of(ExitCode.OK, ExitCode.FAILED, ExitCode.INCONCLUSIVE).contains(outcome.exitCode()),
                 outcome::toString);
         assertEquals(List.of(options).contains("--charts"), outcome.out().contains("\n  charts "), outcome::toString);
-        return Path.of(out, "latest").toRealPath();
+        return LatestRun.resolve(Path.of(out, "latest")).toRealPath();
     }
 
     private static void succeed(String... words) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
+import dev.orrery.scenarios.folder.LatestRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,7 +88,7 @@ final class ExhaustiveRunTest {
     @Test
     void counterexampleIsReportedAndExplained() throws IOException {
         run(RAFT, "--clients", "0", "--bound", "term=1");
-        Path latest = folder.resolve("runs/latest");
+        Path latest = LatestRun.resolve(folder.resolve("runs/latest"));
         JsonNode result = new JsonMapper().readTree(Files.readAllBytes(latest.resolve("result.json")));
         assertEquals("exhaustive", result.path("scheduler").path("name").asString());
         assertTrue(result.path("expected").asBoolean());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.reports.chart.PlotFiles;
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,8 +41,9 @@ final class HistoryReportTest {
         assertTrue(outcome.out().contains("100  50ms  90ms  99ms  100ms  100ms  50.5ms"), outcome::out);
         assertTrue(
                 Files.readAllLines(folder.resolve("out/charts/percentiles.csv")).contains("read,50,50"));
-        assertTrue(Files.exists(folder.resolve("out/charts/latency.png")));
         assertTrue(Files.readString(folder.resolve("out/report.html")).contains("median 50ms, p99 99ms"));
+        PlotFiles.pngProblem().ifPresent(Assumptions::abort);
+        assertTrue(Files.exists(folder.resolve("out/charts/latency.png")));
     }
 
     @ParameterizedTest

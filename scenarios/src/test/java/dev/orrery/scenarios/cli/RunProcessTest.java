@@ -9,9 +9,6 @@ import dev.orrery.scenarios.project.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -115,11 +112,6 @@ final class RunProcessTest {
 
     /** Returns the program with a shell script around it, which gets the program's command line as its arguments. */
     private static Program program(String script, String... arguments) {
-        String classPath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-        List<String> words = new ArrayList<>(List.of("sh", "-c", script, "sh"));
-        words.addAll(List.of(ProjectFiles.java().toString(), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-        words.addAll(List.of("-cp", classPath, Orrery.class.getName()));
-        words.addAll(List.of(arguments));
-        return new Program(words, ProjectFiles.target(), Map.of());
+        return OrreryProcess.inShell(ProjectFiles.target(), script, arguments);
     }
 }

@@ -4,6 +4,7 @@ import static dev.orrery.scenarios.cli.CommandLineRun.orrery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
 import java.io.IOException;
@@ -290,9 +291,17 @@ final class SweepCommandTest {
     }
 
     @Test
-    void unwritableJunitReportKeepsTheOutput() {
+    void invalidJunitPathIsRejectedBeforeTheSweep() {
         Outcome outcome = sweep(
                 "--seeds", "3", "--junit", folder.resolve("s.yaml/junit.xml").toString());
+        assertEquals(2, outcome.exitCode(), outcome::toString);
+        assertEquals("", outcome.out());
+    }
+
+    @Test
+    void unwritableJunitReportKeepsTheOutput() {
+        assumeTrue(Files.exists(Path.of("/dev/full")), "this system has no /dev/full");
+        Outcome outcome = sweep("--seeds", "3", "--junit", "/dev/full");
         assertEquals(2, outcome.exitCode(), outcome::toString);
         assertTrue(outcome.out().contains("  seeds       3 run: "), outcome::toString);
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.cli.output.PlayPage;
 import dev.orrery.scenarios.cli.output.PlaySite;
+import dev.orrery.scenarios.folder.FolderException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -35,7 +36,7 @@ class SiteTest {
     private static Path site;
 
     @BeforeAll
-    static void write() throws IOException {
+    static void write() throws FolderException {
         PlaySite.write(Objects.requireNonNull(PlayPage.find()), site, URI.create("https://example.org/orrery"));
     }
 

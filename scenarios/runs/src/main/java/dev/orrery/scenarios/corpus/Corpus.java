@@ -2,7 +2,8 @@ package dev.orrery.scenarios.corpus;
 
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.folder.RunFolder.NewFile;
+import dev.orrery.scenarios.folder.OutputFile;
+import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
@@ -62,7 +63,7 @@ public final class Corpus {
     public Path save(ShrinkResult shrunk, String scenario) throws FolderException {
         Path file = folder.resolve(scenario.replace('/', '-') + "-"
                 + shrunk.signature().check() + "-" + shrunk.seed().brief() + "-" + hash(shrunk.signature()) + YAML);
-        NewFile.write(file, SavedCase.text(shrunk));
+        OutputFile.write(file, OutputKind.CASE, SavedCase.text(shrunk));
         return file;
     }
 

@@ -1,183 +1,283 @@
 package dev.orrery.scenarios.folder;
 
+import dev.orrery.scenarios.invocation.Invocation;
+import java.io.BufferedWriter;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileSystemException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import tools.jackson.core.JacksonException;
 
 /**
- * A temporary folder, which replaces its target when it is complete:
+ * The writer of all output: a set of files that appear in their directory together, when all of them are complete.
  *
  * <pre>{@code
- * runs/shop/0x2A               the folder of an earlier run
- * runs/shop/.0x2A.draft-4711-0/new  the files written by the current run so far
- * runs/shop/.0x2A.draft-4711-0/old  the earlier folder, during the replacement
+ * try (Draft draft = Draft.begin(directory, OutputKind.BALANCE)) {
+ *     draft.write("nodes.csv", csv);
+ *     draft.write("report.html", html);
+ *     draft.replaceResult();
+ * }
  * }</pre>
  *
- * <p>A file lock, which the operating system releases when the process ends, distinguishes drafts in use from abandoned
- * ones. The next draft for the same parent deletes abandoned ones, or completes their interrupted replacement.
+ * <p>A draft replaces only files that Orrery wrote and that the command does not read ({@link Ownership}). The directory itself and
+ * all other files stay where they are. After an error, the earlier result is unchanged.
  */
-final class Draft implements AutoCloseable {
-    private static final String DRAFT = ".draft-";
-    private static final String LOCK = "lock";
-    private static final String NEW = "new";
-    private static final String OLD = "old";
+public final class Draft implements AutoCloseable {
+    /** File locks belong to a process, so its threads take turns with this lock. */
+    private static final ReentrantLock TURN = new ReentrantLock();
 
-    private final Path folder;
-    private final Path place;
-    private final @Nullable FileChannel lock;
+    private static final int EXIT_TIMEOUT_SECONDS = 10;
 
-    private Draft(Path folder, Path place, @Nullable FileChannel lock) {
-        this.folder = folder;
-        this.place = place;
-        this.lock = lock;
+    private final Path directory;
+    private final OutputKind kind;
+    private final Staging staging;
+    private final Set<String> removed = new TreeSet<>();
+
+    private Draft(Path directory, OutputKind kind, Staging staging) {
+        this.directory = directory;
+        this.kind = kind;
+        this.staging = staging;
     }
 
-    /** Creates an empty draft of a folder whose parent exists. */
-    static Draft begin(Path place) throws IOException {
-        String process = DRAFT + ProcessHandle.current().pid() + "-";
-        clean(place.resolveSibling("."), process);
-        for (int number = 0; ; number++) {
-            Path folder = place.resolveSibling("." + place.getFileName() + process + number);
-            try {
-                Files.createDirectory(folder);
-                FileChannel lock =
-                        FileChannel.open(folder.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                if (isLocked(lock)) {
-                    Files.createDirectory(folder.resolve(NEW));
-                    return new Draft(folder, place, lock);
-                }
-                lock.close();
-            } catch (FileAlreadyExistsException | NoSuchFileException takenByAnother) {
-                // The next number may be free.
-            }
-        }
-    }
-
-    /** Tries to take the lock. Without support of the file system, all drafts count as locked, and none is ever deleted. */
-    private static boolean isLocked(FileChannel channel) {
+    /** Starts a draft for a directory, which need not exist. */
+    public static Draft begin(Path directory, OutputKind kind) throws FolderException {
+        TURN.lock();
         try {
-            FileLock lock = channel.tryLock();
-            return lock != null;
-        } catch (OverlappingFileLockException inThisProcess) {
-            return false;
-        } catch (IOException noLocks) {
-            return true;
-        }
-    }
-
-    /**
-     * Deletes abandoned drafts. Drafts of this process are not even opened, because closing a file releases all locks that
-     * its process has on it.
-     */
-    private static void clean(Path parent, String process) throws IOException {
-        List<Path> drafts;
-        try (Stream<Path> files = Files.list(parent)) {
-            drafts = files.filter(file -> file.getFileName().toString().matches("\\..+\\.draft-\\d+-\\d+"))
-                    .filter(file -> !file.getFileName().toString().contains(process))
-                    .toList();
-        }
-        for (Path draft : drafts) {
-            try (FileChannel channel = FileChannel.open(draft.resolve(LOCK), StandardOpenOption.WRITE)) {
-                if (channel.tryLock() != null) {
-                    String name = draft.getFileName().toString();
-                    Path place = draft.resolveSibling(name.substring(1, name.lastIndexOf(DRAFT)));
-                    if (Files.exists(draft.resolve(OLD)) && Files.exists(draft.resolve(NEW))) {
-                        new Draft(draft, place, null).exchange(RunFolder.REPLACED);
-                    }
-                    delete(draft);
-                }
-            } catch (OverlappingFileLockException | IOException inUse) {
-                // Another process writes or cleans it.
-            }
-        }
-    }
-
-    /** Returns the folder to write to. */
-    Path path() {
-        return folder.resolve(NEW);
-    }
-
-    /**
-     * Moves the folder to its target. Files of the earlier folder move into it, unless it has a file of the same name.
-     *
-     * @param replaced the names of files of the earlier run that are not kept
-     */
-    void exchange(Set<String> replaced) throws IOException {
-        Path old = folder.resolve(OLD);
-        while (true) {
-            if (Files.notExists(old)) {
-                try {
-                    Files.move(place, old);
-                } catch (NoSuchFileException first) {
-                    // There is no earlier run, or another process is replacing it at this moment.
-                }
-            }
-            moveOthers(old, replaced);
-            try {
-                Files.move(path(), place);
-                return;
-            } catch (FileSystemException failed) {
-                if (Files.notExists(place)) {
-                    throw failed;
-                }
-                // Another process has finished the same run in the meantime: the later one replaces it.
-                delete(old);
-            }
-        }
-    }
-
-    private void moveOthers(Path old, Set<String> replaced) throws IOException {
-        if (Files.notExists(old)) {
-            return;
-        }
-        List<Path> others;
-        try (Stream<Path> files = Files.list(old)) {
-            others = files.filter(file -> !replaced.contains(file.getFileName().toString()))
-                    .filter(file -> !file.getFileName().toString().matches("\\..+\\.part"))
-                    .toList();
-        }
-        for (Path other : others) {
-            Path target = path().resolve(other.getFileName().toString());
-            if (Files.notExists(target, LinkOption.NOFOLLOW_LINKS)) {
-                Files.move(other, target, StandardCopyOption.ATOMIC_MOVE);
-            }
-        }
-    }
-
-    /** Deletes the temporary files: all of them, if the folder has not replaced its target. */
-    @Override
-    public void close() throws IOException {
-        try {
-            delete(folder);
+            return new Draft(directory, kind, Staging.create(directory));
+        } catch (IOException failed) {
+            throw FolderException.of(
+                    Files.isDirectory(directory) ? "write to the directory" : "create the directory",
+                    shown(directory),
+                    failed);
         } finally {
-            if (lock != null) {
-                lock.close();
+            TURN.unlock();
+        }
+    }
+
+    /** Checks, before long work, that a directory is writable and that files with these names can be written to it. */
+    public static void check(Path directory, OutputKind kind, String... names) throws FolderException {
+        Path parent = directory.getParent();
+        if (parent != null && Files.notExists(parent)) {
+            // A draft would create the parent directories, although the command may never write anything.
+            check(parent, kind);
+            return;
+        }
+        try (Draft draft = begin(directory, kind)) {
+            draft.check(List.of(names));
+        }
+    }
+
+    /** Checks that files with these names, and the files written so far, may replace the existing files. */
+    public void check(List<String> names) throws FolderException {
+        TURN.lock();
+        try (Manifest manifest = Manifest.open(staging.target(), false)) {
+            staging.recoverOthers();
+            Ownership ownership = new Ownership(staging.target(), kind, manifest);
+            requireReplaceable(ownership, names);
+            requireReplaceable(ownership, written());
+        } catch (IOException failed) {
+            throw FolderException.of("write to the directory", shown(directory), failed);
+        } finally {
+            TURN.unlock();
+        }
+    }
+
+    private void requireReplaceable(Ownership ownership, List<String> names) throws IOException, FolderException {
+        for (String name : names) {
+            String conflict = ownership.conflict(name);
+            if (conflict != null && !isUnchanged(name)) {
+                throw new FolderException("cannot replace " + directory.resolve(name) + ": " + conflict);
             }
         }
     }
 
-    static void delete(Path file) throws IOException {
-        if (!Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
-            Files.deleteIfExists(file);
-            return;
+    /** Returns whether a file already has its new content, as the scenario has when you run it from its run directory. */
+    private boolean isUnchanged(String name) throws IOException {
+        Path existing = staging.target().resolve(name);
+        Path fresh = path().resolve(name);
+        return Files.exists(fresh) && Files.isRegularFile(existing) && Files.mismatch(existing, fresh) < 0;
+    }
+
+    /** Returns the temporary directory with the files written so far. */
+    public Path path() {
+        return staging.path();
+    }
+
+    /** Returns the path of a directory for intermediate files, which is deleted with the draft. */
+    public Path scratch() {
+        return staging.scratch();
+    }
+
+    /** Writes a text file in UTF-8. */
+    public void write(String name, String text) throws FolderException {
+        writeText(name, out -> out.write(text));
+    }
+
+    /** Writes a text file in UTF-8 incrementally. */
+    public void writeText(String name, RunFolder.Text text) throws FolderException {
+        writeBytes(name, out -> {
+            Writer writer = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
+            text.writeTo(writer);
+            writer.flush();
+        });
+    }
+
+    /** Writes a file. After an error, the draft does not contain it. */
+    public void writeBytes(String name, RunFolder.Bytes bytes) throws FolderException {
+        try {
+            try (OutputStream out = open(name)) {
+                bytes.writeTo(out);
+            } catch (IOException | RuntimeException failed) {
+                Files.deleteIfExists(path().resolve(name));
+                throw failed;
+            }
+        } catch (UncheckedIOException | JacksonException failed) {
+            throw FolderException.of("write", directory.resolve(name), failed);
+        } catch (IOException failed) {
+            throw FolderException.of("write", directory.resolve(name), failed);
         }
-        try (Stream<Path> inside = Files.walk(file)) {
-            for (Path each : inside.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(each);
+    }
+
+    OutputStream open(String name) throws IOException {
+        TURN.lock();
+        try {
+            Path file = path().resolve(name);
+            if (name.contains("/")) {
+                Files.createDirectories(file.resolveSibling(""));
+            }
+            return Files.newOutputStream(file);
+        } finally {
+            TURN.unlock();
+        }
+    }
+
+    /** Deletes a file when the draft is committed, unless it is an input. The caller has saved what is worth keeping. */
+    void remove(String name) {
+        removed.add(name);
+    }
+
+    /** Moves the files into the directory, and keeps all files with other names. */
+    public void commit() throws FolderException {
+        publish(false);
+    }
+
+    /** Moves the files into the directory, and deletes the rest of an earlier result of the same kind. */
+    public void replaceResult() throws FolderException {
+        publish(true);
+    }
+
+    private void publish(boolean wholeResult) throws FolderException {
+        Path subject = shown(directory);
+        TURN.lock();
+        try {
+            List<String> names = written();
+            subject = names.size() == 1 ? directory.resolve(names.get(0)) : subject;
+            Files.createDirectories(staging.target());
+            if (kind == OutputKind.NEW || kind == OutputKind.FORCED) {
+                staging.recoverOthers();
+                staging.exchange(kind == OutputKind.NEW ? List.of() : names, names);
+            } else if (replace(names, wholeResult)) {
+                Invocation.report("note: replaced the earlier result in " + subject);
+            }
+            close();
+        } catch (IOException failed) {
+            throw FolderException.of("write", subject, failed);
+        } finally {
+            TURN.unlock();
+        }
+    }
+
+    /** Replaces the files and records them; returns whether an earlier result was lost. */
+    private boolean replace(List<String> names, boolean wholeResult) throws IOException, FolderException {
+        List<Manifest.Line> lines = new ArrayList<>();
+        for (String name : names) {
+            lines.add(new Manifest.Line(Manifest.checksum(path().resolve(name)), kind.name(), name));
+        }
+        // A single file that identifies itself is not worth a manifest in the user's directory.
+        boolean needsManifest =
+                wholeResult || names.size() != 1 || !KnownFiles.hasHeader(path().resolve(names.get(0)), kind);
+        // The first check keeps a rejected draft from creating a manifest. The second holds the lock until the files
+        // are in place.
+        check(List.of());
+        try (Manifest manifest = Manifest.open(staging.target(), needsManifest)) {
+            Ownership ownership = new Ownership(staging.target(), kind, manifest);
+            requireReplaceable(ownership, names);
+            Set<String> old = new TreeSet<>(removed);
+            old.addAll(names);
+            old.addAll(wholeResult ? ownership.earlierResult(names) : Set.of());
+            boolean losesResult = false;
+            for (String name : List.copyOf(old)) {
+                Path file = staging.target().resolve(name);
+                if (Ownership.isInput(file) || (isUnchanged(name) && ownership.conflict(name) != null)) {
+                    Files.deleteIfExists(path().resolve(name));
+                    old.remove(name);
+                } else if (Files.exists(file)) {
+                    losesResult |= Files.size(file) > 0 && !isCheckpoint(name) && !isUnchanged(name);
+                } else if (needsManifest) {
+                    // Without a manifest there is no lock, so another process may still create the file.
+                    old.remove(name);
+                }
+            }
+            manifest.add(lines);
+            staging.exchange(old, written());
+            manifest.compact(staging.target(), lines);
+            return losesResult;
+        }
+    }
+
+    /** Returns whether a file is the state of a sweep or a comparison, which is saved again and again. */
+    private boolean isCheckpoint(String name) {
+        return kind == OutputKind.SUMMARY && name.startsWith("part");
+    }
+
+    private List<String> written() throws IOException {
+        return Staging.names(path(), Integer.MAX_VALUE);
+    }
+
+    /** Returns the sorted paths of the regular files in a directory tree, without unfinished files and without following links. */
+    public static List<Path> finishedFiles(Path directory, int depth) throws IOException {
+        return Staging.names(directory, depth).stream()
+                .map(directory::resolve)
+                .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
+                .toList();
+    }
+
+    private static Path shown(Path directory) {
+        return directory.toString().isEmpty() ? Path.of(".") : directory;
+    }
+
+    /** Deletes the temporary files. */
+    @Override
+    public void close() {
+        TURN.lock();
+        try {
+            staging.close();
+        } catch (IOException left) {
+            Invocation.report(
+                    "warning: cannot delete the temporary files in " + path().getParent() + ": " + left.getMessage());
+        } finally {
+            TURN.unlock();
+        }
+    }
+
+    /** Prepares for the end of the process: lets a replacement finish, deletes all drafts, and permanently blocks further writes. */
+    public static void shutDown() throws InterruptedException {
+        if (TURN.tryLock(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+            try {
+                Staging.closeAll();
+            } catch (IOException left) {
+                // The next draft in the same directory deletes the rest.
             }
         }
     }

@@ -11,7 +11,7 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import org.apiguardian.api.API;
 
-/** An exception thrown if a run directory cannot be written or read. The message identifies the file and the reason. */
+/** An exception thrown if an output file or a run directory cannot be written or read. The message identifies the file and the reason. */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public final class FolderException extends Exception {
     private static final long serialVersionUID = 1;
@@ -29,6 +29,9 @@ public final class FolderException extends Exception {
      * @param what the failed action, such as {@code write}
      */
     public static FolderException of(String what, Path path, IOException cause) {
+        if (cause.getCause() instanceof FolderException wrapped) {
+            return wrapped;
+        }
         FolderException exception = new FolderException("cannot " + what + " " + path + ": " + reason(cause));
         exception.initCause(cause);
         return exception;

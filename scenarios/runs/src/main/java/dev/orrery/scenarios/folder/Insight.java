@@ -75,6 +75,11 @@ public record Insight(@Nullable Shrunk shrunk, @Nullable FailureProbability like
         return new Insight(shrunk, explanation == null ? null : explanation.likelihood());
     }
 
+    /** Reads only the result of shrinking, which outlives a run. */
+    static Insight readShrunk(Path folder, List<String> notices) throws IOException {
+        return new Insight(read(folder.resolve(RunFolder.SHRINKING), Shrunk.CODEC, notices), null);
+    }
+
     private static <V> @Nullable V read(Path file, Codec<V> codec, List<String> notices) throws IOException {
         if (Files.notExists(file)) {
             return null;

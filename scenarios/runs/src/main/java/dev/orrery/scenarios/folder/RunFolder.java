@@ -4,30 +4,21 @@ import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.sim.random.Seed;
-import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.OutputStreamWriter;
-import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.apiguardian.api.API;
-import tools.jackson.core.JacksonException;
 
 /**
- * The output directory of one run. Files are written to a temporary directory, which is moved to its final path when it is complete. Until
+ * The output directory of one run. Files are written to a temporary directory, and are moved into place when all are complete. Until
  * then, the directory of a previous run with the same scenario and seed stays intact. The previous run's shrunk case and your own files are
  * preserved.
  *
@@ -87,15 +78,11 @@ public final class RunFolder implements AutoCloseable {
     /** The name of the links to the newest run. */
     public static final String LATEST = "latest";
 
-    /** The files of an earlier run that are deleted even if the later run has no file of the same name. */
-    static final Set<String> REPLACED =
-            Set.of(RESULT, HISTORY, LOG, SCENARIO, PROGRAM_HASH, PLAN, TRACE, REPORT, EXPLANATION, STUDY, CHARTS);
-
     private final Path base;
     private final String scenario;
     private final Path path;
     private final Draft draft;
-    private final Set<String> replaced = new HashSet<>(REPLACED);
+
     private final List<String> notices = new ArrayList<>();
     private boolean replacesAnother;
     private boolean finished;
@@ -141,12 +128,13 @@ public final class RunFolder implements AutoCloseable {
         RunFolder folder = begin(base, scenario, seed);
         folder.replacesAnother = isOfAnother;
         try {
-            if (Files.exists(earlier.resolve(SHRUNK))) {
-                folder.keepShrunk(earlier, isOfAnother);
+            if (isOfAnother) {
+                folder.draft.check(List.of(SCENARIO));
+                folder.setShrunkAside();
             }
-        } catch (IOException failed) {
+        } catch (FolderException failed) {
             folder.close();
-            throw FolderException.of("keep", earlier.resolve(SHRUNK), failed);
+            throw failed;
         }
         return folder;
     }
@@ -155,26 +143,26 @@ public final class RunFolder implements AutoCloseable {
         try {
             return Files.exists(file)
                     && !Arrays.equals(Files.readAllBytes(file), text.getBytes(StandardCharsets.UTF_8));
+        } catch (NoSuchFileException beingReplaced) {
+            return false;
         } catch (IOException failed) {
             throw FolderException.of("read", file, failed);
         }
     }
 
-    private void keepShrunk(Path earlier, boolean isOfAnother) throws IOException {
-        String name = SHRUNK;
-        if (isOfAnother) {
-            int number = 1;
-            while (Files.exists(earlier.resolve(aside(number)))) {
-                number++;
-            }
-            name = aside(number);
-            replaced.addAll(List.of(SHRUNK, SHRINKING));
-            notices.add(
-                    "the shrunk case of a different scenario with the same name was renamed to " + path.resolve(name));
-        } else if (Files.exists(earlier.resolve(SHRINKING))) {
-            Files.copy(earlier.resolve(SHRINKING), file(SHRINKING));
+    private void setShrunkAside() throws FolderException {
+        if (Files.notExists(path.resolve(SHRUNK))) {
+            return;
         }
-        Files.copy(earlier.resolve(SHRUNK), file(name));
+        int number = 1;
+        while (Files.exists(path.resolve(aside(number)))) {
+            number++;
+        }
+        draft.writeBytes(aside(number), out -> Files.copy(path.resolve(SHRUNK), out));
+        draft.remove(SHRUNK);
+        draft.remove(SHRINKING);
+        notices.add("the shrunk case of a different scenario with the same name was renamed to "
+                + path.resolve(aside(number)));
     }
 
     private static String aside(int number) {
@@ -190,15 +178,14 @@ public final class RunFolder implements AutoCloseable {
      */
     public static RunFolder begin(Path base, String scenario, Seed seed) throws FolderException {
         Path path = path(base, scenario, seed);
+        Draft draft = Draft.begin(path, OutputKind.RUN);
         try {
-            if (Files.exists(path) && !Files.isDirectory(path)) {
-                throw new FileAlreadyExistsException(path.toString());
-            }
-            Files.createDirectories(path.toAbsolutePath().getParent());
-            return new RunFolder(base, scenario, path, Draft.begin(path));
-        } catch (IOException failed) {
-            throw FolderException.of("create the directory", path, failed);
+            draft.check(List.of(RESULT, STUDY, HISTORY, TRACE, REPORT));
+        } catch (FolderException rejected) {
+            draft.close();
+            throw rejected;
         }
+        return new RunFolder(base, scenario, path, draft);
     }
 
     /** Returns the final path of the directory. */
@@ -216,8 +203,9 @@ public final class RunFolder implements AutoCloseable {
         return draft.path();
     }
 
-    private Path file(String name) {
-        return draft.path().resolve(name);
+    /** Returns the directory that contains this run's shrunk case, if there is one. */
+    Path shrunkDirectory() {
+        return replacesAnother || Files.notExists(path.resolve(SHRUNK)) ? unfinished() : path;
     }
 
     void note(String notice) {
@@ -235,11 +223,7 @@ public final class RunFolder implements AutoCloseable {
      * @throws FolderException if a file cannot be written
      */
     public void write(String name, Text text) throws FolderException {
-        writeBytes(name, out -> {
-            Writer writer = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
-            text.writeTo(writer);
-            writer.flush();
-        });
+        draft.writeText(name, text);
     }
 
     /**
@@ -248,14 +232,7 @@ public final class RunFolder implements AutoCloseable {
      * @throws FolderException if a file cannot be written
      */
     public void writeBytes(String name, Bytes bytes) throws FolderException {
-        try (NewFile file = open(name)) {
-            bytes.writeTo(file.out());
-            file.keep();
-        } catch (UncheckedIOException | JacksonException failed) {
-            throw FolderException.of("write", path.resolve(name), failed);
-        } catch (IOException failed) {
-            throw FolderException.of("write", path.resolve(name), failed);
-        }
+        draft.writeBytes(name, bytes);
     }
 
     /**
@@ -264,7 +241,7 @@ public final class RunFolder implements AutoCloseable {
      * @throws FolderException if the file cannot be created
      */
     public NewFile open(String name) throws FolderException {
-        return NewFile.begin(file(name), path.resolve(name));
+        return NewFile.begin(unfinished().resolve(name), path.resolve(name));
     }
 
     /**
@@ -296,14 +273,10 @@ public final class RunFolder implements AutoCloseable {
      * @throws FolderException if the previous run's directory cannot be replaced, in which case it is unchanged
      */
     public void finish() throws FolderException {
-        try {
-            draft.exchange(replaced);
-            finished = true;
-            if (replacesAnother) {
-                notices.add("replaced a run of a different scenario with the same name; use --set to keep both");
-            }
-        } catch (IOException failed) {
-            throw FolderException.of("replace", path, failed);
+        draft.replaceResult();
+        finished = true;
+        if (replacesAnother) {
+            notices.add("replaced a run of a different scenario with the same name; use --set to keep both");
         }
     }
 
@@ -314,69 +287,30 @@ public final class RunFolder implements AutoCloseable {
     }
 
     private void link(Path parent) {
-        Path link = parent.resolve(LATEST);
         try {
-            if (Files.exists(link, LinkOption.NOFOLLOW_LINKS) && !Files.isSymbolicLink(link)) {
-                notices.add(link + " is not a link, and was not changed");
-                return;
-            }
-            Path fresh = createPart(
-                    link,
-                    part -> Files.createSymbolicLink(part, absolute(parent).relativize(absolute(path))));
-            Files.move(fresh, link, StandardCopyOption.ATOMIC_MOVE);
-        } catch (IOException | UnsupportedOperationException failed) {
-            notices.add(link + " does not point here, because this file system does not support links");
+            LatestRun.point(parent, path);
+        } catch (FolderException failed) {
+            notices.add(String.valueOf(failed.getMessage()));
         }
-    }
-
-    /** An action that creates a file, and fails if the file exists. */
-    private interface Creation<T> {
-        T create(Path file) throws IOException;
-    }
-
-    /** Creates a temporary file next to a target. Threads share a process ID, and so can containers, so the first free name is used. */
-    private static <T> T createPart(Path target, Creation<T> creation) throws IOException {
-        String prefix =
-                "." + target.getFileName() + "." + ProcessHandle.current().pid() + "-";
-        for (int number = 0; ; number++) {
-            try {
-                return creation.create(target.resolveSibling(prefix + number + ".part"));
-            } catch (FileAlreadyExistsException takenByAnother) {
-                // The next number may be free.
-            }
-        }
-    }
-
-    private static Path absolute(Path path) {
-        return path.toAbsolutePath().normalize();
     }
 
     /** Deletes the temporary directory, unless it has been moved to its final path. */
     @Override
     public void close() {
-        try {
-            draft.close();
-        } catch (IOException left) {
-            notices.add("cannot delete " + draft.path() + ": " + left.getMessage());
-        }
+        draft.close();
     }
 
-    /** A file that appears under its final name only when it is complete. */
+    /** A file that appears under its final name only when it is complete. It replaces any file with that name. */
     @API(status = EXPERIMENTAL, since = "0.3.0")
     public static final class NewFile implements AutoCloseable {
-        private final OutputStream out;
-        private final Path part;
-        private final Path target;
-        private boolean isKept;
+        private final OutputFile file;
 
-        private NewFile(OutputStream out, Path part, Path target) {
-            this.out = out;
-            this.part = part;
-            this.target = target;
+        private NewFile(OutputFile file) {
+            this.file = file;
         }
 
         /**
-         * Creates a temporary file next to the target, whose directory must exist.
+         * Creates a temporary file next to the target.
          *
          * @throws FolderException if the file cannot be created
          */
@@ -387,9 +321,7 @@ public final class RunFolder implements AutoCloseable {
         /** Creates a temporary file; errors name the path {@code shown}. */
         private static NewFile begin(Path target, Path shown) throws FolderException {
             try {
-                return createPart(
-                        target,
-                        part -> new NewFile(Files.newOutputStream(part, StandardOpenOption.CREATE_NEW), part, target));
+                return new NewFile(OutputFile.begin(target, OutputKind.FORCED));
             } catch (IOException failed) {
                 throw FolderException.of("write", shown, failed);
             }
@@ -401,42 +333,27 @@ public final class RunFolder implements AutoCloseable {
          * @throws FolderException if the file cannot be written; an existing file is left unchanged
          */
         public static void write(Path target, String text) throws FolderException {
-            Path folder = target.toAbsolutePath().getParent();
-            try {
-                // A link to a folder is fine too, but createDirectories would refuse it.
-                if (folder != null && Files.notExists(folder)) {
-                    Files.createDirectories(folder);
-                }
-                try (NewFile file = begin(target)) {
-                    file.out().write(text.getBytes(StandardCharsets.UTF_8));
-                    file.keep();
-                }
-            } catch (IOException failed) {
-                throw FolderException.of("write", target, failed);
-            }
+            OutputFile.write(target, OutputKind.FORCED, text);
         }
 
         /** Returns the stream to write to. */
         public OutputStream out() {
-            return out;
+            return file.out();
         }
 
         /** Closes the file and moves it to its final name. */
         public void keep() throws IOException {
-            out.close();
-            Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
-            isKept = true;
+            try {
+                file.commit();
+            } catch (FolderException failed) {
+                throw new IOException(failed.getMessage(), failed);
+            }
         }
 
         /** Deletes the temporary file, unless {@link #keep} has moved it. */
         @Override
         public void close() throws IOException {
-            try (out) {
-                // After the move, another writer may use the temporary name.
-                if (!isKept) {
-                    Files.deleteIfExists(part);
-                }
-            }
+            file.close();
         }
     }
 }

@@ -82,7 +82,7 @@ public record SavedRun(
         folder.write(RunFolder.RESULT, out -> ResultJson.DOCUMENT.write(new ResultDocument(result, reproduce), out));
         List<String> notices = new ArrayList<>(result.notices());
         try {
-            Insight kept = Insight.read(folder.unfinished(), notices);
+            Insight kept = Insight.readShrunk(folder.shrunkDirectory(), notices);
             return new SavedRun(result, reproduce, history, subject.text(), kept, notices);
         } catch (IOException failed) {
             throw FolderException.of("read", folder.path(), failed);
@@ -95,7 +95,8 @@ public record SavedRun(
      * @throws RunFolderException if the result is missing, corrupt or from another version
      * @throws IOException if an existing file cannot be read
      */
-    public static SavedRun read(Path folder) throws RunFolderException, IOException {
+    public static SavedRun read(Path directory) throws RunFolderException, IOException {
+        Path folder = LatestRun.resolve(directory);
         ResultDocument document = document(folder);
         List<String> notices = new ArrayList<>(document.result().notices());
         return new SavedRun(
@@ -113,7 +114,7 @@ public record SavedRun(
      * @throws RunFolderException if it is missing, corrupt or from another version
      */
     public static RunResult result(Path folder) throws RunFolderException, IOException {
-        return document(folder).result();
+        return document(LatestRun.resolve(folder)).result();
     }
 
     private static ResultDocument document(Path folder) throws RunFolderException, IOException {

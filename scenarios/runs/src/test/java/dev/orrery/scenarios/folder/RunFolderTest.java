@@ -92,7 +92,7 @@ final class RunFolderTest {
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "links need a privilege there")
     void fileIsWrittenToALinkedFolder() throws Exception {
-        Path link = Files.createSymbolicLink(base.resolve("link"), Files.createDirectory(base.resolve("folder")));
+        Path link = linkOrSkip(base.resolve("link"), Files.createDirectory(base.resolve("folder")));
         RunFolder.NewFile.write(link.resolve("text"), "here");
         assertEquals("here", Files.readString(base.resolve("folder/text")));
     }
@@ -115,7 +115,12 @@ final class RunFolderTest {
         Files.writeString(place.resolve("notes.txt"), "mine");
         try (RunFolder folder = RunFolder.begin(base, "notebook", SEED)) {
             folder.write(RunFolder.SCENARIO, out -> out.write("new"));
-            assertEquals(List.of("charts", "notes.txt", "result.json", "study.json"), names(place), "the earlier one");
+            assertEquals(
+                    List.of("charts", "notes.txt", "result.json", "study.json"),
+                    names(place).stream()
+                            .filter(name -> !name.startsWith(".orrery-draft-"))
+                            .toList(),
+                    "the earlier one");
             folder.finish();
         }
         assertEquals(List.of("notes.txt", "scenario.yaml"), names(place));
@@ -172,7 +177,7 @@ final class RunFolderTest {
         RunFolder earlier = RunFolder.begin(base, "notebook", SEED);
         earlier.write(RunFolder.RESULT, out -> out.write("{}"));
         earlier.write(RunFolder.STUDY, out -> out.write("{}"));
-        Files.createDirectories(earlier.unfinished().resolve("charts/old"));
+        earlier.write("charts/old.csv", out -> out.write("old"));
         earlier.finish();
         earlier.close();
         return earlier.path();
@@ -215,6 +220,7 @@ final class RunFolderTest {
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "links need a privilege there")
     void linksPointToTheLatestRun() throws Exception {
+        linkOrSkip(base.resolve("probe"), base);
         RunFolder.begin(base, "notebook", new Seed(1)).link();
         RunFolder folder = RunFolder.begin(base, "bugs/notebook", SEED);
         folder.link();
@@ -270,9 +276,30 @@ final class RunFolderTest {
         assertTrue(String.valueOf(refused.getMessage()).endsWith(": No space left on device"), refused::getMessage);
     }
 
+    @Test
+    void textFileInPlaceOfALinkIsUpdated() throws Exception {
+        Files.writeString(base.resolve("latest"), "orrery-latest: other/0x1\n");
+        try (RunFolder folder = RunFolder.begin(base, "notebook", SEED)) {
+            folder.write(RunFolder.SCENARIO, out -> out.write("new"));
+            folder.finish(false);
+        }
+        assertEquals("new", Files.readString(LatestRun.resolve(base.resolve("latest/scenario.yaml"))));
+    }
+
+    static Path linkOrSkip(Path link, Path target) {
+        try {
+            return Files.createSymbolicLink(link, target);
+        } catch (IOException | UnsupportedOperationException noLinks) {
+            return Assumptions.abort("symbolic links cannot be created here: " + noLinks);
+        }
+    }
+
     private static List<String> names(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.map(file -> file.getFileName().toString()).sorted().toList();
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> !name.equals(Manifest.NAME))
+                    .sorted()
+                    .toList();
         }
     }
 }

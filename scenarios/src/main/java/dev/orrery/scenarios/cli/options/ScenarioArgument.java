@@ -3,6 +3,8 @@ package dev.orrery.scenarios.cli.options;
 import dev.orrery.scenarios.cli.output.Reproduction;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.FolderName;
+import dev.orrery.scenarios.folder.OutputFile;
+import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.library.Library;
@@ -104,7 +106,7 @@ public record ScenarioArgument(String word, List<String> options, Subject subjec
         }
         Path copy =
                 base.resolve(folder()).resolve("scenario-" + subject.sha256().substring(0, 8) + ".yaml");
-        RunFolder.NewFile.write(copy, subject.text());
+        OutputFile.write(copy, OutputKind.CASE, subject.text());
         return seed -> new Reproduction(copy.toString(), seed, more);
     }
 

@@ -1,11 +1,13 @@
 package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.scenarios.folder.Draft;
+import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.OutputKind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -49,20 +51,21 @@ public final class PlayPage {
     }
 
     /** Writes the page that {@link #with} returns, and the file for old browsers beside it. */
-    public void write(Path target, @Nullable String scenario, @Nullable Long at) throws IOException {
-        write(target, with(scenario, at));
+    public void write(Path target, @Nullable String scenario, @Nullable Long at) throws FolderException {
+        try (Draft draft = Draft.begin(target.resolveSibling(""), OutputKind.PLAY)) {
+            writeFiles(draft, String.valueOf(target.getFileName()), with(scenario, at));
+            draft.commit();
+        }
     }
 
     /** Writes the page with the lessons, and with a link to the first page of the site. */
-    void writeForSite(Path target) throws IOException {
-        write(target, with(Map.of("home", "index.html")));
+    void writeForSite(Draft draft) throws FolderException {
+        writeFiles(draft, "play.html", with(Map.of("home", "index.html")));
     }
 
-    private static void write(Path target, String html) throws IOException {
-        Path file = target.toAbsolutePath();
-        Files.createDirectories(file.getParent());
-        Files.writeString(file.resolveSibling(OLD_BROWSERS), Objects.requireNonNull(read(OLD_BROWSERS)));
-        Files.writeString(target, html);
+    private static void writeFiles(Draft draft, String name, String html) throws FolderException {
+        draft.write(OLD_BROWSERS, Objects.requireNonNull(read(OLD_BROWSERS)));
+        draft.write(name, html);
     }
 
     /**

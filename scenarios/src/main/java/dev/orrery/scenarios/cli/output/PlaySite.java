@@ -1,9 +1,10 @@
 package dev.orrery.scenarios.cli.output;
 
-import java.io.IOException;
+import dev.orrery.scenarios.folder.Draft;
+import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.OutputKind;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -26,17 +27,20 @@ public final class PlaySite {
      *
      * @param address the address at which it will be published, which previews of links need; null if it is unknown
      */
-    public static void write(PlayPage workbench, Path folder, @Nullable URI address) throws IOException {
-        workbench.writeForSite(folder.resolve("play.html"));
+    public static void write(PlayPage workbench, Path folder, @Nullable URI address) throws FolderException {
         String base = address == null
                 ? ""
                 : address.toASCIIString().replace("&", "&amp;").replaceFirst("/*$", "/");
-        for (String name : text(LIST).lines().toList()) {
-            if (name.endsWith(".html")) {
-                Files.writeString(folder.resolve(name), text(FILES + "/" + name).replace(ADDRESS, base));
-            } else {
-                Files.write(folder.resolve(name), bytes(FILES + "/" + name));
+        try (Draft draft = Draft.begin(folder, OutputKind.PLAY)) {
+            workbench.writeForSite(draft);
+            for (String name : text(LIST).lines().toList()) {
+                if (name.endsWith(".html")) {
+                    draft.write(name, text(FILES + "/" + name).replace(ADDRESS, base));
+                } else {
+                    draft.writeBytes(name, out -> out.write(bytes(FILES + "/" + name)));
+                }
             }
+            draft.commit();
         }
     }
 

@@ -1,0 +1,119 @@
+package dev.orrery.scenarios.folder;
+
+import dev.orrery.scenarios.invocation.Invocation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The rules for which existing files in a directory an output may replace. */
+final class Ownership {
+    private final Path directory;
+    private final OutputKind kind;
+    private final List<Manifest.Line> lines;
+
+    /** The results in the directory that were written without a manifest. */
+    private final List<KnownFiles.Layout> unlisted = new ArrayList<>();
+
+    Ownership(Path directory, OutputKind kind, Manifest manifest) throws IOException {
+        this.directory = directory;
+        this.kind = kind;
+        this.lines = manifest.lines();
+        for (KnownFiles.Layout layout : KnownFiles.LAYOUTS) {
+            if (layout.kind() == kind
+                    && KnownFiles.hasHeader(directory.resolve(layout.main()), kind)
+                    && listedKind(layout.main()) == null) {
+                unlisted.add(layout);
+            }
+        }
+    }
+
+    /** Returns why a file must not be replaced, and how to fix that; null if it may be replaced or does not exist. */
+    @Nullable
+    String conflict(String name) throws IOException {
+        Path file = directory.resolve(name);
+        if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            return null;
+        }
+        if (isInput(file)) {
+            return "it is an input of this command; choose another output path";
+        }
+        String reason = whyForeign(name, file);
+        return reason == null ? null : reason + "; move or delete it, or choose another output path";
+    }
+
+    private @Nullable String whyForeign(String name, Path file) throws IOException {
+        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+            return Files.isDirectory(file) ? "it is a directory" : "it is not a regular file";
+        }
+        if (Files.size(file) == 0) {
+            return null;
+        }
+        String listed = listedKind(name);
+        if (listed != null) {
+            return kind.mayReplace(listed) ? null : "it is part of a different result";
+        }
+        if (isListed(name) && unlisted.isEmpty()) {
+            return "it has changed since Orrery wrote it";
+        }
+        boolean isKnown = KnownFiles.hasHeader(file, kind)
+                || unlisted.stream().anyMatch(layout -> name.matches(layout.names()))
+                || ((name.startsWith(RunFolder.CHARTS + "/") || !unlisted.isEmpty()) && KnownFiles.isChart(file));
+        return isKnown ? null : "it is not an earlier result of this command";
+    }
+
+    /** Returns the files of the earlier result of this kind that may be deleted, except those with the given names. */
+    Set<String> earlierResult(Collection<String> except) throws IOException {
+        Set<String> names = new TreeSet<>();
+        lines.stream().filter(line -> line.kind().equals(kind.name())).forEach(line -> names.add(line.name()));
+        if (!unlisted.isEmpty()) {
+            if (kind == OutputKind.RUN) {
+                Staging.names(directory, 1).stream()
+                        .filter(name -> name.matches(KnownFiles.RUN_FILES))
+                        .forEach(names::add);
+            }
+            Staging.names(directory.resolve(RunFolder.CHARTS), 1).stream()
+                    .map(name -> RunFolder.CHARTS + "/" + name)
+                    .filter(name -> KnownFiles.isChart(directory.resolve(name)))
+                    .forEach(names::add);
+        }
+        Set<String> deletable = new TreeSet<>();
+        for (String name : names) {
+            // Shrinking can take minutes, so its result outlives the run.
+            if (!except.contains(name) && !name.startsWith("shrunk") && conflict(name) == null) {
+                deletable.add(name);
+            }
+        }
+        return deletable;
+    }
+
+    private boolean isListed(String name) {
+        return lines.stream().anyMatch(line -> line.name().equals(name));
+    }
+
+    /** Returns the kind with which the manifest lists a file's current content; null if it does not. */
+    private @Nullable String listedKind(String name) throws IOException {
+        String checksum = isListed(name) ? Manifest.checksum(directory.resolve(name)) : "";
+        return lines.stream()
+                .filter(line -> line.name().equals(name) && line.checksum().equals(checksum))
+                .map(Manifest.Line::kind)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns whether the current command reads a file, under any name. */
+    static boolean isInput(Path file) throws IOException {
+        for (Path input : Invocation.inputs()) {
+            if (Files.exists(input) && Files.exists(file) && Files.isSameFile(input, file)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

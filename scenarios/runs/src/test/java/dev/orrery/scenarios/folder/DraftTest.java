@@ -1,0 +1,148 @@
+package dev.orrery.scenarios.folder;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.orrery.scenarios.invocation.Invocation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class DraftTest {
+    @TempDir
+    private Path directory = Path.of("");
+
+    private void result(OutputKind kind, String text, String... names) throws FolderException {
+        try (Draft draft = Draft.begin(directory, kind)) {
+            for (String name : names) {
+                draft.write(name, text);
+            }
+            draft.replaceResult();
+        }
+    }
+
+    private void create(String text, String... names) throws IOException {
+        for (String name : names) {
+            Files.createDirectories(directory.resolve(name).resolveSibling(""));
+            Files.writeString(directory.resolve(name), text);
+        }
+    }
+
+    private Map<String, String> files() throws IOException {
+        Map<String, String> files = new TreeMap<>();
+        for (String name : Staging.names(directory, 3)) {
+            files.put(name, Files.readString(directory.resolve(name)));
+        }
+        return files;
+    }
+
+    @Test
+    void onlyUnchangedFilesOfTheSameKindAreDeleted() throws Exception {
+        result(OutputKind.RUN, "old", "a", "charts/b", "charts/edited");
+        result(OutputKind.EXPORT, "export", "c");
+        create("mine", "charts/own", "charts/edited");
+        result(OutputKind.RUN, "new", "a");
+        assertEquals(Map.of("a", "new", "c", "export", "charts/own", "mine", "charts/edited", "mine"), files());
+    }
+
+    @Test
+    void editedFileRejectsTheWholeResult() throws Exception {
+        result(OutputKind.RUN, "old", "a", "b");
+        create("own", "b");
+        assertEquals(
+                "cannot replace " + directory.resolve("b")
+                        + ": it has changed since Orrery wrote it; move or delete it, or choose another output path",
+                assertThrows(FolderException.class, () -> result(OutputKind.RUN, "new", "a", "b"))
+                        .getMessage());
+        assertEquals(Map.of("a", "old", "b", "own"), files());
+    }
+
+    @Test
+    void exportDoesNotReplaceAFileOfARun() throws Exception {
+        result(OutputKind.RUN, "run", "history.edn");
+        assertThrows(
+                FolderException.class,
+                () -> OutputFile.write(directory.resolve("history.edn"), OutputKind.EXPORT, "export"));
+        assertEquals(Map.of("history.edn", "run"), files());
+    }
+
+    @Test
+    void failedMoveRestoresTheEarlierResult() throws Exception {
+        result(OutputKind.RUN, "old", "a", "b");
+        create("mine", "charts");
+        assertThrows(FolderException.class, () -> result(OutputKind.RUN, "new", "a", "charts/c"));
+        assertEquals(Map.of("a", "old", "b", "old", "charts", "mine"), files());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"outgoing, old", "replaced, new"})
+    void replacementOfAKilledProcessIsUndoneOrCompleted(String stage, String survivor) throws Exception {
+        create(survivor, "a");
+        create("old", ".orrery-draft-1-0/" + stage + "/b");
+        create("new", ".orrery-draft-1-0/new/b", ".orrery-draft-1-0/lock");
+        Draft.check(directory, OutputKind.RUN);
+        assertEquals(Map.of("a", survivor, "b", survivor), files());
+        assertFalse(Files.exists(directory.resolve(".orrery-draft-1-0")));
+    }
+
+    @Test
+    void concurrentResultsAreNotMixed() throws Exception {
+        IntStream.range(0, 20)
+                .parallel()
+                .forEach(i -> assertDoesNotThrow(() -> result(OutputKind.RUN, "v" + i, "a", "charts/v" + i)));
+        String last = Files.readString(directory.resolve("a"));
+        assertEquals(Map.of("a", last, "charts/" + last, last), files());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RUN, result.json, history.edn", "RUN, study.json, shares.csv", "BALANCE, balance.json, nodes.csv"})
+    void directoryWithoutAManifestIsRecognizedByItsMainFile(OutputKind kind, String main, String other)
+            throws Exception {
+        create("{\n  \"format\" : \"orrery-result\"}", main);
+        create("old", other, "charts/load.csv", "charts/load.svg", "charts/load.png", "charts/load-dark.png");
+        create("mine", "charts/own.png", "own.csv");
+        result(kind, "new", main, other);
+        assertEquals(Map.of(main, "new", other, "new", "charts/own.png", "mine", "own.csv", "mine"), files());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "JUNIT, ''",
+        "EXPORT, new",
+        "EXPORT, '#[Logged with orrery, a seed 0x1]'",
+        "CASE, '# A failing run, as small as `orrery shrink` makes it.'"
+    })
+    void fileThatIsEmptyOrEqualOrHasOurHeaderIsReplaced(OutputKind kind, String existing) throws Exception {
+        create(existing, "a");
+        OutputFile.write(directory.resolve("a"), kind, "new");
+        assertEquals(Map.of("a", "new"), files());
+    }
+
+    @Test
+    void earlierResultIsNotReplacedWhileItIsReadThroughALink() throws Exception {
+        result(OutputKind.BALANCE, "old", "a");
+        Path link = RunFolderTest.linkOrSkip(directory.resolve("link"), directory.resolve("a"));
+        new Invocation(List.of(link), message -> {}).run(() -> {
+            assertThrows(FolderException.class, () -> result(OutputKind.BALANCE, "new", "a"));
+            return 0;
+        });
+        assertEquals("old", Files.readString(link));
+    }
+
+    @Test
+    void checkCreatesNothing() throws Exception {
+        Draft.check(directory.resolve("a/b/c"), OutputKind.RUN, "d");
+        assertArrayEquals(new String[0], directory.toFile().list());
+    }
+}
