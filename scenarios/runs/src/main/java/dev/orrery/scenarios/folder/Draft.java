@@ -80,6 +80,20 @@ public final class Draft implements AutoCloseable {
 
     /** Checks that files with these names, and the files written so far, may replace the existing files. */
     public void check(List<String> names) throws FolderException {
+        Path manifest = staging.target().resolve(Manifest.NAME);
+        boolean hadManifest = Files.exists(manifest);
+        try {
+            checkOnce(names);
+        } catch (FolderException rejected) {
+            if (hadManifest || !Files.exists(manifest)) {
+                throw rejected;
+            }
+            // There was nothing to lock yet, and another process has just written the directory's first result.
+            checkOnce(names);
+        }
+    }
+
+    private void checkOnce(List<String> names) throws FolderException {
         TURN.lock();
         try (Manifest manifest = Manifest.open(staging.target(), false)) {
             staging.recoverOthers();
@@ -211,6 +225,7 @@ public final class Draft implements AutoCloseable {
         // are in place.
         check(List.of());
         try (Manifest manifest = Manifest.open(staging.target(), needsManifest)) {
+            staging.recoverOthers();
             Ownership ownership = new Ownership(staging.target(), kind, manifest);
             requireReplaceable(ownership, names);
             Set<String> old = new TreeSet<>(removed);

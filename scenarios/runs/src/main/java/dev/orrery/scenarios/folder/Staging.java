@@ -70,8 +70,10 @@ final class Staging {
         String name = exists ? "" : String.valueOf(absolute.getFileName());
         String prefix = (exists ? ".orrery-" : "." + name + ".") + "draft-"
                 + ProcessHandle.current().pid() + "-";
-        for (int number = 0; ; number++) {
-            Path folder = home.resolve(prefix + number);
+        while (true) {
+            // A name is never reused: another process that still has the earlier lock file open would take the new
+            // draft for abandoned.
+            Path folder = home.resolve(prefix + Long.toUnsignedString(System.nanoTime()));
             FileChannel lock = claim(folder);
             if (lock != null) {
                 Staging staging = new Staging(folder, home.resolve(name), lock);
@@ -211,8 +213,10 @@ final class Staging {
                 restore(NEW, "");
                 restore("old", KnownFiles.RUN_FILES + "|charts/.*");
             }
-            delete(folder);
+            delete(path());
         }
+        // NFS and Windows cannot delete a directory while a file in it is open.
+        delete(folder);
     }
 
     private void restore(String part, String exceptPattern) throws IOException {
@@ -258,6 +262,8 @@ final class Staging {
                 for (Path each : inside) {
                     delete(each);
                 }
+            } catch (NoSuchFileException deletedByAnother) {
+                return;
             }
         }
         Files.deleteIfExists(file);
