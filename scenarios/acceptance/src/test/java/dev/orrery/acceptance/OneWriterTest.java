@@ -1,0 +1,65 @@
+package dev.orrery.acceptance;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import java.util.regex.Pattern;
+
+/** The rule that all output goes through {@code Draft}, which protects the user's files. */
+@AnalyzeClasses(packages = "dev.orrery", importOptions = ProductClasses.class)
+final class OneWriterTest {
+    private static final String WRITER = "scenarios.folder.(Draft|Staging|Manifest|OutputFile|LatestRun)";
+
+    /** Classes that write only temporary files, caches, simulated disks or Orrery's own jar. */
+    private static final String NO_OUTPUT = String.join(
+            "|",
+            "reports.chart.Fonts",
+            "scenarios.keys.KeyStore",
+            "scenarios.export.TraceFormat",
+            "scenarios.cli.output.BrowserScreenshot",
+            "scenarios.start.ClassArchive",
+            "scenarios.link.Linker",
+            "scenarios.bench.(ProcessWork|RaftBenchmarks|ReportBenchmarks)",
+            "junit.Determinism",
+            "programs.(FlakyService|rewrite.(AgentLoader|ClassStore|ProgramAgent))",
+            "maelstrom.(CompiledClasses|Folders)",
+            "supervisor.Supervisor");
+
+    private static final String WRITES = String.join(
+            "|",
+            "java.nio.file.Files.(write|create|move|delete|newOutputStream|newBufferedWriter).*",
+            "java.nio.file.Files.copy.*CopyOption.*",
+            "java.io.File.(delete|renameTo|mkdir|create).*",
+            "java.io.(FileOutputStream|FileWriter|PrintWriter|PrintStream).<init>\\((java.lang.String|java.io.File)\\b.*",
+            "java.nio.file.StandardOpenOption.(WRITE|APPEND)",
+            "org.jfree.chart.ChartUtils.save.*");
+
+    @ArchTest
+    static final ArchRule onlyDraftWritesOutput = noClasses()
+            .that()
+            .haveNameNotMatching("dev.orrery.(" + WRITER + "|" + NO_OUTPUT + ")(\\$.*)?")
+            .should()
+            .accessTargetWhere(target(WRITES))
+            .because("output is written with Draft or OutputFile");
+
+    @ArchTest
+    static final ArchRule onlyNewOverwritesUnconditionally = noClasses()
+            .that()
+            .resideOutsideOfPackages("dev.orrery.scenarios.folder", "dev.orrery.junit")
+            .and()
+            .doNotHaveSimpleName("NewCommand")
+            .should()
+            .accessTargetWhere(target(".*(NewFile.(write|begin).*|OutputKind.FORCED)"))
+            .because("a command replaces only the files that Orrery wrote");
+
+    private static DescribedPredicate<JavaAccess<?>> target(String regex) {
+        Pattern names = Pattern.compile(regex);
+        return DescribedPredicate.describe(
+                "the target matches " + regex,
+                access -> names.matcher(access.getTarget().getFullName()).matches());
+    }
+}
