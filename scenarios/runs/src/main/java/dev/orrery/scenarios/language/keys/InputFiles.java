@@ -2,6 +2,7 @@ package dev.orrery.scenarios.language.keys;
 
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.input.TextDecoder;
+import dev.orrery.scenarios.invocation.Invocation;
 import dev.orrery.scenarios.keys.KeyCounts;
 import dev.orrery.scenarios.keys.KeyFileException;
 import dev.orrery.scenarios.language.InputNotes;
@@ -79,6 +80,7 @@ final class InputFiles implements FileForm.Source {
         if (!Files.isReadable(path)) {
             throw new MeasurementException("permission denied");
         }
+        Invocation.addInput(path);
         return path;
     }
 
