@@ -20,13 +20,13 @@ record Fonts(Font regular, Font strong) {
     private static final String HOME = "user.home";
 
     private static @Nullable Fonts loaded;
-    private static @Nullable UnavailableException failure;
+    private static @Nullable String failure;
 
     /** An exception thrown if Java cannot draw text on this machine. The message has the cause and the fix. */
     static final class UnavailableException extends IllegalStateException {
         private static final long serialVersionUID = 1;
 
-        UnavailableException(String message, Throwable cause) {
+        UnavailableException(String message, @Nullable Throwable cause) {
             super(message, cause);
         }
     }
@@ -45,18 +45,19 @@ record Fonts(Font regular, Font strong) {
                 System.setProperty(HOME, new File(home).isAbsolute() ? home : "/dev/null");
                 loaded = load(extract(REGULAR), extract("Inter-SemiBold.otf"));
             } catch (UnavailableException failed) {
-                failure = failed;
+                failure = failed.getMessage();
+                throw failed;
             } catch (IOException | RuntimeException | LinkageError | InternalError failed) {
-                failure = new UnavailableException(
+                failure =
                         "Java cannot draw text on this machine; install libfreetype6 and libharfbuzz0b (Debian, Ubuntu) or"
-                                + " freetype and harfbuzz (Fedora, Alpine), and use a Java with the module java.desktop",
-                        failed);
+                                + " freetype and harfbuzz (Fedora, Alpine), and use a Java with the module java.desktop";
+                throw new UnavailableException(failure, failed);
             } finally {
                 System.setProperty(HOME, home);
             }
         }
         if (loaded == null) {
-            throw Objects.requireNonNull(failure);
+            throw new UnavailableException(Objects.requireNonNull(failure), null);
         }
         return loaded;
     }
