@@ -92,6 +92,7 @@ final class OutputPathsTest {
 
     @Test
     @Tag("long")
+    @Tag("reports")
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "there is no /dev/fd")
     void redirectedStandardOutputIsWrittenInOrder() throws Exception {
         Program.Outcome outcome = OrreryProcess.inShell(

@@ -115,12 +115,14 @@ final class WritingCommandsTest {
 
     @Test
     @Tag("long")
+    @Tag("reports")
     void pageThatIsAnInputIsRejected() throws Exception {
         outputThatIsAnInputIsRejected(WritingCommand.PLAY);
     }
 
     @ParameterizedTest
     @Tag("long")
+    @Tag("reports")
     @MethodSource("needingProcess")
     void pageOfTheUserIsNotReplaced(WritingCommand command) throws Exception {
         fileOfTheUserIsNotReplaced(command);
@@ -141,6 +143,7 @@ final class WritingCommandsTest {
 
     @ParameterizedTest
     @Tag("long")
+    @Tag("reports")
     @EnumSource
     void fullDiskLeavesTheEarlierResult(WritingCommand command) throws Exception {
         Path output = prepare(command);
@@ -155,6 +158,7 @@ final class WritingCommandsTest {
 
     @ParameterizedTest
     @Tag("long")
+    @Tag("reports")
     @MethodSource("firstOfEachCommand")
     void interruptLeavesAWholeResult(WritingCommand command) throws Exception {
         assumeTrue(Program.canBeInterrupted(), "this build runs in the background, where Ctrl-C is ignored");
@@ -171,6 +175,7 @@ final class WritingCommandsTest {
 
     @ParameterizedTest
     @Tag("long")
+    @Tag("reports")
     @MethodSource("quickFirstOfEachCommand")
     void twoCommandsAtOnceLeaveAWholeResult(WritingCommand command) throws Exception {
         Path output = prepare(command);
