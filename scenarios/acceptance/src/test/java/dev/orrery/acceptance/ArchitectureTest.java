@@ -13,6 +13,7 @@ import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.NullMarked;
 /** The rules of the architecture: the direction of dependencies, and the forbidden contents of packages. */
 @AnalyzeClasses(packages = "dev.orrery", importOptions = ProductClasses.class)
 final class ArchitectureTest {
+    @ArchTest
+    static final ArchTests oneWriter = ArchTests.in(OneWriterRules.class);
+
 
     @ArchTest
     static final ArchRule arrowsBetweenModulesRunOneWay = layeredArchitecture()

@@ -4,14 +4,12 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
-import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.regex.Pattern;
 
 /** The rule that all output goes through {@code Draft}, which protects the user's files. */
-@AnalyzeClasses(packages = "dev.orrery", importOptions = ProductClasses.class)
-final class OneWriterTest {
+final class OneWriterRules {
     private static final String WRITER = "scenarios.folder.(Draft|Staging|Manifest|OutputFile|LatestRun)";
 
     /** Classes that write only temporary files, caches, simulated disks or Orrery's own jar. */
@@ -55,6 +53,8 @@ final class OneWriterTest {
             .should()
             .accessTargetWhere(target(".*(NewFile.(write|begin).*|OutputKind.FORCED)"))
             .because("a command replaces only the files that Orrery wrote");
+
+    private OneWriterRules() {}
 
     private static DescribedPredicate<JavaAccess<?>> target(String regex) {
         Pattern names = Pattern.compile(regex);
