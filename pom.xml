@@ -400,6 +400,8 @@
             <groups>${orrery.tests}</groups>
             <systemPropertyVariables>
               <orrery.rewrite>${orrery.rewrite}</orrery.rewrite>
+              <!-- Commands that run inside a test print the same symbols in every locale. -->
+              <stdout.encoding>UTF-8</stdout.encoding>
               <!-- A build inside a test uses this same Maven, with the artifacts that it has already downloaded. -->
               <maven.home>${maven.home}</maven.home>
               <maven.repo.local>${settings.localRepository}</maven.repo.local>
