@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The scenarios of the campaigns use each system, workload, operation, option, key of the driver and kind of fault, except where {@code chosen-holes.txt} gives a reason. So
  * what is new is tried from the first day on.
  */
+@Tag("long")
 final class ChosenHolesTest {
     /** The packages of the examples and of the systems for tests, which no campaign needs. */
     private static final List<String> EXAMPLES = List.of("com.example.", "dev.orrery.scenarios.");

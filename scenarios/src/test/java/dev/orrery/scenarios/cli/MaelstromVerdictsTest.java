@@ -72,6 +72,9 @@ final class MaelstromVerdictsTest {
             kafka --node-count 2      | correct          | 1 | on n1
             txn-rw-register           | only-reads       | 1 | must be the request's steps
             """)
+    @Tag("long")
+    @Tag("maelstrom")
+    @Tag("sample")
     void nodeGetsItsVerdict(String options, String mode, int exitCode, String text) {
         Outcome outcome = maelstrom(options, mode);
         assertEquals(exitCode, outcome.exitCode(), outcome::toString);

@@ -72,6 +72,8 @@ final class TourTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"aWriteSurvivesACrash", "aShardSurvivesCrashes", "crashesAreShort", "bugsStayFixed"})
+    @Tag("long")
+    @Tag("manual")
     void aTestWithoutABugPasses(String method) {
         assertEquals("", Launched.run(Tour.class, method, "orrery.seeds", "3").failure());
     }

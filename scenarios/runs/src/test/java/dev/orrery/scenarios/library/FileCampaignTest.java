@@ -15,11 +15,13 @@ import dev.orrery.sim.random.Seed;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs of {@code ring-fs} that failed once, or that stand for many others. */
+@Tag("long")
 final class FileCampaignTest {
     /** With seed 0x1 of file-disks, freed blocks came back from servers that had not freed theirs yet. */
     @ParameterizedTest

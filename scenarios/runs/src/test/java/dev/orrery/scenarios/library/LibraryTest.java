@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -79,6 +80,7 @@ final class LibraryTest {
     }
 
     @Test
+    @Tag("long")
     void encodingAndLineEndingsDoNotChangeAScenario() throws IOException {
         for (String name : names()) {
             String written = ScenarioWriter.write(read(name));

@@ -19,12 +19,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scenarios that fail without an option pass with it, so the missing option is the cause. */
+@Tag("long")
 final class WithoutOptionsTest {
     @ParameterizedTest
     @CsvSource({

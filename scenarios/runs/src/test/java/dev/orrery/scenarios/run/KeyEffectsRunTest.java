@@ -11,10 +11,12 @@ import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.SetupException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every key of the scenario language has an effect: two values give two different runs, or different verdicts. */
+@Tag("long")
 final class KeyEffectsRunTest {
 
     @ParameterizedTest

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -63,6 +64,7 @@ final class OutageReasonsTest {
 
     @ParameterizedTest
     @MethodSource("systems")
+    @Tag("long")
     void noReasonNamesATimeAfterTheOutage(String system) {
         List<Outage> outages = outages(system);
         assertFalse(outages.isEmpty());

@@ -70,6 +70,9 @@ class CapacityStudyTest {
 
     /** A server for 1,000 requests a second has a 99th percentile of 10 ms at 540/s. */
     @Test
+    @Tag("long")
+    @Tag("reports")
+    @Tag("sample")
     void oneServerTakesTheLoadThatTheoryPredicts() {
         Study result = Studies.run(
                 study, 1, Map.of("scenario", "load/one-server", "p99", "10ms", "duration", "4s", "seeds", "1"));

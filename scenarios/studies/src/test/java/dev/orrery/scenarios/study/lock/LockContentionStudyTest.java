@@ -8,6 +8,7 @@ import dev.orrery.scenarios.study.Studies;
 import dev.orrery.scenarios.study.Study;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class LockContentionStudyTest {
@@ -27,6 +28,8 @@ final class LockContentionStudyTest {
 
     /** Gray et al. (1996): n·k²/2D, for n transactions with k locks each on D items. */
     @Test
+    @Tag("long")
+    @Tag("reports")
     void transactionsWithManyLocksWaitAsOftenAsInTheory() {
         double waits = new ContentionTrial(DeadlockPolicy.DETECT, 50, 30, 100_000, 1)
                 .measure(10_000)

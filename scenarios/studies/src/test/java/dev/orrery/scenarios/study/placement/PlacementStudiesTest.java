@@ -12,6 +12,7 @@ import dev.orrery.sim.system.Options;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -135,6 +136,8 @@ final class PlacementStudiesTest {
 
     /** The published values for 1667 and 275,000 sets of owners: fixed groups, and a ring with 55 virtual nodes. */
     @Test
+    @Tag("long")
+    @Tag("reports")
     void measuredProbabilityOfDataLossAgreesWithPublishedValues() {
         Table losses = run(new DataLossStudy(), Map.of("dead", "50", "vnodes", "55", "trials", "10000"))
                 .tables()
