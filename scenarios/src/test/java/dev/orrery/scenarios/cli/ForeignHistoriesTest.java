@@ -58,6 +58,19 @@ final class ForeignHistoriesTest {
         assertTrue(outcome.out().contains(text), outcome.out());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1 | a,write,x,"007",0,1 b,read,x,"7",2,3
+            0 | a,write,x,"007","00","01" b,read,x,"007","02","03"
+            0 | a,write,x,007,0,1 b,read,x,7,2,3
+            0 | a,write,007,1,0,1 a,write,7,2,2,3 b,read,007,1,4,5
+            """)
+    void leadingZerosDistinguishKeysAndQuotedValues(int exitCode, String rows) throws IOException {
+        String table = "client,op,key,value,start_ms,end_ms " + rows;
+        Outcome outcome = orrery("check", file("padded.csv", table.replace(' ', '\n')));
+        assertEquals(exitCode, outcome.exitCode(), outcome::toString);
+    }
+
     @Test
     void logsOfSeveralClientsAreJoinedByTheirTimes() throws IOException {
         String writer = file("writer.jsonl", WRITES);

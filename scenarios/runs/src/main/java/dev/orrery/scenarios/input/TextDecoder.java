@@ -27,6 +27,8 @@ public final class TextDecoder {
     private static final List<String> SIGNATURES =
             List.of("PK\3\4", "\u00fd7zXZ\0", "(\u00b5/\u00fd", "\4\"M\u0018", "7z\u00bc\u00af");
 
+    private static final Pattern ASCII_LINE = Pattern.compile("[ -~\t\r]++\n[^\\x00]");
+
     private TextDecoder() {}
 
     /** Decodes a file. The byte-order mark is removed, and carriage returns become line feeds if there are no line feeds. */
@@ -92,7 +94,8 @@ public final class TextDecoder {
 
     /** Returns whether the high byte is NUL in most pairs of bytes, or in the first pair and in a line feed. */
     private static boolean isUnmarkedUtf16(String head, int high) {
-        if (head.indexOf(0) < 0) {
+        // PowerShell appends UTF-16 to a file in any encoding.
+        if (head.indexOf(0) < 0 || ASCII_LINE.matcher(head).lookingAt()) {
             return false;
         }
         int narrow = 0;

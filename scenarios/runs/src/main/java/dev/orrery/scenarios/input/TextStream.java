@@ -23,7 +23,12 @@ public record TextStream(InputStream content, String head, List<String> steps) {
     /** The maximum length of the head. */
     public static final int HEAD_BYTES = 1 << 17;
 
-    private static final String UTF_8_MARK = "\u00ef\u00bb\u00bf";
+    private static final String HAS_NUL =
+            "this file contains NUL bytes, so it is not text in a single supported encoding;"
+                    + " save it as UTF-8, or remove the NUL bytes with tr -d '\\000'";
+
+    /** The byte-order mark of UTF-8, with one character per byte. */
+    public static final String UTF_8_MARK = "\u00ef\u00bb\u00bf";
 
     /** Decompresses gzip, converts UTF-16 to UTF-8, and removes a byte-order mark. Other bytes stay exactly as they are. */
     public static TextStream open(InputStream file) throws IOException {
@@ -47,7 +52,7 @@ public record TextStream(InputStream content, String head, List<String> steps) {
         if (TextDecoder.isArchive(head)) {
             return TextDecoder.ARCHIVE;
         }
-        return head.indexOf(0) < 0 ? null : "this file contains NUL bytes, so it is not text";
+        return head.indexOf(0) < 0 ? null : HAS_NUL;
     }
 
     private TextStream withoutMark() throws IOException {

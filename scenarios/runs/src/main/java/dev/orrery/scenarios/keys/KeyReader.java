@@ -24,6 +24,7 @@ public final class KeyReader {
     private static final Pattern JSON = Pattern.compile("\\s*+(?:\\[\\s*+[\"{]|\\[\\s*+$|\\{?\\s*+\"[^\"]*+\"\\s*+:)");
 
     private final TextStream input;
+    private final boolean startsAsText;
     private final Lines lines;
     private final KeyFormat format;
     private final Anomalies anomalies = new Anomalies();
@@ -31,6 +32,7 @@ public final class KeyReader {
 
     private KeyReader(TextStream input, KeyFormat format, boolean anyEnding, int maxLineBytes) {
         this.input = input;
+        this.startsAsText = input.whyNotText() == null;
         this.format = format;
         this.lines = new Lines(input.content(), anyEnding, maxLineBytes);
         String text = new String(input.head().getBytes(ISO_8859_1), UTF_8);
@@ -133,13 +135,25 @@ public final class KeyReader {
     /** Advances to the next key, and returns whether there is one. */
     public boolean next() throws IOException, KeyFileException {
         for (String line = lines.next(); line != null; line = lines.next()) {
-            Entry parsed = format.parse(line, lines, anomalies);
+            Entry parsed = format.parse(withoutTracesOfJoining(line), lines, anomalies);
             if (parsed != null) {
                 entry = parsed;
                 return true;
             }
         }
         return false;
+    }
+
+    /** Handles the start of a second file that was appended to the first, perhaps in another encoding. */
+    private String withoutTracesOfJoining(String line) {
+        if (line.indexOf(0) >= 0 && startsAsText) {
+            anomalies.add("found NUL bytes, which suggest mixed encodings, in %s", lines.number());
+        }
+        if (!line.startsWith(TextStream.UTF_8_MARK)) {
+            return line;
+        }
+        anomalies.add("removed a byte-order mark from %s", lines.number());
+        return line.substring(TextStream.UTF_8_MARK.length());
     }
 
     /** Returns the current key. */

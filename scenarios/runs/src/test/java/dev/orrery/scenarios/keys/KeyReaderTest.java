@@ -41,6 +41,7 @@ final class KeyReaderTest {
                 ("\uFEFF" + LIST).getBytes(UTF_16BE),
                 LIST.getBytes(UTF_16LE),
                 gzip(LIST),
+                gzip("\uFEFFuser:1\nuser:é\n", "\uFEFFuser:😀\nuser:1\n"),
                 gzip("user:1\nuser:é\n", "user:😀\nuser:1\n"));
     }
 
@@ -50,6 +51,19 @@ final class KeyReaderTest {
         List<String> expected = LIST.lines().toList();
         assertEquals(expected, keys(KeyReader.open(new ByteArrayInputStream(file), KeyFields.of(null))));
         assertEquals(expected, keys(KeyReader.wholeLines(new ByteArrayInputStream(file), "")));
+    }
+
+    @Test
+    void utf16AppendedToUtf8IsRejected() {
+        assertThrows(KeyFileException.class, () -> open("a\nb\na\0\r\0\n\0b\0\r\0\n\0", null));
+    }
+
+    @Test
+    void utf16AppendedToALargeFileCausesAWarning() throws Exception {
+        KeyReader reader = open("key\n".repeat(50_000) + "a\0b\0", null);
+        assertEquals(50_001, keys(reader).size());
+        assertEquals(
+                List.of("found NUL bytes, which suggest mixed encodings, in 1 line (line 50001)"), reader.warnings());
     }
 
     @Test

@@ -30,6 +30,8 @@ final class EventsCsv {
     private static final Pattern ONLY_TIMES =
             Pattern.compile("(?i)\"?(start|begin|time)\\w*\"? *[,;\t] *\"?[a-z]\\w*\"?");
     private static final Pattern WHOLE = Pattern.compile("-?(0|[1-9]\\d{0,17})");
+    private static final Pattern PADDED = Pattern.compile("0\\d+");
+    private static final Pattern KEY_COLUMN = Pattern.compile("(?i)key|k");
     private static final Pattern DECIMAL = Pattern.compile("-?\\d+(\\.\\d+)?([eE][-+]?\\d{1,3})?");
     private static final Pattern DECIMAL_COMMA =
             Pattern.compile("-?(\\d+|[1-9]\\d{0,2}(\\.\\d{3})+),\\d+([eE][-+]?\\d{1,3})?");
@@ -95,7 +97,8 @@ final class EventsCsv {
             }
             latest = new RecordedEvent(start, latest);
             for (int i = 0; i < cells.size(); i++) {
-                Object value = value(cells.get(i));
+                Object value =
+                        isPaddedName(names.get(i), cells.get(i)) ? cells.get(i).text() : value(cells.get(i));
                 if (value != null && names.get(i).text().isBlank()) {
                     throw source.error(cells.get(i).offset(), "this column has no name");
                 }
@@ -167,6 +170,12 @@ final class EventsCsv {
             index++;
         }
         return index;
+    }
+
+    /** Returns whether a cell such as 007 is a name, which must not equal 7. */
+    private static boolean isPaddedName(Cell column, Cell cell) {
+        return PADDED.matcher(cell.text()).matches()
+                && (cell.quoted() || KEY_COLUMN.matcher(column.text()).matches());
     }
 
     private @Nullable Object value(Cell cell) throws UnreadableHistoryException {
