@@ -8,6 +8,7 @@ import dev.orrery.reports.plot.Style.Mark;
 import dev.orrery.reports.plot.Style.Pen;
 import dev.orrery.reports.plot.Style.Texture;
 import dev.orrery.reports.plot.Style.Tint;
+import dev.orrery.scenarios.invocation.Invocation;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.Font;
@@ -58,12 +59,22 @@ final class Theme {
     /** Returns the bundled font, or a font of the machine if the bundled font lacks a character of the text. */
     static Font font(float size, String text) {
         Font regular = Fonts.get().regular();
-        return (regular.canDisplayUpTo(text) < 0 ? regular : new Font(Font.SANS_SERIF, Font.PLAIN, 1)).deriveFont(size);
+        return (regular.canDisplayUpTo(text) < 0 ? regular : systemFont(Font.PLAIN, text)).deriveFont(size);
     }
 
     static Font strongFont(float size, String text) {
         Font strong = Fonts.get().strong();
-        return (strong.canDisplayUpTo(text) < 0 ? strong : new Font(Font.SANS_SERIF, Font.BOLD, 1)).deriveFont(size);
+        return (strong.canDisplayUpTo(text) < 0 ? strong : systemFont(Font.BOLD, text)).deriveFont(size);
+    }
+
+    private static Font systemFont(int style, String text) {
+        Font font = new Font(Font.SANS_SERIF, style, 1);
+        if (text.codePoints().anyMatch(each -> Character.isLetterOrDigit(each) && !font.canDisplay(each))) {
+            Invocation.report(
+                    "warning: some labels in the PNG charts are incomplete, because no font has their characters;"
+                            + " use the SVG files, or install fontconfig and fonts-noto");
+        }
+        return font;
     }
 
     Color background() {

@@ -22,20 +22,33 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests of a report on machines that lack something for drawing text. Java starts its font system once, so each test is a process. */
 @Tag("long")
 @Tag("reports")
+@Tag("sample")
 final class MissingFontsTest {
     @TempDir
     private Path directory = Path.of("");
 
+    private String nodes = "a\nb\n";
+
     private String balance(String javaOption, Map<String, String> environment) throws Exception {
+        Files.writeString(directory.resolve("nodes.txt"), nodes);
         Files.writeString(directory.resolve("keys.txt"), "a\nb\nc\n");
         List<String> words = OrreryProcess.words(
-                List.of(javaOption), "balance", "-n", "a,b", "-k", "keys.txt", "--no-ranking", "--out", ".");
+                List.of(javaOption), "balance", "-n", "@nodes.txt", "-k", "keys.txt", "--no-ranking", "--out", ".");
         Program.Outcome outcome = new Program(words, directory, environment).run();
         assertEquals(0, outcome.exitCode(), outcome::toString);
         for (String name : List.of("report.html", "balance.json", "charts/load.svg", "charts/load.csv")) {
             assertTrue(Files.size(directory.resolve(name)) > 0, name);
         }
         return outcome.err();
+    }
+
+    @Test
+    void labelWithoutAFontCausesAWarning() throws Exception {
+        PlotFiles.pngProblem().ifPresent(Assumptions::abort);
+        Path none = Files.writeString(directory.resolve("fonts.conf"), "<fontconfig/>");
+        nodes = "a\n東京\n";
+        String warning = balance("-Duser.home=" + directory, Map.of("FONTCONFIG_FILE", none.toString()));
+        assertTrue(warning.contains("fonts-noto"), warning);
     }
 
     @Test
