@@ -692,7 +692,7 @@
     </profile>
 
     <!--
-      The simulator as a web page: `mvn -Pplay -pl scenarios/play -am process-classes`. Not part of the normal build, since
+      The simulator as a web page: `mvn -Pplay -Dmaven.test.skip -pl scenarios/play -am process-classes`. Not part of the normal build, since
       compiling the program to WebAssembly takes a minute or two.
     -->
     <profile>

@@ -43,7 +43,8 @@ final class FileArguments {
             for (ArgSpec argument : new LinkedHashSet<>(command.matchedArgs())) {
                 if (!(argument instanceof OptionSpec option)
                         || (INPUT_LABELS.contains(option.paramLabel()) && !OUTPUTS.contains(option.longestName()))) {
-                    argument.stringValues()
+                    argument.stringValues().stream()
+                            .map(word -> word.equals("-") ? "/dev/stdin" : word)
                             .forEach(word -> path(word).map(LatestRun::resolve).ifPresent(inputs::add));
                 }
             }

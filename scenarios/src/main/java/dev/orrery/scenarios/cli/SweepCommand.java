@@ -206,7 +206,7 @@ final class SweepCommand implements Callable<Integer> {
             OutputFile.check(junit, OutputKind.JUNIT);
         }
         if (corpus != null) {
-            Draft.check(corpus, OutputKind.CASE);
+            Draft.check(corpus, OutputKind.CORPUS);
         }
         // Events are counted in the run of the first seed of the whole sweep, so that all parts use the same number.
         ScenarioArgument argument = scheduler.apply(

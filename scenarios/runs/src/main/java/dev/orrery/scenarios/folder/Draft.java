@@ -201,8 +201,12 @@ public final class Draft implements AutoCloseable {
             if (kind == OutputKind.NEW || kind == OutputKind.FORCED) {
                 staging.recoverOthers();
                 staging.exchange(kind == OutputKind.NEW ? List.of() : names, names);
-            } else if (replace(names, wholeResult)) {
-                Invocation.report("note: replaced the earlier result in " + subject);
+            } else {
+                List<String> lost = replace(names, wholeResult);
+                if (!lost.isEmpty()) {
+                    Path replaced = lost.size() == 1 && !wholeResult ? directory.resolve(lost.get(0)) : subject;
+                    Invocation.report("note: replaced the earlier result in " + replaced);
+                }
             }
             close();
         } catch (IOException failed) {
@@ -212,15 +216,17 @@ public final class Draft implements AutoCloseable {
         }
     }
 
-    /** Replaces the files and records them; returns whether an earlier result was lost. */
-    private boolean replace(List<String> names, boolean wholeResult) throws IOException, FolderException {
+    /** Replaces the files and records them; returns the names of the files whose earlier content was lost. */
+    private List<String> replace(List<String> names, boolean wholeResult) throws IOException, FolderException {
         List<Manifest.Line> lines = new ArrayList<>();
         for (String name : names) {
             lines.add(new Manifest.Line(Manifest.checksum(path().resolve(name)), kind.name(), name));
         }
-        // A single file that identifies itself is not worth a manifest in the user's directory.
-        boolean needsManifest =
-                wholeResult || names.size() != 1 || !KnownFiles.hasHeader(path().resolve(names.get(0)), kind);
+        // A single file that identifies itself is not worth a manifest in the user's directory, unless users edit it.
+        boolean needsManifest = wholeResult
+                || kind == OutputKind.CASE
+                || names.size() != 1
+                || !KnownFiles.hasHeader(path().resolve(names.get(0)), kind);
         // The first check keeps a rejected draft from creating a manifest. The second holds the lock until the files
         // are in place.
         check(List.of());
@@ -231,14 +237,20 @@ public final class Draft implements AutoCloseable {
             Set<String> old = new TreeSet<>(removed);
             old.addAll(names);
             old.addAll(wholeResult ? ownership.earlierResult(names) : Set.of());
-            boolean losesResult = false;
+            List<String> lost = new ArrayList<>();
             for (String name : List.copyOf(old)) {
                 Path file = staging.target().resolve(name);
                 if (Ownership.isInput(file) || (isUnchanged(name) && ownership.conflict(name) != null)) {
                     Files.deleteIfExists(path().resolve(name));
                     old.remove(name);
+                    if (Ownership.isInput(file) || ownership.isListed(name)) {
+                        // Recording an edited file would let the next command replace it.
+                        lines.removeIf(line -> line.name().equals(name));
+                    }
                 } else if (Files.exists(file)) {
-                    losesResult |= Files.size(file) > 0 && !isCheckpoint(name) && !isUnchanged(name);
+                    if (Files.size(file) > 0 && !isCheckpoint(name) && !isUnchanged(name)) {
+                        lost.add(name);
+                    }
                 } else if (needsManifest) {
                     // Without a manifest there is no lock, so another process may still create the file.
                     old.remove(name);
@@ -247,7 +259,7 @@ public final class Draft implements AutoCloseable {
             manifest.add(lines);
             staging.exchange(old, written());
             manifest.compact(staging.target(), lines);
-            return losesResult;
+            return lost;
         }
     }
 

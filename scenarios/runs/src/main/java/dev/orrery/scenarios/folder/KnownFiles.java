@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -15,6 +16,11 @@ final class KnownFiles {
     static final String RUN_FILES = "(result|explanation|study)\\.json|history\\.edn|nodes\\.log|(scenario|plan)\\.yaml"
             + "|program\\.sha256|trace\\.jsonl|report\\.html";
 
+    /** The charts of versions up to 0.3.0, except a system's own charts, which the run's result lists. */
+    private static final String CHARTS = "timeline|throughput|latency|quantiles|zones|percentiles|distribution|messages"
+            + "|attempts|latency-breakdown|balance|shrunk|likelihood|load|moved|failure|algorithms";
+
+    private static final String CHART_ENDING = "((-dark)?\\.png|\\.svg|\\.csv)$";
     private static final int HEADER_BYTES = 4096;
     private static final String DOCUMENT = "\\A\\{\\s*\"format\" ?: ?\"orrery-";
     private static final String PAGE = "(?s)Content-Security-Policy.* · Orrery</title>";
@@ -55,7 +61,8 @@ final class KnownFiles {
             return false;
         }
         String header = switch (kind) {
-            case CASE -> "\\A# (A failing run, .*`orrery shrink`|Written by orrery maelstrom)|" + DOCUMENT + "shrunk";
+            case CASE, CORPUS ->
+                "\\A# (A failing run, .*`orrery shrink`|Written by orrery maelstrom)|" + DOCUMENT + "shrunk";
             case JUNIT -> "\\A<\\?xml.*\\R<testsuite name=\"orrery ";
             case EXPORT -> EXPORT_HEADERS;
             case GALLERY -> "\\A\\{\\s*\"\\w+\" ?: ?\"0x";
@@ -69,10 +76,26 @@ final class KnownFiles {
         }
     }
 
+    /** Returns the chart files that an earlier version wrote to a directory, without the user's copies under other names. */
+    static List<String> charts(Path directory) throws IOException {
+        Path file = directory.resolve(RunFolder.RESULT);
+        String result = Files.isRegularFile(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";
+        List<String> charts = new ArrayList<>();
+        for (String name : Staging.names(directory.resolve(RunFolder.CHARTS), 1)) {
+            String chart = name.replaceFirst(CHART_ENDING, "");
+            String path = RunFolder.CHARTS + "/" + name;
+            boolean isKnown = chart.matches(CHARTS) || result.contains("\"name\":\"" + chart + "\",\"title\":");
+            if (isKnown && isChart(directory.resolve(path))) {
+                charts.add(path);
+            }
+        }
+        return charts;
+    }
+
     /** Returns whether a file belongs to a chart, which has a light image, a dark image and its data. */
     static boolean isChart(Path file) {
         String name = String.valueOf(file.getFileName());
-        String chart = name.replaceFirst("((-dark)?\\.png|\\.svg|\\.csv)$", "");
+        String chart = name.replaceFirst(CHART_ENDING, "");
         return !chart.equals(name)
                 && Stream.of(".png", "-dark.png", ".csv")
                         .allMatch(ending -> Files.exists(file.resolveSibling(chart + ending)));

@@ -16,6 +16,8 @@ public enum OutputKind {
     GALLERY,
     /** A generated scenario, such as a shrunk case. */
     CASE,
+    /** A saved case in a directory of regression tests. Each failure is saved only once. */
+    CORPUS,
     /** A JUnit report. */
     JUNIT,
     /** A file in another tool's format. */

@@ -78,10 +78,7 @@ final class Ownership {
                         .filter(name -> name.matches(KnownFiles.RUN_FILES))
                         .forEach(names::add);
             }
-            Staging.names(directory.resolve(RunFolder.CHARTS), 1).stream()
-                    .map(name -> RunFolder.CHARTS + "/" + name)
-                    .filter(name -> KnownFiles.isChart(directory.resolve(name)))
-                    .forEach(names::add);
+            names.addAll(KnownFiles.charts(directory));
         }
         Set<String> deletable = new TreeSet<>();
         for (String name : names) {
@@ -93,7 +90,8 @@ final class Ownership {
         return deletable;
     }
 
-    private boolean isListed(String name) {
+    /** Returns whether the manifest has a line for a file, whatever its checksum. */
+    boolean isListed(String name) {
         return lines.stream().anyMatch(line -> line.name().equals(name));
     }
 

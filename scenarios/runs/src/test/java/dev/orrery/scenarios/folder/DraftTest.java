@@ -48,6 +48,34 @@ final class DraftTest {
     }
 
     @Test
+    void editedFileStaysProtectedAfterAResultWithTheSameContent() throws Exception {
+        result(OutputKind.RUN, "old", "a");
+        create("edited", "a");
+        result(OutputKind.RUN, "edited", "a");
+        assertThrows(FolderException.class, () -> result(OutputKind.RUN, "new", "a"));
+        assertEquals(Map.of("a", "edited"), files());
+    }
+
+    @Test
+    void editedCaseIsKeptDespiteItsHeader() throws Exception {
+        String text = "# A failing run, as small as `orrery shrink` makes it.\n";
+        OutputFile.write(directory.resolve("a"), OutputKind.CASE, text);
+        create(text + "# mine", "a");
+        assertThrows(FolderException.class, () -> OutputFile.write(directory.resolve("a"), OutputKind.CASE, text));
+        assertEquals(Map.of("a", text + "# mine"), files());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"timeline, false", "ring, false", "before-fix, true"})
+    void onlyTheUsersChartsOutliveARunWithoutAManifest(String chart, boolean isKept) throws Exception {
+        create("{\"format\":\"orrery-result\",\"exhibits\":[{\"name\":\"ring\",\"title\":\"\"}]}", "result.json");
+        String name = "charts/" + chart;
+        create("old", name + ".csv", name + ".png", name + "-dark.png");
+        result(OutputKind.RUN, "new", "result.json");
+        assertEquals(isKept, files().containsKey(name + ".png"));
+    }
+
+    @Test
     void onlyUnchangedFilesOfTheSameKindAreDeleted() throws Exception {
         result(OutputKind.RUN, "old", "a", "charts/b", "charts/edited");
         result(OutputKind.EXPORT, "export", "c");
