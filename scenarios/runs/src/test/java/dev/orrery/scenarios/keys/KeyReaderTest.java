@@ -60,7 +60,7 @@ final class KeyReaderTest {
 
     @Test
     void utf16AppendedToALargeFileCausesAWarning() throws Exception {
-        KeyReader reader = open("key\n".repeat(50_000) + "a\0b\0", null);
+        KeyReader reader = open("u:1\n".repeat(50_000) + "a\0b\0", null);
         assertEquals(50_001, keys(reader).size());
         assertEquals(
                 List.of("found NUL bytes, which suggest mixed encodings, in 1 line (line 50001)"), reader.warnings());
