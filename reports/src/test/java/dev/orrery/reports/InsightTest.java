@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,9 @@ final class InsightTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("reports")
+    @Tag("sample")
     void pageShowsWhenTheFailureBecameInevitable() throws Exception {
         Files.writeString(folder.resolve("explanation.json"), """
                 {"likelihood":{"tries":20,"horizon":9,"points":[{"event":0,"t":0,"failing":5},

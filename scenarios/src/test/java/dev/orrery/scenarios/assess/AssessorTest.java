@@ -12,6 +12,7 @@ import dev.orrery.sim.Progress;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +46,7 @@ final class AssessorTest {
             etcd-3.5         | election-timeout: 500, heartbeat-interval: 50 | the leader loses power    | the leader pauses for 800ms
             zookeeper-3.9    | tickTime=2000, syncLimit=2                    | the leader loses power    | the leader pauses for 8s
             """)
+    @Tag("long")
     void adviceHasTheGainAndTheCostOfTheRealProduct(String product, String setting, String better, String worse) {
         Mitigation mitigation = assess(product, 3, "", setting, 4, SILENT, better, worse)
                 .mitigations()

@@ -13,11 +13,13 @@ import dev.orrery.sim.random.Seed;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs that failed in campaigns without a planted bug, each with the error that was fixed. */
+@Tag("long")
 final class EarlierFindingsTest {
 
     /**

@@ -9,6 +9,7 @@ import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +67,7 @@ final class AssessCommandTest {
             etcd-3.5      | 0 | pre-vote: true         | 3 | INCONCLUSIVE  no run failed, but no write succeeded | report
             kafka-3.9     | 1 | acks: 0                | 1 | ; not simulated: acks=0          | :1: acks=0 is not simulated
             """)
+    @Tag("long")
     void verdictSaysWhatItDoesNotCover(
             String product, int writes, String file, int exitCode, String verdict, String warning) throws IOException {
         Outcome outcome = assess("like: " + product, writes == 0 ? "read" : "write", file);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,9 @@ final class HistoryReportTest {
                 "time,type,process,f/90000000,invoke,0,read/90008000,ok,0,read | us",
                 PORCUPINE + " | ms"
             })
+    @Tag("long")
+    @Tag("reports")
+    @Tag("sample")
     void givenUnitAppliesAndTimeStartsWithTheHistory(String lines, String unit) throws IOException {
         Outcome outcome = report(lines, "--time-unit", unit);
 
@@ -104,6 +108,9 @@ final class HistoryReportTest {
                         + "/http_req_duration,1760000000,8.000000,true,GET,200/vus,1760000001,5,,,"
                         + "/http_req_duration,1760000001,1.0,false,GET,500"
             })
+    @Tag("long")
+    @Tag("reports")
+    @Tag("sample")
     void failedRequestsOfALoadTestHaveNoLatency(String lines) throws IOException {
         Outcome outcome = report(lines);
 

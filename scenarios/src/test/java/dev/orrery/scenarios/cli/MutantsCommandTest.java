@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -106,6 +107,7 @@ final class MutantsCommandTest {
     }
 
     @Test
+    @Tag("long")
     void correctAlgorithmsPass() {
         Outcome outcome = mutants("--correct", "--seeds", "8");
         assertEquals(0, outcome.exitCode(), outcome::toString);

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ final class FourthReleaseFilesTest {
 
     @ParameterizedTest
     @CsvSource({"measured, linearizable", "bug, leader-completeness", "replicas, replicas-durable"})
+    @Tag("long")
     void reportIsCreatedForARun(String run, String shown) throws IOException {
         files.succeeds("report", "runs/" + run + "/0x1");
         files.assertCompleteReport("runs/" + run + "/0x1", shown);

@@ -7,6 +7,7 @@ import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ final class SecondReleaseFilesTest {
         "files/0x1, no-lost-file",
         "broken-commits-shrunk/0x0, n2 committed n1#282246"
     })
+    @Tag("long")
     void reportIsCreatedForARun(String run, String shown) throws IOException {
         files.succeeds("report", "runs/" + run);
         files.assertCompleteReport("runs/" + run, shown);

@@ -60,6 +60,7 @@ final class BrowserIT {
         return new Program(
                         List.of(
                                 ProjectFiles.java().toString(),
+                                "-XX:TieredStopAtLevel=1",
                                 "-jar",
                                 ProjectFiles.jar().toString(),
                                 "run",

@@ -61,17 +61,28 @@ public final class ReadmeIT {
 
     @TestFactory
     Stream<DynamicTest> everyCommandDoesWhatThePageSays() throws IOException {
-        return commands(List.of("README.md"));
+        // For so few commands, neither a class archive nor the optimizing compiler pays off.
+        return commands(
+                List.of("README.md"),
+                freshCopy(),
+                Map.of("XDG_CACHE_HOME", ProjectFiles.jar().toString(), "_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1"));
     }
 
     /** Returns a test for each command of some pages. */
     public static Stream<DynamicTest> commands(List<String> pages) throws IOException {
+        Path copy = freshCopy();
+        return commands(
+                pages,
+                copy,
+                Map.of("XDG_CACHE_HOME", copy.resolveSibling("cache").toString()));
+    }
+
+    private static Path freshCopy() throws IOException {
         Path work = ProjectFiles.target().resolve("readme-it");
         ProjectFiles.delete(work);
         Path copy = ProjectFiles.copySources(work.resolve("orrery"));
         ProjectFiles.copyJar(copy);
-        return commands(
-                pages, copy, Map.of("XDG_CACHE_HOME", work.resolve("cache").toString()));
+        return copy;
     }
 
     /** Returns a test for each command of some pages, to be run in a directory with additional environment variables. */

@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
@@ -67,6 +68,9 @@ final class JdkDoorsTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("programs")
+    @Tag("sample")
     void eachWayFromTheJdkToTheMachineIsAnsweredRefusedOrHarmless() throws Exception {
         Set<String> harmless = harmless();
         Set<String> unknown = new TreeSet<>();
