@@ -21,6 +21,7 @@ final class KnownFiles {
             + "|attempts|latency-breakdown|balance|shrunk|likelihood|load|moved|failure|algorithms";
 
     private static final String CHART_ENDING = "((-dark)?\\.png|\\.svg|\\.csv)$";
+    private static final Pattern RECENT_VERSION = Pattern.compile("\"orrery\" ?: ?\"(?!0\\.[123]\\.)");
     private static final int HEADER_BYTES = 4096;
     private static final String DOCUMENT = "\\A\\{\\s*\"format\" ?: ?\"orrery-";
     private static final String PAGE = "(?s)Content-Security-Policy.* · Orrery</title>";
@@ -69,10 +70,17 @@ final class KnownFiles {
             case SUMMARY -> DOCUMENT + "|" + PAGE + "|\\A# (A failing run, |from )";
             default -> DOCUMENT + "|" + PAGE;
         };
+        return Pattern.compile(header).matcher(start(file)).find();
+    }
+
+    /** Returns whether a file is from a version that writes manifests. If it is not listed, it is a copy, and the files next to it may be the user's. */
+    static boolean isRecent(Path file) throws IOException {
+        return RECENT_VERSION.matcher(start(file)).find();
+    }
+
+    private static String start(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            return Pattern.compile(header)
-                    .matcher(new String(in.readNBytes(HEADER_BYTES), StandardCharsets.UTF_8))
-                    .find();
+            return new String(in.readNBytes(HEADER_BYTES), StandardCharsets.UTF_8);
         }
     }
 

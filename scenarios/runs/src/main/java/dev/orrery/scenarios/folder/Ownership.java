@@ -28,6 +28,7 @@ final class Ownership {
         for (KnownFiles.Layout layout : KnownFiles.LAYOUTS) {
             if (layout.kind() == kind
                     && KnownFiles.hasHeader(directory.resolve(layout.main()), kind)
+                    && !KnownFiles.isRecent(directory.resolve(layout.main()))
                     && listedKind(layout.main()) == null) {
                 unlisted.add(layout);
             }

@@ -48,6 +48,14 @@ final class DraftTest {
     }
 
     @Test
+    void copyOfARecentMainFileDoesNotClaimItsNeighbours() throws Exception {
+        create("{\"format\":\"orrery-balance\",\"orrery\":\"0.4.0\"}", "balance.json");
+        create("mine", "nodes.csv");
+        assertThrows(FolderException.class, () -> result(OutputKind.BALANCE, "new", "balance.json", "nodes.csv"));
+        assertEquals("mine", files().get("nodes.csv"));
+    }
+
+    @Test
     void editedFileStaysProtectedAfterAResultWithTheSameContent() throws Exception {
         result(OutputKind.RUN, "old", "a");
         create("edited", "a");
