@@ -63,9 +63,11 @@ final class ForeignHistoriesTest {
             1 | a,write,x,"007",0,1 b,read,x,"7",2,3
             0 | a,write,x,"007","00","01" b,read,x,"007","02","03"
             0 | a,write,x,007,0,1 b,read,x,7,2,3
+            0 | a,write,1.1,1,0,1 a,write,1.10,2,2,3 b,read,1.1,1,4,5
+            1 | a,write,1e3,1,0,1 b,read,1000,1,2,3
             0 | a,write,007,1,0,1 a,write,7,2,2,3 b,read,007,1,4,5
             """)
-    void leadingZerosDistinguishKeysAndQuotedValues(int exitCode, String rows) throws IOException {
+    void spellingDistinguishesKeysAndQuotedValues(int exitCode, String rows) throws IOException {
         String table = "client,op,key,value,start_ms,end_ms " + rows;
         Outcome outcome = orrery("check", file("padded.csv", table.replace(' ', '\n')));
         assertEquals(exitCode, outcome.exitCode(), outcome::toString);

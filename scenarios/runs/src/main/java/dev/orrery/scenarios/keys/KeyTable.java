@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A table with a column of keys, and optionally columns of request counts and bytes. */
 final class KeyTable implements KeyFormat {
+    private static final String COLUMNS_CHANGE = "the columns change on this line; split the file here";
     private static final List<String> KEY_NAMES = List.of("key", "keys", "cachekey");
     private static final List<String> REQUEST_NAMES =
             List.of("requests", "requestcount", "count", "count(*)", "cnt", "hits", "frequency");
@@ -176,7 +177,7 @@ final class KeyTable implements KeyFormat {
         }
         if (isLog && line.startsWith("#")) {
             if (line.startsWith(Sample.FIELDS) && !columnsOfLog(line).equals(firstRow)) {
-                throw new KeyFileException(number, "the columns change on this line; split the file here");
+                throw new KeyFileException(number, COLUMNS_CHANGE);
             }
             return null;
         }
@@ -188,6 +189,9 @@ final class KeyTable implements KeyFormat {
         // Concatenated files repeat their header.
         if (hasHeader && cells.equals(firstRow)) {
             return null;
+        }
+        if (hasHeader && width > 1 && cells.containsAll(firstRow) && firstRow.containsAll(cells)) {
+            throw new KeyFileException(number, COLUMNS_CHANGE);
         }
         if (cells.size() != width && delimiter != Delimiter.SPACES && !isPadded(cells)) {
             throw new KeyFileException(

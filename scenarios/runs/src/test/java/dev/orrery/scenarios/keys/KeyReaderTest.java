@@ -54,6 +54,11 @@ final class KeyReaderTest {
     }
 
     @Test
+    void joinedTableWithAnotherColumnOrderIsRejected() {
+        assertThrows(KeyFileException.class, () -> keys(open("key,user\na,u\nb,v\nuser,key\nu,a\n", null)));
+    }
+
+    @Test
     void utf16AppendedToUtf8IsRejected() {
         assertThrows(KeyFileException.class, () -> open("a\nb\na\0\r\0\n\0b\0\r\0\n\0", null));
     }

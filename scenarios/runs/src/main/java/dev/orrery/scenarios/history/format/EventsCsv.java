@@ -31,7 +31,6 @@ final class EventsCsv {
             Pattern.compile("(?i)\"?(start|begin|time)\\w*\"? *[,;\t] *\"?[a-z]\\w*\"?");
     private static final Pattern WHOLE = Pattern.compile("-?(0|[1-9]\\d{0,17})");
     private static final Pattern PADDED = Pattern.compile("0\\d+");
-    private static final Pattern KEY_COLUMN = Pattern.compile("(?i)key|k");
     private static final Pattern DECIMAL = Pattern.compile("-?\\d+(\\.\\d+)?([eE][-+]?\\d{1,3})?");
     private static final Pattern DECIMAL_COMMA =
             Pattern.compile("-?(\\d+|[1-9]\\d{0,2}(\\.\\d{3})+),\\d+([eE][-+]?\\d{1,3})?");
@@ -97,8 +96,7 @@ final class EventsCsv {
             }
             latest = new RecordedEvent(start, latest);
             for (int i = 0; i < cells.size(); i++) {
-                Object value =
-                        isPaddedName(names.get(i), cells.get(i)) ? cells.get(i).text() : value(cells.get(i));
+                Object value = isName(names.get(i), cells.get(i)) ? cells.get(i).text() : value(cells.get(i));
                 if (value != null && names.get(i).text().isBlank()) {
                     throw source.error(cells.get(i).offset(), "this column has no name");
                 }
@@ -172,10 +170,15 @@ final class EventsCsv {
         return index;
     }
 
-    /** Returns whether a cell such as 007 is a name, which must not equal 7. */
-    private static boolean isPaddedName(Cell column, Cell cell) {
-        return PADDED.matcher(cell.text()).matches()
-                && (cell.quoted() || KEY_COLUMN.matcher(column.text()).matches());
+    /** Returns whether a number keeps its spelling, because the key 1.10 is not 1.1, and the value "007" is not "7". */
+    private static boolean isName(Cell column, Cell cell) {
+        String word = cell.text();
+        if (column.text().equalsIgnoreCase("key") || column.text().equalsIgnoreCase("k")) {
+            return !WHOLE.matcher(word).matches()
+                    && (DECIMAL.matcher(word).matches()
+                            || DECIMAL_COMMA.matcher(word).matches());
+        }
+        return cell.quoted() && PADDED.matcher(word).matches();
     }
 
     private @Nullable Object value(Cell cell) throws UnreadableHistoryException {
