@@ -27,7 +27,6 @@ final class ArchitectureTest {
     @ArchTest
     static final ArchTests oneWriter = ArchTests.in(OneWriterRules.class);
 
-
     @ArchTest
     static final ArchRule arrowsBetweenModulesRunOneWay = layeredArchitecture()
             .consideringOnlyDependenciesInAnyPackage("dev.orrery..")
