@@ -285,10 +285,12 @@ final class MaelstromCommandTest {
     }
 
     @Test
-    void nativeProgramRunsAsAProcess() {
+    void nativeProgramRunsAsAProcess() throws IOException {
         assumeScriptsRun();
         program = Path.of("/usr/bin/python3");
-        String node = NODES.resolve("echo.py").toString();
+        // A program argument cannot contain a space, but the path of the sources can.
+        String node = Files.copy(NODES.resolve("echo.py"), folder.resolve("argument.py"))
+                .toString();
         Outcome outcome = maelstrom(
                 "echo",
                 "--time-limit",
@@ -298,7 +300,7 @@ final class MaelstromCommandTest {
                 "--seed",
                 "1",
                 "--readable",
-                NODES.toString(),
+                node,
                 "--",
                 node,
                 "reply");
