@@ -108,7 +108,7 @@ public final class IndexPage {
 
     private static String medianLatency(List<Entry> entries, boolean late) {
         long[] lengths = entries.stream()
-                .flatMap(entry -> entry.result().latency().stream())
+                .flatMap(entry -> entry.result().requests().latency().stream())
                 .filter(latency -> latency.f().equals("all"))
                 .mapToLong(latency -> late ? latency.p99() : latency.p50())
                 .sorted()

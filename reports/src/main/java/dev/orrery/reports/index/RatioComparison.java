@@ -69,7 +69,7 @@ record RatioComparison(String what, int seeds, double ratio, double low, double 
     }
 
     private static double latency(RunResult result, boolean late) {
-        return result.latency().stream()
+        return result.requests().latency().stream()
                 .filter(latency -> latency.f().equals("all"))
                 .mapToDouble(latency -> late ? latency.p99() : latency.p50())
                 .findFirst()

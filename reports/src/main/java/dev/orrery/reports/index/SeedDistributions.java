@@ -66,7 +66,7 @@ final class SeedDistributions {
         List<Line> lines = new ArrayList<>();
         for (Map.Entry<String, List<Entry>> scenario : scenarios) {
             List<Double> lengths = scenario.getValue().stream()
-                    .flatMap(entry -> entry.result().latency().stream())
+                    .flatMap(entry -> entry.result().requests().latency().stream())
                     .filter(latency -> latency.f().equals("all"))
                     .map(latency -> figure.applyAsLong(latency) / 1e6)
                     .sorted()

@@ -6,7 +6,6 @@ import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
 import dev.orrery.scenarios.result.LatencyBreakdown;
 import dev.orrery.scenarios.result.RunResult;
-import dev.orrery.sim.latency.LatencyPart;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,12 +29,15 @@ final class BreakdownSection {
         columns.forEach(column -> headings.add(column.statistic() + "#"));
         headings.add("What happened");
         Section.openTable(page, headings.toArray(String[]::new));
-        for (LatencyPart part : BreakdownPlots.parts(result)) {
+        for (String part : BreakdownPlots.parts(result)) {
             page.open("tr");
-            Section.cell(page, part.label());
-            columns.forEach(column ->
-                    Section.number(page, column.nanos(part) == 0 ? "–" : Format.duration(column.nanos(part))));
-            Section.cell(page, part.description());
+            Section.cell(page, part);
+            columns.forEach(column -> Section.number(
+                    page,
+                    column.causes().getOrDefault(part, 0L) == 0
+                            ? "–"
+                            : Format.duration(column.causes().getOrDefault(part, 0L))));
+            Section.cell(page, LatencyBreakdown.descriptions().getOrDefault(part, ""));
             page.close().line();
         }
         page.open("tr").open("td").element("strong", "total").close();

@@ -11,11 +11,11 @@ import dev.orrery.reports.text.OperationFormat;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.result.AttemptFigures;
 import dev.orrery.scenarios.result.LatencyFigures;
-import dev.orrery.scenarios.result.OperationCounts;
 import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.ZoneFigures;
 import dev.orrery.sim.history.Operation;
+import dev.orrery.sim.request.RequestCounts;
 import java.util.List;
 import java.util.Objects;
 
@@ -28,13 +28,24 @@ final class LoadSection {
 
     static void write(Markup page, SavedRun run) {
         RunResult result = run.result();
-        if (!run.history().operations().isEmpty() && run.history().size() <= MAX_LISTED) {
+        if (!run.history().operations().isEmpty()
+                && run.history().size() <= MAX_LISTED
+                && result.requests().counts().neverSent() == 0) {
             operations(page, run);
             return;
         }
         HistoryPlots plots = HistoryPlots.of(run);
         Plot latency = plots.latency();
         Section.open(page, "load", "Throughput and latency");
+        RunPlots.requests(result).ifPresent(plot -> Section.chart(page, plot));
+        if (result.requests().counts().ok() < result.requests().counts().decided()
+                && !result.requests().latency().equals(result.latency())) {
+            page.element("h3", "Latency of all requests");
+            percentiles(page, result.requests().latency());
+            Section.note(
+                    page,
+                    "A request without success counts with the time that it waited. Thresholds use these values.");
+        }
         if (!latency.hasData()) {
             Section.note(page, "No operation completed, so there is no chart.");
         } else {
@@ -54,7 +65,7 @@ final class LoadSection {
                 Section.figure(page, PlotFigure.of(percentiles, Figure.HALF_WIDTH));
                 page.close();
             }
-            percentiles(page, result);
+            percentiles(page, result.latency());
             page.close().line();
         }
         zones(page, run, plots);
@@ -85,7 +96,7 @@ final class LoadSection {
     private static String attempts(AttemptFigures attempts) {
         long all = attempts.operations() + attempts.retries();
         return Format.count(attempts.operations()) + " operations took " + Format.count(all) + " attempts, of which "
-                + Format.percent(attempts.retries(), all) + " were retries. The maximum for one operation was "
+                + attempts.retryPercent() + "% were retries. The maximum for one operation was "
                 + Format.count(attempts.most()) + ".";
     }
 
@@ -99,8 +110,8 @@ final class LoadSection {
         Section.openTable(
                 page, "Zone", "Clients#", "Median#", "99 %#", "Ok#", "Failed#", "Unknown#", "Longest outage#");
         for (ZoneFigures zone : zones) {
-            LatencyFigures latency = zone.latency();
-            OperationCounts operations = zone.operations();
+            LatencyFigures latency = zone.requests().latency(LatencyFigures.ALL).orElse(null);
+            RequestCounts counts = zone.requests().counts();
             long outage =
                     zone.outages().stream().mapToLong(Outage::length).max().orElse(0);
             page.open("tr");
@@ -108,9 +119,9 @@ final class LoadSection {
             Section.number(page, Format.count(zone.clients()));
             Section.number(page, latency == null ? "none" : Format.duration(latency.p50()));
             Section.number(page, latency == null ? "none" : Format.duration(latency.p99()));
-            Section.number(page, Format.count(operations.ok()));
-            Section.number(page, Format.count(operations.fail()));
-            Section.number(page, Format.count(operations.info() + operations.open()));
+            Section.number(page, Format.count(counts.ok()));
+            Section.number(page, Format.count(counts.failedOrLate()));
+            Section.number(page, Format.count(counts.unknown()));
             Section.number(page, outage == 0 ? "none" : Format.duration(outage));
             page.close().line();
         }
@@ -121,12 +132,12 @@ final class LoadSection {
         }
     }
 
-    private static void percentiles(Markup page, RunResult result) {
-        if (result.latency().isEmpty()) {
+    private static void percentiles(Markup page, List<LatencyFigures> rows) {
+        if (rows.isEmpty()) {
             return;
         }
         Section.openTable(page, "", "Count#", "Median#", "90 %#", "99 %#", "99.9 %#", "Max#", "Mean#");
-        for (LatencyFigures latency : result.latency()) {
+        for (LatencyFigures latency : rows) {
             page.open("tr");
             Section.name(page, latency.f());
             Section.number(page, Format.count(latency.count()));

@@ -6,12 +6,14 @@ import dev.orrery.reports.text.OperationFormat;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.result.FaultWarning;
-import dev.orrery.scenarios.result.OperationCounts;
+import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.Outage;
+import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.result.ZoneFigures;
 import dev.orrery.sim.history.Operation;
+import dev.orrery.sim.time.Durations;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -54,6 +56,7 @@ final class VerdictSection {
         result.checks().stream()
                 .filter(check -> check.verdict() == result.outcome().verdict() && check.verdict() != Verdict.PASS)
                 .forEach(check -> page.element("p", check.brief(), "class", "because"));
+        thresholds(page, result);
         faultWarnings(page, result.plan().warnings());
         unsuccessful(page, run);
         outages(page, result, hasViewer);
@@ -101,6 +104,23 @@ final class VerdictSection {
         page.close();
         tiles(page, result);
         page.close().line();
+    }
+
+    /** Writes the value and the limit of each threshold that was not met. */
+    private static void thresholds(Markup page, RunResult result) {
+        for (RunResult.Threshold threshold : result.thresholds()) {
+            if (threshold.verdict() != Verdict.PASS) {
+                page.open("p", "class", "because")
+                        .element(
+                                "strong",
+                                threshold.name() + ": " + Durations.brief(threshold.value(), threshold.limit()))
+                        .text(", limit " + threshold.limit())
+                        .close();
+            }
+        }
+        if (result.notices().contains(RunResult.THRESHOLDS_SKIPPED)) {
+            page.element("p", "The thresholds were not evaluated, because the run ended early.", "class", "because");
+        }
     }
 
     private static void faultWarnings(Markup page, List<FaultWarning> warnings) {
@@ -188,7 +208,7 @@ final class VerdictSection {
     }
 
     private static void tiles(Markup page, RunResult result) {
-        OperationCounts operations = result.operations();
+        RequestFigures requests = result.requests();
         page.open("dl", "class", "tiles");
         tile(page, "virtual time", Format.duration(result.extent().virtualNanos()), wall(result));
         tile(
@@ -197,15 +217,18 @@ final class VerdictSection {
                 Format.count(result.extent().events()),
                 result.system().name() + ", "
                         + Format.count(result.system().nodes().size(), "node"));
-        tile(page, "operations", Format.count(operations.all()), operations(operations));
-        result.latency().stream()
-                .filter(latency -> latency.f().equals("all"))
-                .findFirst()
+        tile(
+                page,
+                requests.isComplete() ? "requests due" : "requests sent",
+                Format.count(requests.counts().due()),
+                (requests.from() > 0 ? "after the warm-up: " : "") + RequestFigures.describe(requests.counts()));
+        requests.latency(LatencyFigures.ALL)
                 .ifPresent(all -> tile(
                         page,
                         "median latency",
                         Format.duration(all.p50()),
-                        "99 % within " + Format.duration(all.p99())));
+                        "p99 " + Format.duration(all.p99())
+                                + (requests.isComplete() ? "" : ", of successful requests")));
         tile(
                 page,
                 "faults",
@@ -228,24 +251,7 @@ final class VerdictSection {
                 : "simulated in " + Format.duration(result.extent().wallNanos());
     }
 
-    private static String operations(OperationCounts operations) {
-        if (operations.all() == 0) {
-            return "none";
-        }
-        StringBuilder words = new StringBuilder(Format.percent(operations.ok(), operations.all())).append(" ok");
-        append(words, operations.fail(), "failed");
-        append(words, operations.info(), "unknown");
-        append(words, operations.open(), "open");
-        return words.toString();
-    }
-
-    private static void append(StringBuilder words, long count, String what) {
-        if (count > 0) {
-            words.append(", ").append(Format.count(count)).append(' ').append(what);
-        }
-    }
-
-    /** Returns a seed without leading zeros. */
+    /** Writes a key figure. */
     static void tile(Markup page, String name, String value, String more) {
         page.open("div")
                 .element("dt", name)

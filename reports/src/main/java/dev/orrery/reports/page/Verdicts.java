@@ -50,11 +50,12 @@ final class Verdicts {
         if (result.lock() instanceof JobRuns job && job.missed() > 0) {
             return checks + ", but the job missed " + Format.count(job.missed(), "period") + ".";
         }
+        String backlog = result.requests().backlogCaveat();
         return result.outages().stream()
                 .max(Comparator.comparingLong(Outage::length))
                 .map(outage -> checks + ", but clients got no response for up to " + Format.duration(outage.length())
                         + (outage.scope().isEmpty() ? "." : " (" + outage.scope() + ")."))
-                .orElse(checks + unsuccessful(result.operations()) + ".");
+                .orElse(checks + (backlog.isEmpty() ? unsuccessful(result.operations()) : backlog) + ".");
     }
 
     private static String passedChecks(RunResult result) {

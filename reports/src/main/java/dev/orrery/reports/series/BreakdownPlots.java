@@ -6,8 +6,6 @@ import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.result.LatencyBreakdown;
 import dev.orrery.scenarios.result.RunResult;
-import dev.orrery.sim.latency.LatencyPart;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,23 +25,29 @@ public final class BreakdownPlots {
         }
         List<BarPlot.Group> parts = parts(result).stream()
                 .map(part -> new BarPlot.Group(
-                        part.label(),
+                        part,
                         bars.stream()
-                                .map(bar -> 100.0 * bar.nanos(part) / bar.total())
+                                .map(bar -> 100.0 * bar.causes().getOrDefault(part, 0L) / bar.total())
                                 .toList()))
                 .toList();
         List<String> labels = bars.stream()
                 .map(bar -> bar.statistic() + " (" + Format.duration(bar.total()) + ")")
                 .toList();
         return Optional.of(new BarPlot(
-                        "latency-breakdown", "Where the time goes", Axis.percent("latency (%)"), labels, parts, null)
+                        "latency-breakdown",
+                        "Where the time goes",
+                        Axis.percent("latency of successful requests (%)"),
+                        labels,
+                        parts,
+                        null)
                 .stacked());
     }
 
     /** Returns the parts that took time in any of the statistics. */
-    public static List<LatencyPart> parts(RunResult result) {
-        return Arrays.stream(LatencyPart.values())
-                .filter(part -> result.breakdown().stream().anyMatch(each -> each.nanos(part) > 0))
+    public static List<String> parts(RunResult result) {
+        return LatencyBreakdown.descriptions().keySet().stream()
+                .filter(part -> result.breakdown().stream()
+                        .anyMatch(each -> each.causes().containsKey(part)))
                 .toList();
     }
 }

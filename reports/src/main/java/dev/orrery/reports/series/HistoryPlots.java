@@ -119,10 +119,10 @@ public final class HistoryPlots {
         lines.add(marks("unknown", Outcome.INFO, Hue.ORANGE, Mark.TRIANGLE));
         lines.add(marks("failed", Outcome.FAIL, Hue.VERMILION, Mark.CROSS));
         if (windows.count() > 1) {
-            lines.add(
-                    new Line("median", Stroke.STEPS, steps(latencies, 0.5), new Pen(Hue.INK, Dashes.SOLID, Mark.NONE)));
-            lines.add(
-                    new Line("p99", Stroke.STEPS, steps(latencies, 0.99), new Pen(Hue.INK, Dashes.DASHED, Mark.NONE)));
+            lines.add(new Line(
+                    "median of ok", Stroke.STEPS, steps(latencies, 0.5), new Pen(Hue.INK, Dashes.SOLID, Mark.NONE)));
+            lines.add(new Line(
+                    "p99 of ok", Stroke.STEPS, steps(latencies, 0.99), new Pen(Hue.INK, Dashes.DASHED, Mark.NONE)));
         }
         lines.removeIf(line -> !line.hasPoints());
         return new LinePlot("latency", "Latency of each operation", time, LATENCY, lines, List.of(), this::latencyCsv);
@@ -171,7 +171,8 @@ public final class HistoryPlots {
             History ofZone = history.only(operation -> zone.equals(history.zoneOf(operation.client())));
             lines.add(new Line(zone, Stroke.STEPS, steps(Latencies.of(ofZone), 0.5)));
         }
-        return new LinePlot("zones", "Median latency by client zone", time, LATENCY, lines, List.of());
+        return new LinePlot(
+                "zones", "Median latency of successful operations by client zone", time, LATENCY, lines, List.of());
     }
 
     private List<Point> steps(Latencies of, double quantile) {
@@ -183,7 +184,7 @@ public final class HistoryPlots {
     public LinePlot percentiles() {
         return new LinePlot(
                 "percentiles",
-                "Latency by percentile" + warmUpRemark(),
+                "Latency of successful operations by percentile" + warmUpRemark(),
                 new Axis("percentile", Axis.Scale.PERCENTILE),
                 LATENCY,
                 bySpectrum(spectrum ->
@@ -204,7 +205,7 @@ public final class HistoryPlots {
     public LinePlot distribution() {
         return new LinePlot(
                 "distribution",
-                "Cumulative latency distribution" + warmUpRemark(),
+                "Latency distribution of successful operations" + warmUpRemark(),
                 LATENCY,
                 Axis.percent("operations (%)"),
                 bySpectrum(spectrum -> Stream.concat(

@@ -3,6 +3,7 @@ package dev.orrery.reports.series;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
+import dev.orrery.sim.request.LatencyDistribution;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -88,15 +89,11 @@ public record Latencies(List<Point> points) {
         }
         long[] quantiles = new long[windows.count()];
         for (int i = 0; i < quantiles.length; i++) {
-            Arrays.sort(lengths[i]);
-            quantiles[i] = lengths[i].length == 0 ? NONE : nearestRank(lengths[i], quantile);
+
+            quantiles[i] = lengths[i].length == 0
+                    ? NONE
+                    : LatencyDistribution.of(Arrays.stream(lengths[i])).quantile(quantile);
         }
         return quantiles;
-    }
-
-    /** Returns a quantile by the nearest-rank method. */
-    static long nearestRank(long[] sorted, double quantile) {
-        int rank = (int) Math.ceil(quantile * sorted.length);
-        return sorted[Math.max(0, Math.min(sorted.length, rank) - 1)];
     }
 }

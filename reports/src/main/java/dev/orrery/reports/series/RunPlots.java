@@ -2,14 +2,18 @@ package dev.orrery.reports.series;
 
 import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.BarPlot;
+import dev.orrery.reports.plot.Hue;
 import dev.orrery.reports.plot.LinePlot;
 import dev.orrery.reports.plot.LinePlot.Line;
 import dev.orrery.reports.plot.LinePlot.Point;
 import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.plot.Plot;
+import dev.orrery.reports.plot.Style.Area;
+import dev.orrery.reports.plot.Style.Texture;
 import dev.orrery.scenarios.folder.Insight;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.result.AttemptFigures;
+import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.RunResult.MessageCounts;
 import dev.orrery.sim.exhibit.Exhibit;
@@ -27,6 +31,7 @@ public final class RunPlots {
     public static List<Plot> of(SavedRun run) {
         List<Plot> plots = new ArrayList<>();
         plots.add(TimelinePlot.of(run.result()));
+        requests(run.result()).ifPresent(plots::add);
         plots.addAll(HistoryPlots.of(run).all());
         plots.add(messages(run.result()));
         attempts(run.result()).ifPresent(plots::add);
@@ -57,6 +62,41 @@ public final class RunPlots {
 
     private static BarPlot.Group group(String name, List<MessageCounts> types, ToDoubleFunction<MessageCounts> count) {
         return new BarPlot.Group(name, types.stream().mapToDouble(count).boxed().toList());
+    }
+
+    /** Returns the due requests over time, by outcome; empty if none was late or never sent, so that the throughput shows them all. */
+    public static Optional<Plot> requests(RunResult result) {
+        RequestFigures requests = result.requests();
+        if (requests.windows().isEmpty()) {
+            return Optional.empty();
+        }
+        TimeWindows windows =
+                new TimeWindows(requests.windowNanos(), result.extent().virtualNanos());
+        List<Line> lines = new ArrayList<>();
+        for (String outcome : requests.counts().byOutcome().keySet()) {
+            List<Long> counts = requests.windows().stream()
+                    .map(window -> window.byOutcome().getOrDefault(outcome, 0L))
+                    .toList();
+            Area style = switch (outcome) {
+                case "ok" -> Area.plain(Hue.BLUE, 0.55);
+                case "late" -> Area.plain(Hue.YELLOW, 0.8);
+                case "failed" -> new Area(Hue.VERMILION, Texture.CROSSED, 1);
+                case "unknown" -> new Area(Hue.ORANGE, Texture.HATCHED, 1);
+                case "never sent" -> Area.plain(Hue.PURPLE, 0.8);
+                case "cancelled" -> new Area(Hue.GRAY, Texture.HATCHED, 1);
+                default -> Area.plain(Hue.GRAY, 0.55);
+            };
+            if (counts.stream().anyMatch(count -> count > 0)) {
+                lines.add(new Line(outcome, Stroke.STACKED, rates(counts, windows), style));
+            }
+        }
+        return Optional.of(new LinePlot(
+                "due-requests",
+                "Requests by outcome, at the time they were due",
+                RunTime.axis(result),
+                Axis.linear("requests per second"),
+                lines,
+                List.of()));
     }
 
     /** Returns the attempts of the clients over time; empty if there were no retries. */

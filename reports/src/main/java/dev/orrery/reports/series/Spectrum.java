@@ -3,8 +3,8 @@ package dev.orrery.reports.series;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
+import dev.orrery.sim.request.LatencyDistribution;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -22,12 +22,11 @@ public final class Spectrum {
 
     private final String f;
 
-    /** Latencies in nanoseconds in ascending order; at least one. */
-    private final long[] sorted;
+    private final LatencyDistribution latencies;
 
-    private Spectrum(String f, long[] sorted) {
+    private Spectrum(String f, LatencyDistribution latencies) {
         this.f = f;
-        this.sorted = sorted;
+        this.latencies = latencies;
     }
 
     /**
@@ -52,11 +51,8 @@ public final class Spectrum {
             }
         }
         List<Spectrum> spectra = new ArrayList<>();
-        lengths.forEach((f, list) -> {
-            long[] sorted = list.stream().mapToLong(Long::longValue).toArray();
-            Arrays.sort(sorted);
-            spectra.add(new Spectrum(f, sorted));
-        });
+        lengths.forEach((f, list) ->
+                spectra.add(new Spectrum(f, LatencyDistribution.of(list.stream().mapToLong(Long::longValue)))));
         return List.copyOf(spectra);
     }
 
@@ -67,12 +63,12 @@ public final class Spectrum {
 
     /** Returns the number of operations, at least 1. */
     public int count() {
-        return sorted.length;
+        return (int) latencies.count();
     }
 
     /** Returns the latency of the slowest operation in nanoseconds. */
     public long longest() {
-        return sorted[sorted.length - 1];
+        return latencies.max();
     }
 
     /** Returns the curve from the fastest operation to the slowest. It includes the percentiles of a run's result. */
@@ -80,17 +76,17 @@ public final class Spectrum {
         SortedMap<Double, Long> lengths = new TreeMap<>();
         for (int step = 0; ; step++) {
             double slower = StrictMath.pow(0.5, (double) step / STEPS);
-            if (slower * sorted.length <= 1) {
+            if (slower * count() <= 1) {
                 break;
             }
-            lengths.put(100 * (1 - slower), Latencies.nearestRank(sorted, 1 - slower));
+            lengths.put(100 * (1 - slower), latencies.quantile(1 - slower));
         }
         for (int thousandths : EXACT) {
-            if ((1000L - thousandths) * sorted.length > 1000) {
-                lengths.put(thousandths / 10.0, sorted[(int) (((long) sorted.length * thousandths + 999) / 1000) - 1]);
+            if ((1000L - thousandths) * count() > 1000) {
+                lengths.put(thousandths / 10.0, latencies.quantile(thousandths / 1000.0));
             }
         }
-        lengths.put(100 * (1 - 1.0 / sorted.length), longest());
+        lengths.put(100 * (1 - 1.0 / count()), longest());
         return lengths.entrySet().stream()
                 .map(entry -> new Point(entry.getKey(), entry.getValue()))
                 .toList();

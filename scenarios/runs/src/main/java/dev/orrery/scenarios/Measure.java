@@ -6,10 +6,13 @@ import dev.orrery.sim.exhibit.JobRuns;
 import dev.orrery.sim.exhibit.Leadership;
 import dev.orrery.sim.exhibit.LoadBalance;
 import dev.orrery.sim.exhibit.LoadBalance.Load;
-import dev.orrery.sim.exhibit.LoadBalance.Peak;
 import dev.orrery.sim.exhibit.LockUsage;
+import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.time.Durations;
 import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +22,8 @@ import org.apiguardian.api.API;
 /**
  * The metrics of a run that you can use in thresholds and comparisons.
  *
- * <p>Latency is measured from the intended time of the request. It covers successful operations, and also the time that other operations
- * waited without success. A threshold counts such a wait as soon as it exceeds the limit.
+ * <p>The metrics of requests cover every request that was due, including requests that were never sent. Latency starts when a request is
+ * due, and a request without success counts with the time that it waited.
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public enum Measure {
@@ -29,7 +32,8 @@ public enum Measure {
             "p99",
             Unit.NANOSECONDS,
             -1,
-            "The 99th percentile latency of all operations, measured from the intended time of the request. You can"
+            "The 99th percentile latency of all requests, from the time at which they were due. A request without"
+                    + " success counts with the time that it waited. You can"
                     + " use any percentile: p999 is 99.9%. For one operation type, start with its name, as in"
                     + " read-latency.p99. For broadcast and g-set, stable-latency.p99 is the time from the"
                     + " acknowledgement of an element to the last read that lacks it."),
@@ -93,10 +97,22 @@ public enum Measure {
             Unit.COUNT,
             -1,
             "For the scheduled-job workload: the number of periods without a completed run."),
-    THROUGHPUT("throughput", Unit.PER_SECOND, 1, "Completed operations per second of the run."),
-    FAILED("failed", Unit.PERCENT, -1, "The percentage of operations that failed and definitely had no effect."),
-    UNKNOWN("unknown", Unit.PERCENT, -1, "The percentage of operations whose effect is unknown."),
-    ANSWERED("answered", Unit.PERCENT, 1, "The percentage of finished operations that succeeded."),
+    THROUGHPUT(
+            "throughput",
+            Unit.PER_SECOND,
+            1,
+            "Successful responses per second after the warm-up, including late responses."),
+    FAILED(
+            "failed",
+            Unit.PERCENT,
+            -1,
+            "The percentage of due requests that failed without effect, were never sent, or succeeded after their deadline."),
+    UNKNOWN("unknown", Unit.PERCENT, -1, "The percentage of due requests whose effect is unknown."),
+    ANSWERED(
+            "answered",
+            Unit.PERCENT,
+            1,
+            "The percentage of due requests that succeeded within workload.timeout of the time at which they were due."),
     MESSAGES(
             "messages/op",
             Unit.COUNT,
@@ -185,6 +201,19 @@ public enum Measure {
                     : value.stripTrailingZeros().toPlainString() + suffix;
         }
 
+        /** Formats a value with two decimals, or with as many more as it takes to tell it from 0, 100 and the given limits. */
+        public String rounded(BigDecimal value, BigDecimal... limits) {
+            List<BigDecimal> marks = new ArrayList<>(List.of(limits));
+            marks.add(BigDecimal.ZERO);
+            marks.add(BigDecimal.valueOf(100));
+            for (int decimals = 2; ; decimals++) {
+                BigDecimal rounded = value.setScale(decimals, RoundingMode.HALF_UP);
+                if (marks.stream().allMatch(mark -> rounded.compareTo(mark) == value.compareTo(mark))) {
+                    return text(rounded);
+                }
+            }
+        }
+
         /** Returns the suffix that follows a number. It is empty for durations, whose unit depends on their magnitude. */
         public String suffix() {
             return suffix;
@@ -266,6 +295,11 @@ public enum Measure {
         return this == PERCENTILE || this == MAX || this == MEAN;
     }
 
+    /** Returns whether this is a percentage of the requests. */
+    public boolean isShare() {
+        return this == ANSWERED || this == FAILED || this == UNKNOWN;
+    }
+
     /** Returns whether this metric describes the load balance of a hash ring. */
     public boolean isBalance() {
         return unit == Unit.RATIO || this == MOVED_KEYS;
@@ -299,11 +333,31 @@ public enum Measure {
     /** Returns the value of this metric for a ring; empty if there was no such load, or if this is not a balance metric. */
     public Optional<BigDecimal> of(LoadBalance balance) {
         return switch (this) {
-            case OWNERSHIP_BALANCE -> balance.peak(Load.OWNERSHIP).map(Peak::ratio);
-            case KEY_BALANCE -> balance.peak(Load.KEYS).map(Peak::ratio);
-            case REQUEST_BALANCE -> balance.peak(Load.REQUESTS).map(Peak::ratio);
-            case MOVED_KEYS -> Optional.of(balance.movedPercent());
+            case OWNERSHIP_BALANCE -> balance.exactPeak(Load.OWNERSHIP);
+            case KEY_BALANCE -> balance.exactPeak(Load.KEYS);
+            case REQUEST_BALANCE -> balance.exactPeak(Load.REQUESTS);
+            case MOVED_KEYS -> Optional.of(balance.exactMovedPercent());
             default -> Optional.empty();
         };
+    }
+
+    /** Returns the value of this metric for some requests; empty if there are none, or if this is not a percentage of requests. */
+    public Optional<BigDecimal> of(RequestCounts counts) {
+        return switch (this) {
+            case ANSWERED -> ratio(counts.ok(), 100, counts.decided());
+            case FAILED -> ratio(counts.failedOrLate(), 100, counts.decided());
+            case UNKNOWN -> ratio(counts.unknown(), 100, counts.decided());
+            default -> Optional.empty();
+        };
+    }
+
+    /** Returns {@code scale * part / whole}, with the precision of a threshold's limit; empty if the whole is 0. */
+    @API(status = API.Status.INTERNAL)
+    public static Optional<BigDecimal> ratio(long part, long scale, long whole) {
+        return whole == 0
+                ? Optional.empty()
+                : Optional.of(BigDecimal.valueOf(part)
+                        .multiply(BigDecimal.valueOf(scale))
+                        .divide(BigDecimal.valueOf(whole), MathContext.DECIMAL64));
     }
 }

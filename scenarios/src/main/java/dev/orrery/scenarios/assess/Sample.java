@@ -1,21 +1,22 @@
 package dev.orrery.scenarios.assess;
 
-import dev.orrery.scenarios.compare.WaitedLatency;
+import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.scenarios.run.RequestMetrics;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Progress;
-import dev.orrery.sim.check.Outages;
 import dev.orrery.sim.exhibit.JobRuns;
-import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.request.Outages;
+import dev.orrery.sim.request.Request;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
  * @param isStuck whether an outage lasted until a long fault ended
  * @param lost the number of acknowledged writes that were lost
  * @param latency the 99th percentile latency in nanoseconds
- * @param errors the percentage of operations after the warm-up that failed or have an unknown outcome
+ * @param errors the percentage of requests due after the warm-up that did not succeed in time
  * @param lacksWrites whether the run checks for lost writes, but no write was acknowledged
  * @param failedOver whether another server became the leader
  * @param violations the checks and thresholds that failed, each with a description of the violation
@@ -69,35 +70,29 @@ public record Sample(
         if (result.outcome().interrupted()) {
             return Optional.empty();
         }
+        RequestMetrics requests = run.requests();
+        RequestMetrics writes = requests.only(request -> !request.name().equals("read"));
         boolean hasOutages = run.broken() == null && !(result.lock() instanceof JobRuns);
-        double outage = hasOutages
-                ? Math.max(
-                        run.longestOutage(operation -> true, run.warmUp()),
-                        run.longestOutage(Sample::isWrite, run.warmUp()))
-                : Double.NaN;
+        double outage = hasOutages ? Math.max(requests.longestOutage(), writes.longestOutage()) : Double.NaN;
         boolean lacksWrites = (run.writesLost().isPresent()
                         || result.checks().stream().anyMatch(check -> DURABILITY.contains(check.name())))
-                && run.history().operations().stream()
-                        .noneMatch(each -> isWrite(each) && each.outcome() == Operation.Outcome.OK);
+                && writes.ledger().sent().stream().noneMatch(Request::succeeded);
         return Optional.of(new Sample(
                 seed,
                 result.outcome().verdict(),
                 outage,
-                outage >= LAST_MOMENTS
-                        && isUnavailableAt(mode.faultEnd(), run.history().operations()),
+                outage >= LAST_MOMENTS && isUnavailableAt(mode.faultEnd(), requests, writes),
                 lacksWrites
                         ? Double.NaN
                         : run.writesLost().map(Long::doubleValue).orElse(isDurable(result) ? 0 : Double.NaN),
-                LatencyFigures.of(WaitedLatency.of(
-                                run.history().operations(),
-                                subject.scenario(),
-                                result.extent().virtualNanos()))
-                        .stream()
+                LatencyFigures.of(requests.ledger()).stream()
                         .filter(latency -> latency.f().equals(LatencyFigures.ALL))
                         .mapToDouble(LatencyFigures::p99)
                         .findFirst()
                         .orElse(Double.NaN),
-                errors(run),
+                requests.value(Measure.ANSWERED)
+                        .map(answered -> 100 - answered.doubleValue())
+                        .orElse(Double.NaN),
                 lacksWrites,
                 failovers.happened,
                 violations(result)));
@@ -108,24 +103,10 @@ public record Sample(
         return violation.startsWith(REPLICAS_DURABLE) || DURABILITY.stream().anyMatch(violation::startsWith);
     }
 
-    private static double errors(FinishedRun run) {
-        return run.history().operations().stream()
-                .filter(operation -> operation.invokedAt() >= run.warmUp())
-                .mapToDouble(operation -> operation.outcome() == Operation.Outcome.OK ? 0 : 100)
-                .average()
-                .orElse(Double.NaN);
-    }
-
-    private static boolean isWrite(Operation operation) {
-        return !operation.f().equals("read");
-    }
-
-    private static boolean isUnavailableAt(long time, List<Operation> operations) {
+    private static boolean isUnavailableAt(long time, RequestMetrics all, RequestMetrics writes) {
         return time > 0
-                && Stream.of(
-                                operations,
-                                operations.stream().filter(Sample::isWrite).toList())
-                        .flatMap(some -> Outages.between(some, 0, time).stream())
+                && Stream.of(all, writes)
+                        .flatMap(some -> Outages.between(some.waiting(), 0, time).stream())
                         .anyMatch(outage -> outage.length() >= LAST_MOMENTS
                                 && !outage.answered()
                                 && outage.to() > time - LAST_MOMENTS);

@@ -5,7 +5,7 @@ import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.document.Document;
 import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.scenarios.version.Version;
-import dev.orrery.sim.history.History;
+import dev.orrery.sim.request.RequestLedger;
 import java.io.StringWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,14 +67,14 @@ public final class ComparisonState {
     /**
      * Adds the runs of one seed.
      *
-     * @param histories the history of each variant; null if its run failed with an exception
+     * @param ledgers the ledger of each variant; null if its run failed with an exception
      */
-    synchronized void add(long place, List<RunFigures> found, List<@Nullable History> histories) {
+    synchronized void add(long place, List<RunFigures> found, List<@Nullable RequestLedger> ledgers) {
         figures.put(place, found);
-        for (int i = 0; i < histories.size(); i++) {
-            History history = histories.get(i);
-            if (history != null) {
-                curves.get(i).add(history);
+        for (int i = 0; i < ledgers.size(); i++) {
+            RequestLedger ledger = ledgers.get(i);
+            if (ledger != null) {
+                curves.get(i).add(ledger);
             }
         }
     }

@@ -6,9 +6,9 @@ import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.seeds.ParallelRuns;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Progress;
-import dev.orrery.sim.history.History;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.request.RequestLedger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +50,7 @@ public final class PairedRuns {
         }
         Seed seed = new Seed(state.seeds().first() + place);
         List<RunFigures> found = new ArrayList<>();
-        List<@Nullable History> histories = new ArrayList<>();
+        List<@Nullable RequestLedger> ledgers = new ArrayList<>();
         for (Variant variant : state.variants()) {
             EventCounter events = new EventCounter();
             try {
@@ -61,14 +61,14 @@ public final class PairedRuns {
                 if (run.result().outcome().interrupted()) {
                     return;
                 }
-                found.add(RunFigures.of(variant.subject().scenario(), run, events.counts));
-                histories.add(run.broken() == null ? run.history() : null);
+                found.add(RunFigures.of(run, events.counts));
+                ledgers.add(run.broken() == null ? run.requests().ledger() : null);
             } catch (RuntimeException | Error thrown) {
                 found.add(RunFigures.ofCrash());
-                histories.add(null);
+                ledgers.add(null);
             }
         }
-        state.add(place, found, histories);
+        state.add(place, found, ledgers);
     }
 
     /** Counts the events that processes report. */

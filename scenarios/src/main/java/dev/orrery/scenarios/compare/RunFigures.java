@@ -1,7 +1,6 @@
 package dev.orrery.scenarios.compare;
 
 import dev.orrery.scenarios.Measure;
-import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.compare.ComparedMeasure.Kind;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.result.CheckVerdict;
@@ -10,15 +9,13 @@ import dev.orrery.scenarios.result.OperationCounts;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
-import dev.orrery.sim.exhibit.JobRuns;
+import dev.orrery.scenarios.run.RequestMetrics;
 import dev.orrery.sim.exhibit.LoadBalance;
 import dev.orrery.sim.exhibit.LockUsage;
 import dev.orrery.sim.history.History;
-import dev.orrery.sim.history.Operation;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /**
  * The measured figures of a run.
@@ -28,7 +25,7 @@ import java.util.function.Predicate;
  * @param values the figures
  */
 record RunFigures(boolean isComplete, Verdict verdict, Map<ComparedMeasure, Double> values) {
-    private static final double NANOS_PER_SECOND = 1e9;
+
     private static final double PERCENT = 100;
 
     /** The figures as a part of a comparison's state. Each value is a list: the kind of its measure, the name, and the number. */
@@ -48,38 +45,30 @@ record RunFigures(boolean isComplete, Verdict verdict, Map<ComparedMeasure, Doub
      *
      * @param events the number of times that the system reported each event
      */
-    static RunFigures of(Scenario scenario, FinishedRun run, Map<String, Integer> events) {
+    static RunFigures of(FinishedRun run, Map<String, Integer> events) {
         RunResult result = run.result();
         Map<ComparedMeasure, Double> values = new TreeMap<>();
         History history = run.history();
         long end = result.extent().virtualNanos();
-        List<Operation> measured = WaitedLatency.of(history.operations(), scenario, end);
-        for (LatencyFigures latency : LatencyFigures.of(measured)) {
+        RequestMetrics requests = run.requests();
+        for (LatencyFigures latency : LatencyFigures.of(requests.ledger())) {
             boolean isOfAll = latency.f().equals(LatencyFigures.ALL);
             addLatency(values, latency, isOfAll ? Kind.LATENCY : Kind.OPERATION_LATENCY, "");
         }
         OperationCounts operations = result.operations();
-        values.put(ComparedMeasure.of(Kind.THROUGHPUT), operations.ok() * NANOS_PER_SECOND / Math.max(1, end));
-        boolean hasOutages = !(result.lock() instanceof JobRuns);
-        if (hasOutages) {
-            values.put(
-                    ComparedMeasure.of(Kind.UNAVAILABLE), (double) run.longestOutage(operation -> true, run.warmUp()));
+        for (Kind kind : List.of(Kind.THROUGHPUT, Kind.UNAVAILABLE, Kind.FAILED, Kind.UNKNOWN)) {
+            requests.value(kind.measure())
+                    .ifPresent(value -> values.put(ComparedMeasure.of(kind), value.doubleValue()));
         }
         for (String zone : history.zones().size() > 1 ? history.zones() : List.<String>of()) {
-            Predicate<Operation> isHere = operation -> zone.equals(history.zoneOf(operation.client()));
+            RequestMetrics here = requests.inZone(zone);
             String where = " in zone " + zone;
-            LatencyFigures.of(measured.stream().filter(isHere).toList()).stream()
+            LatencyFigures.of(here.ledger()).stream()
                     .limit(1)
                     .forEach(latency -> addLatency(values, latency, Kind.ZONE_LATENCY, where));
-            if (hasOutages) {
-                double outage = run.longestOutage(isHere, run.warmUp());
-                values.put(new ComparedMeasure(Kind.ZONE_UNAVAILABLE, "unavailable" + where), outage);
-            }
-        }
-        if (operations.all() > 0) {
-            double percent = PERCENT / operations.all();
-            values.put(ComparedMeasure.of(Kind.FAILED), operations.fail() * percent);
-            values.put(ComparedMeasure.of(Kind.UNKNOWN), (operations.info() + operations.open()) * percent);
+            here.value(Measure.UNAVAILABLE)
+                    .ifPresent(outage -> values.put(
+                            new ComparedMeasure(Kind.ZONE_UNAVAILABLE, "unavailable" + where), outage.doubleValue()));
         }
         if (operations.ok() > 0) {
             values.put(ComparedMeasure.of(Kind.MESSAGES), (double) run.messagesAmongServers() / operations.ok());

@@ -6,8 +6,8 @@ import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.series.TimeWindows;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.document.Codec;
-import dev.orrery.sim.history.History;
-import dev.orrery.sim.history.Operation;
+import dev.orrery.sim.request.Request;
+import dev.orrery.sim.request.RequestLedger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -38,15 +38,13 @@ final class VariantCurves {
     }
 
     /** Adds the operations of a run. */
-    void add(History history) {
-        for (Operation operation : history.operations()) {
-            if (operation.outcome() == Operation.Outcome.OK) {
-                completed[windows.of(operation.completedAt())]++;
+    void add(RequestLedger ledger) {
+        for (Request request : ledger.sent()) {
+            if (request.succeeded()) {
+                completed[windows.of(request.endedAt())]++;
             }
         }
-        WaitedLatency.of(history.operations(), scenario, scenario.duration())
-                .forEach(operation ->
-                        latencies.recordValue(Math.max(0, operation.completedAt() - operation.intendedAt())));
+        ledger.timed().forEach(request -> latencies.recordValueWithCount(request.latency(), request.count()));
         runs++;
     }
 

@@ -22,6 +22,7 @@ import dev.orrery.scenarios.sweep.FaultTable.Row;
 import dev.orrery.scenarios.sweep.Tally.Goal;
 import dev.orrery.scenarios.sweep.Tally.Sums;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.request.RequestCounts;
 import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
@@ -151,7 +152,8 @@ public final class PartFile {
                 keys.key("shown", Sums::shown, NUMBER),
                 keys.key("events", Sums::events, NUMBER),
                 keys.key("virtualNanos", Sums::virtualNanos, NUMBER),
-                keys.part(Sums::operations, ResultJson::operations));
+                keys.part(Sums::operations, ResultJson::operations),
+                keys.key("requests", Sums::requests, ResultJson.REQUEST_COUNTS, RequestCounts.NONE));
     }
 
     private static Goal goal(Keys<Goal> keys) {

@@ -7,6 +7,7 @@ import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.request.RequestCounts;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -266,5 +267,10 @@ public final class Summary {
     private static BigDecimal ratio(long part, long whole) {
         BigDecimal ratio = BigDecimal.valueOf(part).divide(BigDecimal.valueOf(whole), DECIMALS, RoundingMode.UP);
         return ratio.signum() == 0 ? BigDecimal.ZERO : ratio.stripTrailingZeros();
+    }
+
+    /** Returns the requests that were due after the warm-up, in all runs. */
+    public RequestCounts requests() {
+        return tally().sums().requests();
     }
 }

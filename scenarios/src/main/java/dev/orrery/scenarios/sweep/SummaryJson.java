@@ -98,6 +98,10 @@ public final class SummaryJson {
         keys.written("events", summary -> summary.tally().sums().events(), NUMBER);
         keys.written("virtualNanos", summary -> summary.tally().sums().virtualNanos(), NUMBER);
         keys.written("operations", summary -> summary.tally().sums().operations(), ResultJson.OPERATIONS);
+        keys.written(
+                "requests",
+                summary -> summary.requests().due() == 0 ? null : summary.requests(),
+                ResultJson.REQUEST_COUNTS);
         keys.written("signatures", Summary::failures, list(object(SummaryJson::group)));
         keys.written("otherFailures", summary -> summary.tally().failures.others(), NUMBER);
         keys.written("doubts", Summary::doubts, list(object(SummaryJson::group)));

@@ -9,6 +9,7 @@ import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.request.RequestCounts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,7 @@ public final class Tally {
     private long events;
     private long virtualNanos;
     private OperationCounts operations = new OperationCounts(0, 0, 0, 0);
+    private RequestCounts requests = RequestCounts.NONE;
 
     /**
      * The number of times that a goal was reached.
@@ -64,8 +66,15 @@ public final class Tally {
      * @param events the number of events
      * @param virtualNanos the virtual time in nanoseconds
      * @param operations the operations of all clients
+     * @param requests the requests that were due after the warm-up
      */
-    public record Sums(long passed, long shown, long events, long virtualNanos, OperationCounts operations) {}
+    public record Sums(
+            long passed,
+            long shown,
+            long events,
+            long virtualNanos,
+            OperationCounts operations,
+            RequestCounts requests) {}
 
     /** Creates an empty tally, which also lists goals that are never reached. */
     public Tally(List<String> goals) {
@@ -87,7 +96,8 @@ public final class Tally {
                 hasShown(result) ? 1 : 0,
                 length,
                 result.extent().virtualNanos(),
-                result.operations()));
+                result.operations(),
+                result.requests().counts()));
         if (verdict == Verdict.FAIL) {
             Signature signature = Signature.of(result).orElseThrow();
             failures.add(Group.of(signature, seed, message(result, signature), length));
@@ -170,6 +180,7 @@ public final class Tally {
         passed += sums.passed();
         shown += sums.shown();
         events += sums.events();
+        requests = requests.plus(sums.requests());
         virtualNanos += sums.virtualNanos();
         operations = new OperationCounts(
                 operations.ok() + sums.operations().ok(),
@@ -190,7 +201,7 @@ public final class Tally {
 
     /** Returns the sums over all runs. */
     public Sums sums() {
-        return new Sums(passed, shown, events, virtualNanos, operations);
+        return new Sums(passed, shown, events, virtualNanos, operations, requests);
     }
 
     /** Returns the number of runs. */

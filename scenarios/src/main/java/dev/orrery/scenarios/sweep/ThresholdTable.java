@@ -86,7 +86,10 @@ final class ThresholdTable {
     void add(RunResult.Threshold threshold, long seed) {
         if (threshold.verdict() != Verdict.INCONCLUSIVE && threshold.notExercised() == null) {
             Row row = row(threshold.name(), threshold.limit());
-            row.add(Unit.of(threshold.value()).parse(threshold.value()).round(THREE_DIGITS), 1);
+            Unit unit = Unit.of(threshold.value());
+            BigDecimal value = unit.parse(threshold.value());
+            // Percentages have few distinct values, and three digits would turn 99.99% into 100%.
+            row.add(unit == Unit.PERCENT ? value : value.round(THREE_DIGITS), 1);
             row.missed += threshold.verdict() == Verdict.FAIL ? 1 : 0;
             row.addWorst(threshold.value(), seed);
         }

@@ -1,8 +1,9 @@
 package dev.orrery.sim.check;
 
-import dev.orrery.sim.check.Outages.Outage;
 import dev.orrery.sim.history.History;
-import dev.orrery.sim.history.Operation;
+import dev.orrery.sim.request.Outages;
+import dev.orrery.sim.request.Outages.Outage;
+import dev.orrery.sim.request.Request;
 import dev.orrery.sim.time.Durations;
 import java.util.List;
 
@@ -19,6 +20,7 @@ public final class Availability implements HistoryCheck {
     private final long convergeWithin;
     private final long endedAt;
     private final StallReason reason;
+    private final List<Request> requests;
 
     /**
      * Creates the check of one run.
@@ -27,9 +29,10 @@ public final class Availability implements HistoryCheck {
      * @param convergeWithin the longest outage that is allowed, in nanoseconds, more than 0
      * @param endedAt virtual nanoseconds at which the run ended, at least {@code healedAt}
      * @param reason explains the first outage that was too long
+     * @param requests the requests of the history that clients waited for
      * @throws IllegalArgumentException if a number is out of its range
      */
-    public Availability(long healedAt, long convergeWithin, long endedAt, StallReason reason) {
+    public Availability(long healedAt, long convergeWithin, long endedAt, StallReason reason, List<Request> requests) {
         if (healedAt < 0 || endedAt < healedAt) {
             throw new IllegalArgumentException(
                     "the run must end after the heal: healed at " + healedAt + " ns, ended at " + endedAt + " ns");
@@ -41,6 +44,7 @@ public final class Availability implements HistoryCheck {
         this.convergeWithin = convergeWithin;
         this.endedAt = endedAt;
         this.reason = reason;
+        this.requests = requests;
     }
 
     @Override
@@ -50,10 +54,10 @@ public final class Availability implements HistoryCheck {
 
     @Override
     public CheckResult check(History history) {
-        List<Outage> outages = Outages.between(history, healedAt, endedAt);
+        List<Outage> outages = Outages.between(requests, healedAt, endedAt);
         for (Outage outage : outages) {
             if (outage.length() > convergeWithin) {
-                return stalled(outage, history);
+                return stalled(outage);
             }
         }
         String heal = "the heal at " + Durations.format(healedAt);
@@ -82,7 +86,7 @@ public final class Availability implements HistoryCheck {
                         + allowed());
     }
 
-    private CheckResult stalled(Outage outage, History history) {
+    private CheckResult stalled(Outage outage) {
         String why = reason.between(outage.from(), outage.to());
         return CheckResult.fail(
                 NAME,
@@ -91,19 +95,18 @@ public final class Availability implements HistoryCheck {
                         + (outage.answered() ? "" : " (then clients stopped waiting)")
                         + ", which is longer than the " + allowed() + " after the heal at "
                         + Durations.format(healedAt) + ": " + (why == null ? "the system gives no reason" : why),
-                oldestWaiting(outage, history));
+                oldestWaiting(outage));
     }
 
     private String allowed() {
         return Durations.format(convergeWithin) + " allowed";
     }
 
-    private static List<Integer> oldestWaiting(Outage outage, History history) {
-        return history.operations().stream()
-                .filter(operation -> operation.intendedAt() <= outage.from())
-                .filter(operation ->
-                        operation.completedAt() == Operation.NEVER || operation.completedAt() > outage.from())
-                .map(Operation::index)
+    private List<Integer> oldestWaiting(Outage outage) {
+        return requests.stream()
+                .filter(operation -> operation.dueAt() <= outage.from())
+                .filter(operation -> !operation.isFinished() || operation.endedAt() > outage.from())
+                .map(Request::index)
                 .limit(1)
                 .toList();
     }

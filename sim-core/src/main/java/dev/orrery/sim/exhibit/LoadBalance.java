@@ -3,6 +3,7 @@ package dev.orrery.sim.exhibit;
 import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Comparator;
 import java.util.List;
@@ -88,6 +89,17 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
      * or ran only briefly.
      */
     public List<Optional<BigDecimal>> ratios(Load load) {
+        return exactRatios(load).stream()
+                .map(ratio -> ratio.map(LoadBalance::rounded))
+                .toList();
+    }
+
+    /** Returns the ratio of the {@link #peak} without rounding. */
+    public Optional<BigDecimal> exactPeak(Load load) {
+        return exactRatios(load).stream().flatMap(Optional::stream).max(Comparator.naturalOrder());
+    }
+
+    private List<Optional<BigDecimal>> exactRatios(Load load) {
         if (load == Load.REQUESTS) {
             long longest = servers.stream()
                     .mapToLong(server -> server.fairRequests / server.weight)
@@ -140,12 +152,17 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
 
     /** Returns the percentage of replicas that moved, summed over all membership changes. */
     public BigDecimal movedPercent() {
+        return rounded(exactMovedPercent());
+    }
+
+    /** Returns {@link #movedPercent} without rounding. */
+    public BigDecimal exactMovedPercent() {
         return percent(Change::moved);
     }
 
     /** Returns the percentage of replicas that a perfectly balanced placement would move, summed over all membership changes. */
     public BigDecimal minimumPercent() {
-        return percent(Change::minimum);
+        return rounded(percent(Change::minimum));
     }
 
     private BigDecimal percent(ToLongFunction<Change> count) {
@@ -158,7 +175,10 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
     private static Optional<BigDecimal> divide(long dividend, long divisor) {
         return divisor == 0
                 ? Optional.empty()
-                : Optional.of(BigDecimal.valueOf(dividend)
-                        .divide(BigDecimal.valueOf(divisor), DECIMALS, RoundingMode.HALF_UP));
+                : Optional.of(BigDecimal.valueOf(dividend).divide(BigDecimal.valueOf(divisor), MathContext.DECIMAL64));
+    }
+
+    private static BigDecimal rounded(BigDecimal value) {
+        return value.setScale(DECIMALS, RoundingMode.HALF_UP);
     }
 }

@@ -4,8 +4,10 @@ import dev.orrery.sim.random.Distribution;
 import dev.orrery.sim.random.Mix;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
@@ -35,6 +37,26 @@ final class ClientPace {
     private long intendedAt;
     /** The intended time of the latest operation that did not follow directly from the one before it. */
     private long arrivedAt;
+
+    /** Whether the arrival at {@link #arrivedAt} has yet to be sent. */
+    private boolean isPending;
+
+    /** Whether the workload chooses the times, so that the load has no arrivals. */
+    private boolean isOverridden;
+
+    private long downSince = NEVER;
+    private long droppedAt = NEVER;
+
+    /** The arrivals that restarts of the client have skipped. */
+    private final List<Unsent> skipped = new ArrayList<>();
+
+    /**
+     * An arrival that was never sent.
+     *
+     * @param droppedAt the time from which the client no longer meant to send it, or {@link #NEVER}
+     * @param count the number of consecutive arrivals that it stands for
+     */
+    record Unsent(long ordinal, long dueAt, long droppedAt, long count) {}
 
     /**
      * Creates the pace of a client before its first operation.
@@ -83,23 +105,90 @@ final class ClientPace {
         intendedAt = time;
     }
 
-    /** Returns the random stream of the present operation, from its beginning. */
-    RandomStream draws() {
-        draws.seek(Mix.combine(Mix.combine(key(), OPERATION), ordinal));
+    /** Records that the current operation was sent. */
+    void sent() {
+        isPending = false;
+    }
+
+    /** Records that the workload chooses the times of this client. */
+    void override() {
+        isOverridden = true;
+    }
+
+    /** Records that the client has dropped its backlog. */
+    void drop(long now) {
+        droppedAt = Math.min(droppedAt, now);
+    }
+
+    /** Records that the client's process has ended. */
+    void stop(long now) {
+        downSince = now;
+    }
+
+    /** Returns the time at which the client's process ended; {@link #NEVER} while it runs. */
+    long downSince() {
+        return downSince;
+    }
+
+    /**
+     * Returns the arrivals of an open loop that were due before a time and never sent. This uses up the pace.
+     *
+     * @param bounds the times that no batch may span
+     * @param entries the approximate maximum length of the list. A longer backlog is divided into batches
+     */
+    List<Unsent> unsent(NavigableSet<Long> bounds, long until, int entries) {
+        if (isOverridden || !(load instanceof Load.Open open) || open.arrival() == Load.Arrival.STAGGER) {
+            return List.of();
+        }
+        List<Unsent> unsent = new ArrayList<>(skipped);
+        long span = turns.isEmpty() ? (until - arrivedAt) / entries : 0;
+        if (!isPending) {
+            ordinal++;
+            nextTime(until);
+        }
+        while (arrivedAt < until && (turns.isEmpty() || (ordinal <= turns.last() && turns.last() != NEVER))) {
+            long gap = open.at(arrivedAt).rate().gap() * open.clients();
+            long bound = Math.min(until, Objects.requireNonNullElse(bounds.higher(arrivedAt), until));
+            long count = Math.max(1, Math.min(span, bound - arrivedAt) / gap);
+            while (open.after(arrivedAt, (count - 1) * gap) >= bound) {
+                count = (count + 1) / 2;
+            }
+            // Each client picks another member of its batches, so that their errors cancel out.
+            long member = count * (2L * client + 1) / (2L * open.clients());
+            if (turns.isEmpty() || turns.contains(ordinal)) {
+                unsent.add(new Unsent(
+                        ordinal + member, open.after(arrivedAt, member * gap), Math.min(droppedAt, downSince), count));
+            }
+            arrivedAt = open.after(arrivedAt, (count - 1) * gap);
+            ordinal += count;
+            nextTime(until);
+        }
+        unsent.removeIf(arrival -> arrival.dueAt() >= until);
+        return unsent;
+    }
+
+    /** Returns the random stream of an operation, from its beginning. */
+    RandomStream draws(long ofOrdinal) {
+        draws.seek(Mix.combine(Mix.combine(key(), OPERATION), ofOrdinal));
         return draws;
     }
 
     /** Returns the time of the first operation after a boot. */
     long first(long now) {
+        downSince = NEVER;
         if (ordinal < 0 && load instanceof Load.Open open && open.arrival() == Load.Arrival.CONSTANT) {
             // Spread the first operations of the clients, instead of invoking all at once.
             ordinal = 0;
             intendedAt = open.after(now, open.at(now).rate().gap() * client);
             arrivedAt = intendedAt;
+            isPending = true;
             return skipOthers();
         }
         // An arrival that is still to come survives the boot. Otherwise each boot would delay all later arrivals.
         boolean isToCome = ordinal >= 0 && load instanceof Load.Open && intendedAt == arrivedAt && intendedAt > now;
+        if (isPending && !isToCome && (turns.isEmpty() || turns.contains(ordinal))) {
+            skipped.add(new Unsent(ordinal, arrivedAt, Math.min(now, droppedAt), 1));
+        }
         return isToCome ? skipOthers() : next(now);
     }
 
@@ -136,6 +225,7 @@ final class ClientPace {
     private long nextTime(long now) {
         if (load instanceof Load.Open open) {
             arrivedAt = open.after(arrivedAt, gap(open));
+            isPending = true;
             if (open.arrival() == Load.Arrival.STAGGER) {
                 arrivedAt = Math.max(arrivedAt, now);
                 return open.isOver(arrivedAt) ? AFTER_THE_RUN : arrivedAt;

@@ -25,4 +25,9 @@ final class ClientPlan {
     PlannedOperation take() {
         return operations.get(invoked++);
     }
+
+    /** Returns the operations that have not been invoked. */
+    List<PlannedOperation> remaining() {
+        return operations.subList(invoked, operations.size());
+    }
 }

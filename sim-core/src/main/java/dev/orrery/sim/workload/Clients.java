@@ -8,12 +8,16 @@ import dev.orrery.sim.driver.DriverConfig;
 import dev.orrery.sim.history.ClientRecorder;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +26,7 @@ public final class Clients {
     private final Simulation simulation;
     private final long timeoutNanos;
     private final Cluster cluster;
-    private final List<NodeId> ids = new ArrayList<>();
+    private final Map<String, ClientLedger.Account> accounts = new LinkedHashMap<>();
     /** By operation, the name given by the system, or null. */
     private final List<@Nullable Object> names = new ArrayList<>();
 
@@ -35,6 +39,7 @@ public final class Clients {
 
     private final DriverConfig driver;
     private final RetryLog retries = new RetryLog();
+    private final BitSet followUps = new BitSet();
     /** By zone, the connections of its clients; clients in no zone share those of the empty one. */
     private final Map<String, ConnectionPool> pools = new TreeMap<>();
 
@@ -115,7 +120,7 @@ public final class Clients {
                     new ClientPace(load, number, () -> simulation.chance().value(), ClientPace.turns(only, name));
             ClientPlan plan = new ClientPlan(planned, name);
             NodeId id = arrival.add(name, host -> clients.generator(host, cluster, workload, pace, plan, recorder));
-            clients.ids.add(id);
+            clients.accounts.put(name, new ClientLedger.Account(id, pace, plan));
             // Not by a timer of the client, which would be set earlier: a planned operation leaves everything before it
             // as it was.
             planned.stream()
@@ -154,7 +159,17 @@ public final class Clients {
 
     /** Returns the clients, in the order of their numbers. */
     public List<NodeId> ids() {
-        return List.copyOf(ids);
+        return accounts.values().stream().map(ClientLedger.Account::node).toList();
+    }
+
+    /**
+     * Returns every request that was due. Call this once, after the run, with the clients' workload and its mix.
+     *
+     * @param bounds the virtual times at which measured periods start or end, so that their counts are exact in any backlog
+     */
+    public RequestLedger ledger(Workload workload, OperationMix mix, NavigableSet<Long> bounds) {
+        return new ClientLedger(workload, mix, timeoutNanos, now())
+                .collect(simulation.history(), accounts, followUps, bounds);
     }
 
     /** Returns the positions at which operations took effect according to the system. Call this after the run. */
@@ -182,6 +197,10 @@ public final class Clients {
             names.add(null);
         }
         names.set(operation, name);
+    }
+
+    void markFollowUp(int operation) {
+        followUps.set(operation);
     }
 
     void markFinal(int operation) {

@@ -112,6 +112,7 @@ final class LoadGenerator implements Process, ClientProcess {
 
     @Override
     public void dispose() {
+        pace.stop(clients.now());
         client.dispose();
     }
 
@@ -120,6 +121,9 @@ final class LoadGenerator implements Process, ClientProcess {
         long scheduled =
                 time == ClientPace.NEVER ? Workload.NO_MORE : workload.scheduledAt(pace.client(), pace.ordinal());
         long sleep = scheduled == Workload.BY_LOAD ? workload.sleepNanos(pace.client()) : Workload.BY_LOAD;
+        if (scheduled != Workload.BY_LOAD || sleep != Workload.BY_LOAD) {
+            pace.override();
+        }
         if (sleep != Workload.BY_LOAD) {
             loadAt = ClientPace.NEVER;
             host.after("sleep", sleep, this::slept);
@@ -131,6 +135,7 @@ final class LoadGenerator implements Process, ClientProcess {
         // A client that has fallen behind drops its backlog.
         if (last != null && Math.max(loadAt, clients.now()) >= last.loadUntil() && loadAt != ClientPace.NEVER) {
             isEnding = true;
+            pace.drop(clients.now());
             finalRead = workload.finalRead(null, null);
             loadAt = Math.max(last.at(), clients.now());
             pace.schedule(loadAt);
@@ -182,7 +187,12 @@ final class LoadGenerator implements Process, ClientProcess {
         } else if (finalRead != null) {
             invoke(finalRead, pace.intendedAt(), now, false);
         } else {
-            invoke(workload.next(pace.client(), pace.ordinal(), pace.draws()), pace.intendedAt(), now, false);
+            pace.sent();
+            invoke(
+                    workload.next(pace.client(), pace.ordinal(), pace.draws(pace.ordinal())),
+                    pace.intendedAt(),
+                    now,
+                    false);
         }
     }
 
@@ -191,6 +201,8 @@ final class LoadGenerator implements Process, ClientProcess {
         int operation = recorder.invoke(invocation.f(), invocation.key(), invocation.value(), intendedAt, now, work);
         if (finalRead != null && !isPlanned) {
             clients.markFinal(operation);
+        } else if (isSequence) {
+            clients.markFollowUp(operation);
         }
         cache.invoke(
                 invocation,

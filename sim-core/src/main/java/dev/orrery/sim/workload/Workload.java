@@ -78,6 +78,14 @@ public interface Workload {
         return 0;
     }
 
+    /**
+     * Returns whether the server holds an operation until something changes, as it does with a watch. Such an operation neither starts nor
+     * ends an outage, and its client does not follow the rate. The default returns false.
+     */
+    default boolean isLongPoll(String f) {
+        return false;
+    }
+
     /** Returns the time of the final reads; null, the default, if the load lasts until the end of the run. */
     default @Nullable FinalReads finalReads() {
         return null;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.orrery.sim.check.CheckResult.Outcome;
 import dev.orrery.sim.history.History;
+import dev.orrery.sim.history.HistoryRequests;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -90,7 +91,12 @@ class AvailabilityTest {
     void missingReasonIsReported() {
         invoke(0, 50_000);
 
-        String message = new Availability(HEALED_AT, 5_000 * MILLI, ENDED_AT, (from, to) -> null)
+        String message = new Availability(
+                        HEALED_AT,
+                        5_000 * MILLI,
+                        ENDED_AT,
+                        (from, to) -> null,
+                        HistoryRequests.of(history.operations(), ENDED_AT))
                 .check(history)
                 .message();
 
@@ -123,9 +129,9 @@ class AvailabilityTest {
     @Test
     void invalidTimesAreRejected() {
         StallReason none = (from, to) -> null;
-        assertThrows(IllegalArgumentException.class, () -> new Availability(-1, 1, 10, none));
-        assertThrows(IllegalArgumentException.class, () -> new Availability(5, 1, 4, none));
-        assertThrows(IllegalArgumentException.class, () -> new Availability(5, 0, 6, none));
+        assertThrows(IllegalArgumentException.class, () -> new Availability(-1, 1, 10, none, List.of()));
+        assertThrows(IllegalArgumentException.class, () -> new Availability(5, 1, 4, none, List.of()));
+        assertThrows(IllegalArgumentException.class, () -> new Availability(5, 0, 6, none, List.of()));
     }
 
     private CheckResult check() {
@@ -133,7 +139,9 @@ class AvailabilityTest {
             asked.add(from / MILLI + ".." + to / MILLI);
             return "no leader";
         };
-        return new Availability(HEALED_AT, 5_000 * MILLI, ENDED_AT, reason).check(history);
+        return new Availability(
+                        HEALED_AT, 5_000 * MILLI, ENDED_AT, reason, HistoryRequests.of(history.operations(), ENDED_AT))
+                .check(history);
     }
 
     private int invoke(int process, long atMillis) {

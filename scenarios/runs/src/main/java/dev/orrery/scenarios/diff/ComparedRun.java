@@ -108,7 +108,7 @@ public record ComparedRun(
         Map<String, String> faults = new LinkedHashMap<>();
         result.plan().steps().forEach(fault -> faults.put(fault.id(), fault.what()));
         Map<String, Latency> latency = new LinkedHashMap<>();
-        result.latency().forEach(each -> latency.put(each.f(), new Latency(each.p50(), each.p99())));
+        result.requests().latency().forEach(each -> latency.put(each.f(), new Latency(each.p50(), each.p99())));
         return new ComparedRun(checks, faults, latency, events, result.source().version());
     }
 }

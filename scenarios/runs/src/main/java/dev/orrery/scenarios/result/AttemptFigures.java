@@ -81,6 +81,6 @@ public record AttemptFigures(
     }
 
     private static long percent(long operations, long retries) {
-        return 100 * retries / Math.max(1, operations + retries);
+        return Math.round(100.0 * retries / Math.max(1, operations + retries));
     }
 }

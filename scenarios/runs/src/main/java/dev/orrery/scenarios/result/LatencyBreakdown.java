@@ -4,8 +4,11 @@ import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 
 import dev.orrery.sim.latency.LatencyPart;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -18,27 +21,56 @@ import org.jspecify.annotations.Nullable;
  * @param parts the nanoseconds of each {@link LatencyPart}, by index
  * @param queuedBehind if the client queue is the largest part, what kept the clients busy: the label of a part of their earlier requests,
  *     or {@value #FAILURES}; otherwise, or if that is unknown, null
+ * @param causes the nanoseconds by the label of a part, {@value #OUTAGE} or {@value #FAILURES}. Unlike in {@code parts}, time behind a stalled
+ *     request is attributed to what stalled it
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public record LatencyBreakdown(
         String statistic,
         int operations,
         List<Long> parts,
-        @Nullable String queuedBehind) {
+        @Nullable String queuedBehind,
+        Map<String, Long> causes) {
     /** The name of the mean of all successful operations. */
     public static final String MEAN = "mean";
 
     /** The cause of a client queue behind requests that did not succeed. */
     public static final String FAILURES = "failures";
 
-    /** Copies the list. */
+    /** The cause of a client queue that built up during an outage. */
+    public static final String OUTAGE = "outage";
+
+    /** Copies the collections. Without causes, the parts take their place. */
     public LatencyBreakdown {
         parts = List.copyOf(parts);
+        Map<String, Long> ordered = new LinkedHashMap<>();
+        for (LatencyPart part : LatencyPart.values()) {
+            ordered.put(part.label(), causes.isEmpty() && part.index() < parts.size() ? parts.get(part.index()) : 0);
+        }
+        ordered.putAll(causes);
+        ordered.values().removeIf(nanos -> nanos == 0);
+        causes = Collections.unmodifiableMap(ordered);
     }
 
-    /** Returns a phrase that explains the client queue; empty unless the queue is the largest part and its cause is known. */
+    /** Creates a breakdown whose client queue is not attributed to its causes. */
+    public LatencyBreakdown(String statistic, int operations, List<Long> parts, @Nullable String queuedBehind) {
+        this(statistic, operations, parts, queuedBehind, Map.of());
+    }
+
+    /** Returns a sentence for each possible key of {@link #causes}, in the order of tables. */
+    public static Map<String, String> descriptions() {
+        Map<String, String> descriptions = new LinkedHashMap<>();
+        descriptions.put(OUTAGE, "The request waited in its client, in a backlog that an outage caused.");
+        descriptions.put(FAILURES, "The request waited in its client, behind requests that failed or timed out.");
+        Arrays.stream(LatencyPart.values()).forEach(part -> descriptions.put(part.label(), part.description()));
+        return descriptions;
+    }
+
+    /** Returns a phrase that explains the client queue; empty unless the queue is the largest part, and no stall caused it. */
     public Optional<String> queueCause() {
         return Optional.ofNullable(queuedBehind)
+                .filter(cause ->
+                        2 * causes.getOrDefault(LatencyPart.CLIENT_QUEUE.label(), 0L) > nanos(LatencyPart.CLIENT_QUEUE))
                 .map(cause -> "queued behind earlier requests "
                         + (cause.equals(FAILURES) ? "that failed or timed out" : "whose largest part was " + cause));
     }

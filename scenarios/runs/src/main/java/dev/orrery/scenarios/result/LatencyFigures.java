@@ -3,20 +3,23 @@ package dev.orrery.scenarios.result;
 import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 
 import dev.orrery.sim.history.History;
+import dev.orrery.sim.history.HistoryRequests;
 import dev.orrery.sim.history.Operation;
+import dev.orrery.sim.request.LatencyDistribution;
+import dev.orrery.sim.request.Request;
+import dev.orrery.sim.request.RequestLedger;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /**
- * Latency statistics of successful operations, in nanoseconds from each operation's intended start. The values are exact: a quantile is the
+ * Latency statistics, in nanoseconds from the time at which each operation was due. The values are exact: a quantile is the
  * smallest latency that at least that fraction of the operations did not exceed.
  *
  * @param f the operation name, or {@value #ALL}
- * @param count the number of completed operations, at least 1
+ * @param count the number of operations, at least 1
  * @param mean the mean, rounded down
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
@@ -32,54 +35,36 @@ public record LatencyFigures(String f, long count, long p50, long p90, long p99,
 
     /** Returns the overall and per-name statistics for the successful operations in a list; empty if none succeeded. */
     public static List<LatencyFigures> of(List<Operation> operations) {
-        Latencies all = new Latencies();
-        Map<String, Latencies> byName = new TreeMap<>();
-        for (Operation operation : operations) {
-            if (operation.outcome() == Operation.Outcome.OK) {
-                long latency = operation.completedAt() - operation.intendedAt();
-                all.add(latency);
-                byName.computeIfAbsent(operation.f(), f -> new Latencies()).add(latency);
-            }
-        }
+        List<Request> successful = HistoryRequests.of(operations, 0).stream()
+                .filter(Request::succeeded)
+                .toList();
+        return of(RequestLedger.of(successful, Long.MAX_VALUE));
+    }
+
+    /** Returns the overall and per-name statistics for a ledger's requests, successful or not; empty if none has a latency. */
+    @API(status = API.Status.INTERNAL)
+    public static List<LatencyFigures> of(RequestLedger ledger) {
+        List<Request> timed = ledger.timed();
         List<LatencyFigures> figures = new ArrayList<>();
-        if (all.count > 0) {
-            figures.add(all.figures(ALL));
-            byName.forEach((f, latencies) -> figures.add(latencies.figures(f)));
+        if (!timed.isEmpty()) {
+            figures.add(of(ALL, timed));
+            timed.stream()
+                    .collect(Collectors.groupingBy(Request::name, TreeMap::new, Collectors.toList()))
+                    .forEach((name, requests) -> figures.add(of(name, requests)));
         }
         return figures;
     }
 
-    private static final class Latencies {
-        private long[] values = new long[64];
-        private int count;
-
-        void add(long latency) {
-            if (count == values.length) {
-                values = Arrays.copyOf(values, 2 * count);
-            }
-            values[count++] = latency;
-        }
-
-        LatencyFigures figures(String f) {
-            Arrays.sort(values, 0, count);
-            long sum = 0;
-            for (int i = 0; i < count; i++) {
-                sum += values[i];
-            }
-            return new LatencyFigures(
-                    f,
-                    count,
-                    quantile(500),
-                    quantile(900),
-                    quantile(990),
-                    quantile(999),
-                    values[count - 1],
-                    sum / count);
-        }
-
-        /** Returns the value at place ⌈n · q⌉ of n sorted values, counted from 1. */
-        private long quantile(long thousandths) {
-            return values[(int) ((count * thousandths + 999) / 1000) - 1];
-        }
+    private static LatencyFigures of(String name, List<Request> requests) {
+        LatencyDistribution all = LatencyDistribution.of(requests);
+        return new LatencyFigures(
+                name,
+                all.count(),
+                all.median(),
+                all.quantile(0.9),
+                all.quantile(0.99),
+                all.quantile(0.999),
+                all.max(),
+                all.mean());
     }
 }

@@ -34,12 +34,15 @@ import dev.orrery.scenarios.result.RunResult.Threshold;
 import dev.orrery.scenarios.result.RunResult.Versions;
 import dev.orrery.sim.latency.LatencyPart;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.schedule.Schedule.Pct;
 import dev.orrery.sim.system.Binary;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 
 /** The document {@code result.json}. Its keys are those of the records in this package, in their order. */
 public final class ResultJson {
@@ -63,6 +66,17 @@ public final class ResultJson {
             keys.key("p999", LatencyFigures::p999, NUMBER),
             keys.key("max", LatencyFigures::max, NUMBER),
             keys.key("mean", LatencyFigures::mean, NUMBER)));
+
+    /** The number of due requests by outcome. */
+    public static final Codec<RequestCounts> REQUEST_COUNTS = object(ResultJson::requestCounts);
+
+    /** The outcomes and latencies of the due requests. */
+    public static final Codec<RequestFigures> REQUESTS = object(keys -> new RequestFigures(
+            keys.key("from", RequestFigures::from, NUMBER),
+            keys.part(RequestFigures::counts, ResultJson::requestCounts),
+            keys.key("latency", RequestFigures::latency, list(LATENCY)),
+            keys.key("window", RequestFigures::windowNanos, NUMBER),
+            keys.key("windows", RequestFigures::windows, list(REQUEST_COUNTS))));
 
     private static final Codec<Outage> OUTAGE = object(keys -> new Outage(
             keys.key("from", Outage::from, NUMBER),
@@ -95,16 +109,42 @@ public final class ResultJson {
                 keys.key("open", OperationCounts::open, NUMBER));
     }
 
+    private static RequestCounts requestCounts(Keys<RequestCounts> keys) {
+        keys.written("due", RequestCounts::due, NUMBER);
+        return new RequestCounts(
+                keys.key("ok", RequestCounts::ok, NUMBER),
+                keys.key("late", RequestCounts::late, NUMBER),
+                keys.key("failed", RequestCounts::failed, NUMBER),
+                keys.key("unknown", RequestCounts::unknown, NUMBER),
+                keys.key("neverSent", RequestCounts::neverSent, NUMBER),
+                keys.key("inProgress", RequestCounts::inProgress, NUMBER),
+                keys.key("cancelled", RequestCounts::cancelled, NUMBER));
+    }
+
+    private static <T> RequestFigures requests(Keys<T> keys, Function<T, RequestFigures> part, RequestFigures missing) {
+        return Objects.requireNonNullElse(
+                keys.optional("requests", whole -> part.apply(whole).isComplete() ? part.apply(whole) : null, REQUESTS),
+                missing);
+    }
+
     private static RunResult result(Keys<RunResult> keys) {
+        Source source = keys.part(RunResult::source, ResultJson::source);
+        Scheduler scheduler = keys.key("scheduler", RunResult::scheduler, object(ResultJson::scheduler));
+        RunOutcome outcome = keys.part(RunResult::outcome, ResultJson::outcome);
+        Extent extent = keys.part(RunResult::extent, ResultJson::extent);
+        SystemFacts system = keys.key("system", RunResult::system, object(ResultJson::system));
+        List<CheckVerdict> checks = keys.key("checks", RunResult::checks, list(CHECK));
+        OperationCounts operations = keys.key("operations", RunResult::operations, OPERATIONS);
+        List<LatencyFigures> latency = keys.key("latency", RunResult::latency, list(LATENCY));
         return new RunResult(
-                keys.part(RunResult::source, ResultJson::source),
-                keys.key("scheduler", RunResult::scheduler, object(ResultJson::scheduler)),
-                keys.part(RunResult::outcome, ResultJson::outcome),
-                keys.part(RunResult::extent, ResultJson::extent),
-                keys.key("system", RunResult::system, object(ResultJson::system)),
-                keys.key("checks", RunResult::checks, list(CHECK)),
-                keys.key("operations", RunResult::operations, OPERATIONS),
-                keys.key("latency", RunResult::latency, list(LATENCY)),
+                source,
+                scheduler,
+                outcome,
+                extent,
+                system,
+                checks,
+                operations,
+                latency,
                 keys.key("outages", RunResult::outages, list(OUTAGE), List.of()),
                 keys.key("zones", RunResult::zones, list(object(ResultJson::zone)), List.of()),
                 keys.key("attempts", RunResult::attempts, object(ResultJson::attempts), AttemptFigures.NONE),
@@ -122,7 +162,8 @@ public final class ResultJson {
                 keys.key("notices", RunResult::notices, TEXTS),
                 keys.optional("balance", RunResult::balance, BalanceJson.BALANCE),
                 breakdowns(keys),
-                LockJson.usage(keys));
+                LockJson.usage(keys),
+                requests(keys, RunResult::requests, RequestFigures.ofSent(operations, latency)));
     }
 
     private static List<LatencyBreakdown> breakdowns(Keys<RunResult> keys) {
@@ -141,7 +182,8 @@ public final class ResultJson {
                 statistic,
                 operations,
                 keys.key("parts", LatencyBreakdown::parts, object(ResultJson::parts)),
-                keys.optional("queuedBehind", LatencyBreakdown::queuedBehind, TEXT));
+                keys.optional("queuedBehind", LatencyBreakdown::queuedBehind, TEXT),
+                keys.key("causes", LatencyBreakdown::causes, map(NUMBER), Map.of()));
     }
 
     private static List<Long> parts(Keys<List<Long>> keys) {
@@ -227,12 +269,19 @@ public final class ResultJson {
     }
 
     private static ZoneFigures zone(Keys<ZoneFigures> keys) {
-        return new ZoneFigures(
+        ZoneFigures sent = new ZoneFigures(
                 keys.key("zone", ZoneFigures::zone, TEXT),
                 keys.key("clients", ZoneFigures::clients, INDEX),
                 keys.key("operations", ZoneFigures::operations, OPERATIONS),
                 keys.optional("latency", ZoneFigures::latency, LATENCY),
                 keys.key("outages", ZoneFigures::outages, list(OUTAGE)));
+        return new ZoneFigures(
+                sent.zone(),
+                sent.clients(),
+                sent.operations(),
+                sent.latency(),
+                sent.outages(),
+                requests(keys, ZoneFigures::requests, sent.requests()));
     }
 
     private static AttemptFigures attempts(Keys<AttemptFigures> keys) {

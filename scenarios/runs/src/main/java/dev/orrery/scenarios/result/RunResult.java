@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param extent the length of the run, and its digest
  * @param system the system under test
  * @param checks the verdicts of the checks, in scenario order
- * @param operations the number of operations by result
- * @param latency the latency statistics for all operations, then per operation name
+ * @param operations the number of sent operations by result, including the warm-up
+ * @param latency the latency statistics for all successful operations, then per operation name
  * @param outages the user-visible periods without a successful operation; empty if faults and reports were not recorded
  * @param zones the results of the clients in each zone; empty if the clients have no zones
  * @param attempts the clients' first attempts and retries
@@ -46,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * @param balance the load of each server on a hash ring; null if the system has no ring
  * @param breakdown the parts of the median, the 99th percentile and the mean latency; empty if they were not recorded
  * @param lock the leaders of a leader election or the runs of a scheduled job; null for other workloads
+ * @param requests the outcomes and latencies of all requests that were due after the warm-up, as thresholds measure them
  */
 @API(status = STABLE, since = "0.2.0")
 public record RunResult(
@@ -74,9 +75,13 @@ public record RunResult(
         List<String> notices,
         @Nullable LoadBalance balance,
         List<LatencyBreakdown> breakdown,
-        @Nullable LockUsage lock) {
+        @Nullable LockUsage lock,
+        RequestFigures requests) {
     /** The phrase that identifies a notice about several nodes that had an exclusive role at the same time. */
     public static final String AT_ONCE = " called themselves ";
+
+    /** The notice of a run that has thresholds, but stopped before they could be evaluated. */
+    public static final String THRESHOLDS_SKIPPED = "thresholds are not checked, because the run ended early";
 
     /** Copies the lists. */
     @API(status = INTERNAL)
@@ -146,7 +151,8 @@ public record RunResult(
                 notices,
                 null,
                 List.of(),
-                null);
+                null,
+                RequestFigures.ofSent(operations, latency));
     }
 
     /** Returns the notices about several nodes that had an exclusive role, such as leader, at the same time. */

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param operations the number of their operations by result
  * @param latency the latencies of their completed operations; null if none completed
  * @param outages the user-visible periods without a successful operation in this zone
+ * @param requests the outcomes and latencies of all their requests that were due after the warm-up
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public record ZoneFigures(
@@ -22,13 +23,30 @@ public record ZoneFigures(
         int clients,
         OperationCounts operations,
         @Nullable LatencyFigures latency,
-        List<Outage> outages) {
+        List<Outage> outages,
+        RequestFigures requests) {
     /** The minimum difference between two outage durations that counts as noticeable, in nanoseconds. */
     public static final long MIN_OUTAGE_NANOS = 100_000_000;
 
     /** Copies the list. */
     public ZoneFigures {
         outages = List.copyOf(outages);
+    }
+
+    /** Creates the results of a zone whose unsent requests are unknown. */
+    public ZoneFigures(
+            String zone,
+            int clients,
+            OperationCounts operations,
+            @Nullable LatencyFigures latency,
+            List<Outage> outages) {
+        this(
+                zone,
+                clients,
+                operations,
+                latency,
+                outages,
+                RequestFigures.ofSent(operations, latency == null ? List.of() : List.of(latency)));
     }
 
     /** Returns the duration of the longest outage in nanoseconds; 0 if there was none. */
@@ -42,18 +60,19 @@ public record ZoneFigures(
      */
     public static boolean differ(List<ZoneFigures> zones) {
         return zones.stream().anyMatch(zone -> zone.latency == null)
-                || isApart(zones, zone -> completed(zone).p50())
-                || isApart(zones, zone -> completed(zone).p99())
+                || isApart(zones, zone -> overall(zone).p50())
+                || isApart(zones, zone -> overall(zone).p99())
                 || spread(zones, ZoneFigures::longestOutage) >= MIN_OUTAGE_NANOS
-                || spread(zones, zone -> 100 * zone.operations.ok() / Math.max(1, zone.operations.all())) > 1;
+                || spread(
+                                zones,
+                                zone -> 100
+                                        * zone.requests.counts().ok()
+                                        / Math.max(1, zone.requests.counts().decided()))
+                        > 1;
     }
 
-    private static LatencyFigures completed(ZoneFigures zone) {
-        LatencyFigures latency = zone.latency;
-        if (latency == null) {
-            throw new IllegalArgumentException("no operation completed in zone " + zone.zone);
-        }
-        return latency;
+    private static LatencyFigures overall(ZoneFigures zone) {
+        return zone.requests.latency().get(0);
     }
 
     private static boolean isApart(List<ZoneFigures> zones, ToLongFunction<ZoneFigures> latency) {

@@ -11,6 +11,7 @@ import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.workload.Load;
 import java.util.ArrayList;
@@ -45,22 +46,18 @@ final class CapacityReport {
 
     private final Scenario scenario;
     private final Simulation simulation;
-    private final List<Operation> measured;
+
     private final List<Server> servers = new ArrayList<>();
     private final Map<String, Long> keys = new LinkedHashMap<>();
     private long operations;
 
     private record Server(NodeId node, CpuUsage usage) {}
 
-    /**
-     * Reads the use of all CPUs at the end of a run.
-     *
-     * @param measured the operations after the warm-up
-     */
-    CapacityReport(Scenario scenario, Simulation simulation, List<Operation> measured) {
+    /** Reads the use of all CPUs at the end of a run. */
+    CapacityReport(Scenario scenario, Simulation simulation) {
         this.scenario = scenario;
         this.simulation = simulation;
-        this.measured = measured;
+
         for (NodeId node : simulation.nodes()) {
             CpuUsage usage = simulation.cpuUsage(node);
             if (usage != null) {
@@ -87,14 +84,10 @@ final class CapacityReport {
                 .forEach(key -> keys.put(key.getKey(), key.getValue()));
     }
 
-    CapacityFigures figures() {
+    CapacityFigures figures(RequestLedger ledger) {
         return new CapacityFigures(
                 remark(),
-                LatencyRemarks.of(
-                        scenario,
-                        simulation.history().operations(),
-                        measured,
-                        servers.stream().anyMatch(this::isOverloaded)),
+                LatencyRemarks.of(scenario, ledger, servers.stream().anyMatch(this::isOverloaded)),
                 servers.stream().map(this::load).toList(),
                 hotKeys());
     }

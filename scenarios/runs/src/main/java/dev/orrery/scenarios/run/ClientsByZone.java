@@ -2,10 +2,12 @@ package dev.orrery.scenarios.run;
 
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.OperationCounts;
+import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.ZoneFigures;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.request.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -14,23 +16,13 @@ import java.util.function.Predicate;
 final class ClientsByZone {
     private ClientsByZone() {}
 
-    /**
-     * Returns the figures of each zone with clients, in alphabetical order.
-     *
-     * @param gone the clients that do not wait for answers, since they were killed for good
-     * @param warmUp virtual nanoseconds from which on latencies and outages are measured
-     * @param endedAt virtual nanoseconds at which the run ended
-     */
-    static List<ZoneFigures> of(
-            History history, List<NodeId> clients, GoneClients gone, long warmUp, long endedAt, OutageContext context) {
+    /** Returns the results of each zone with clients, in alphabetical order. */
+    static List<ZoneFigures> of(History history, List<NodeId> clients, RequestMetrics requests, OutageContext context) {
         List<ZoneFigures> figures = new ArrayList<>();
         for (String zone : history.zones()) {
             Predicate<Operation> isHere = operation -> zone.equals(history.zoneOf(operation.client()));
-            List<Operation> operations =
-                    history.operations().stream().filter(isHere).toList();
-            List<LatencyFigures> latency = LatencyFigures.of(operations.stream()
-                    .filter(operation -> operation.intendedAt() >= warmUp)
-                    .toList());
+            RequestMetrics here = requests.inZone(zone);
+            List<LatencyFigures> latency = LatencyFigures.of(here.ledger().only(Request::succeeded));
             figures.add(new ZoneFigures(
                     zone,
                     (int) clients.stream()
@@ -38,7 +30,8 @@ final class ClientsByZone {
                             .count(),
                     OperationCounts.of(history.only(isHere)),
                     latency.isEmpty() ? null : latency.get(0),
-                    new NoticeableOutages(gone.forOutages(operations), warmUp, endedAt, context).total()));
+                    new NoticeableOutages(here, context).total(),
+                    RequestFigures.of(here.ledger())));
         }
         return figures;
     }

@@ -15,7 +15,7 @@ import dev.orrery.sim.fault.FaultInjector;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.network.Delivery;
-import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.trace.Trace;
@@ -40,6 +40,7 @@ public final class FinishedRun {
     private final Cluster cluster;
     private final Scenario scenario;
     private final List<NodeLog.Line> log;
+    private final RequestMetrics requests;
 
     FinishedRun(
             RunResult result,
@@ -50,7 +51,9 @@ public final class FinishedRun {
             FaultInjector faults,
             Cluster cluster,
             Scenario scenario,
-            List<NodeLog.Line> log) {
+            List<NodeLog.Line> log,
+            RequestMetrics requests) {
+        this.requests = requests;
         this.log = log;
         this.result = result;
         this.simulation = simulation;
@@ -134,12 +137,16 @@ public final class FinishedRun {
      * @param from the virtual time from which outages count, in nanoseconds; at most the end of the run
      */
     public long longestOutage(Predicate<Operation> included, long from) {
-        List<NodeId> clients = simulation.nodes().stream()
-                .filter(node -> result.system().clients().contains(node.name()))
-                .toList();
-        List<Operation> operations = GoneClients.of(simulation, clients, cluster.lockTerms(), result.lock())
-                .forOutages(history().operations().stream().filter(included).toList());
-        return SlowResponses.longestOutage(operations, history().faults(), from, simulation.now());
+        return requests.only(
+                        request -> request.wasSent() && included.test(history().get(request.index())))
+                .between(from, simulation.now())
+                .longestOutage();
+    }
+
+    /** Returns the metrics of the requests that were due after the warm-up. */
+    @API(status = API.Status.INTERNAL)
+    public RequestMetrics requests() {
+        return requests;
     }
 
     /** Returns the number of acknowledged writes that the cluster no longer has; empty if the system does not count them. */
@@ -149,7 +156,7 @@ public final class FinishedRun {
 
     /** Measures the load on the servers. The result includes this load only if {@link RunOptions#reports} is enabled. */
     public CapacityFigures capacity() {
-        return new CapacityReport(scenario, simulation, List.of()).figures();
+        return new CapacityReport(scenario, simulation).figures(RequestLedger.of(List.of(), 0));
     }
 
     /** Measures the load balance of the ring, even in a run without {@link RunOptions#reports}; null if the system has no ring. */

@@ -3,7 +3,10 @@ package dev.orrery.scenarios.run;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.sim.check.Counted;
-import dev.orrery.sim.history.Operation;
+import dev.orrery.sim.request.LatencyDistribution;
+import dev.orrery.sim.request.Request;
+import dev.orrery.sim.request.RequestCounts;
+import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.Load;
 import dev.orrery.sim.workload.Rate;
@@ -27,42 +30,41 @@ final class LatencyRemarks {
 
     private final Scenario scenario;
 
-    /** The operations after the warm-up. */
-    private final List<Operation> measured;
+    private final RequestLedger ledger;
 
-    private LatencyRemarks(Scenario scenario, List<Operation> measured) {
+    /** The sent requests that were due after the warm-up. */
+    private final List<Request> measured;
+
+    private LatencyRemarks(Scenario scenario, RequestLedger ledger) {
         this.scenario = scenario;
-        this.measured = measured;
+        this.ledger = ledger;
+        measured = ledger.only(Request::wasSent).due();
     }
 
     /**
      * Returns a sentence for each such time, for readers of the latencies.
      *
-     * @param all the operations of the run
-     * @param measured those after the warm-up
      * @param isOverloaded whether a server is, for which clients have to wait in any number
      */
-    static List<String> of(Scenario scenario, List<Operation> all, List<Operation> measured, boolean isOverloaded) {
-        LatencyRemarks remarks = new LatencyRemarks(scenario, measured);
+    static List<String> of(Scenario scenario, RequestLedger ledger, boolean isOverloaded) {
+        LatencyRemarks remarks = new LatencyRemarks(scenario, ledger);
         List<String> sentences = new ArrayList<>();
         if (!isOverloaded) {
             remarks.addClients(sentences);
         }
         remarks.addQueueing(sentences);
         remarks.addStart(sentences);
-        remarks.addWarmUp(all, sentences);
+        remarks.addWarmUp(sentences);
         return sentences;
     }
 
-    /** Notices operations without success that the latencies leave out, although they are counted among all operations. */
-    private void addWarmUp(List<Operation> all, List<String> sentences) {
-        long failed = all.stream()
-                .filter(operation -> operation.intendedAt() < scenario.warmUp())
-                .filter(operation -> operation.outcome() != Operation.Outcome.OK)
-                .count();
+    /** Reports the requests of the warm-up that did not succeed in time, because no metric includes them. */
+    private void addWarmUp(List<String> sentences) {
+        RequestCounts warmUp = ledger.between(0, ledger.from()).counts();
+        long failed = warmUp.decided() - warmUp.ok();
         if (failed > 0) {
             sentences.add("excludes the warm-up of " + Durations.format(scenario.warmUp()) + ", in which "
-                    + Counted.of(failed, "operation") + " failed or had an unknown result");
+                    + Counted.of(failed, "request") + " did not succeed in time");
         }
     }
 
@@ -73,11 +75,11 @@ final class LatencyRemarks {
         }
         List<Long> taken = new ArrayList<>();
         long waited = 0;
-        for (Operation operation : measured) {
-            if (operation.outcome() == Operation.Outcome.OK) {
-                long took = operation.completedAt() - operation.invokedAt();
+        for (Request operation : measured) {
+            if (operation.succeeded()) {
+                long took = operation.endedAt() - operation.sentAt();
                 taken.add(took);
-                waited += operation.invokedAt() - operation.intendedAt() > took ? 1 : 0;
+                waited += operation.sentAt() - operation.dueAt() > took ? 1 : 0;
             }
         }
         if (2 * waited <= measured.size()) {
@@ -99,74 +101,63 @@ final class LatencyRemarks {
 
     /** Notices the lowest percentile that is mostly queueing in the clients, and gives the latency of the requests once they were sent. */
     private void addQueueing(List<String> sentences) {
-        if (measured.stream().allMatch(operation -> operation.invokedAt() == operation.intendedAt())) {
+        if (measured.stream().allMatch(operation -> operation.sentAt() == operation.dueAt())) {
             return;
         }
-        List<Operation> succeeded = measured.stream()
-                .filter(operation -> operation.outcome() == Operation.Outcome.OK)
-                .toList();
-        long[] latencies = succeeded.stream()
-                .mapToLong(operation -> operation.completedAt() - operation.intendedAt())
-                .sorted()
-                .toArray();
-        for (int permille : latencies.length == 0 ? new int[0] : new int[] {500, 990, 999}) {
-            long latency = percentile(latencies, permille);
-            if (succeeded.stream()
-                    .filter(operation -> operation.completedAt() - operation.intendedAt() == latency)
+        List<Request> succeeded =
+                measured.stream().filter(operation -> operation.succeeded()).toList();
+        LatencyDistribution latencies = LatencyDistribution.of(ledger.timed());
+        for (int permille : succeeded.isEmpty() ? new int[0] : new int[] {500, 990, 999}) {
+            long latency = latencies.quantile(permille / 1000.0);
+            if (ledger.due().stream()
+                    .filter(operation -> operation.latency() == latency)
                     .limit(1)
                     .anyMatch(this::isMostlyQueueing)) {
-                long[] sent = succeeded.stream()
-                        .mapToLong(operation -> operation.completedAt() - operation.invokedAt())
-                        .sorted()
-                        .toArray();
+                LatencyDistribution sent = LatencyDistribution.of(
+                        succeeded.stream().mapToLong(request -> request.endedAt() - request.sentAt()));
                 sentences.add((permille == 999 ? "p99.9" : "p" + permille / 10) + " is mostly queueing in "
                         + Counted.of(scenario.workload().load().clients(), "client") + "; once sent: p50 "
-                        + Durations.brief(percentile(sent, 500)) + ", p99 " + Durations.brief(percentile(sent, 990))
-                        + ", max " + Durations.brief(sent[sent.length - 1]));
+                        + Durations.brief(sent.median()) + ", p99 " + Durations.brief(sent.quantile(0.99))
+                        + ", max " + Durations.brief(sent.max()));
                 return;
             }
         }
-    }
-
-    private static long percentile(long[] sorted, int permille) {
-        return sorted[(int) (((long) sorted.length * permille + 999) / 1000) - 1];
     }
 
     /**
      * Returns whether an operation took more than twice as long as any request that was under way at the same time. Waiting behind a request
      * that is stuck in an outage does not count, because an idle client would have waited just as long.
      */
-    private boolean isMostlyQueueing(Operation queued) {
-        long latency = queued.completedAt() - queued.intendedAt();
+    private boolean isMostlyQueueing(Request queued) {
+        long latency = queued.latency();
         return latency > 0
                 && measured.stream()
-                        .filter(other -> other.invokedAt() <= queued.completedAt()
-                                && other.completedAt() != Operation.NEVER
-                                && other.completedAt() >= queued.intendedAt())
-                        .allMatch(other -> 2 * (other.completedAt() - other.invokedAt()) < latency);
+                        .filter(other -> other.sentAt() <= queued.endedAt() && other.endedAt() >= queued.dueAt())
+                        .allMatch(other -> !other.from(other.sentAt()).timedOut()
+                                && 2 * (other.endedAt() - other.sentAt()) < latency);
     }
 
     /** Notices a start without answers, such as a first election, that decides the 99th percentile. */
     private void addStart(List<String> sentences) {
         long firstAnswer = measured.stream()
-                .filter(operation -> operation.outcome() == Operation.Outcome.OK)
-                .mapToLong(Operation::completedAt)
+                .filter(operation -> operation.succeeded())
+                .mapToLong(Request::endedAt)
                 .min()
                 .orElse(0);
         long backlogGone = measured.stream()
-                .filter(operation -> operation.intendedAt() <= firstAnswer)
-                .mapToLong(Operation::completedAt)
+                .filter(operation -> operation.dueAt() <= firstAnswer)
+                .mapToLong(Request::endedAt)
                 .max()
                 .orElse(0);
         long warmUp = (backlogGone / WARM_UP_UNIT + 1) * WARM_UP_UNIT;
-        List<Operation> later = measured.stream()
-                .filter(operation -> operation.intendedAt() >= warmUp)
+        List<Request> later = measured.stream()
+                .filter(operation -> operation.dueAt() >= warmUp)
                 .toList();
         if (scenario.warmUp() > 0 || later.size() < MIN_OPERATIONS) {
             return;
         }
-        List<LatencyFigures> all = LatencyFigures.of(measured);
-        List<LatencyFigures> withoutStart = LatencyFigures.of(later);
+        List<LatencyFigures> all = LatencyFigures.of(ledger);
+        List<LatencyFigures> withoutStart = LatencyFigures.of(ledger.between(warmUp, ledger.until()));
         if (!withoutStart.isEmpty()
                 && all.get(0).p99() > 0
                 && all.get(0).p99() >= MIN_FACTOR * withoutStart.get(0).p99()) {

@@ -2,14 +2,18 @@ package dev.orrery.scenarios.run;
 
 import dev.orrery.scenarios.result.LatencyBreakdown;
 import dev.orrery.scenarios.result.LatencyFigures;
-import dev.orrery.sim.history.Operation;
+import dev.orrery.scenarios.result.Outage;
 import dev.orrery.sim.latency.LatencyPart;
+import dev.orrery.sim.request.LatencyDistribution;
+import dev.orrery.sim.request.Request;
+import dev.orrery.sim.request.RequestLedger;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -33,33 +37,59 @@ final class LatencySplit {
     private final IntFunction<long @Nullable []> partsOf;
 
     /** By client, its completed operations in order. */
-    private final Map<String, List<Operation>> byClient = new LinkedHashMap<>();
+    private final Map<String, List<Request>> byClient = new LinkedHashMap<>();
+
+    private final List<Request> succeeded;
+
+    /** By the index of a request that waited in its client, the nanoseconds of that wait by cause. */
+    private final Map<Integer, Map<String, Long>> queueCauses = new TreeMap<>();
 
     /**
      * Prepares the calculation.
      *
-     * @param history all operations, including those of the warm-up
      * @param partsOf returns the parts of a successful operation by its index, or null if they are unknown
      */
-    LatencySplit(List<Operation> history, IntFunction<long @Nullable []> partsOf) {
+    LatencySplit(RequestLedger ledger, List<Outage> outages, IntFunction<long @Nullable []> partsOf) {
         this.partsOf = partsOf;
-        for (Operation operation : history) {
-            if (operation.outcome() != Operation.Outcome.OPEN) {
+        for (Request operation : ledger.sent()) {
+            if (operation.isFinished()) {
                 byClient.computeIfAbsent(operation.client(), client -> new ArrayList<>())
                         .add(operation);
             }
         }
+        succeeded = ledger.only(Request::succeeded).due();
+        long median = LatencyDistribution.of(succeeded.stream().mapToLong(Request::serviceTime))
+                .median();
+        List<Outage> total = outages.stream().filter(Outage::isTotal).toList();
+        for (List<Request> ofClient : byClient.values()) {
+            QueueCauses backlog = new QueueCauses(total, median);
+            for (int i = 0; i < ofClient.size(); i++) {
+                Request request = ofClient.get(i);
+                // Most requests neither wait for another request nor delay one.
+                if (request.sentAt() > request.dueAt()
+                        || (i + 1 < ofClient.size() && ofClient.get(i + 1).dueAt() <= request.endedAt())) {
+                    queueCauses.put(request.index(), backlog.add(request, onceSent(parts(request))));
+                }
+            }
+        }
+    }
+
+    private static Map<String, Long> onceSent(long[] parts) {
+        Map<String, Long> byLabel = new TreeMap<>();
+        for (LatencyPart part : PARTS) {
+            if (part.index() != QUEUE && parts[part.index()] > 0) {
+                byLabel.put(part.label(), parts[part.index()]);
+            }
+        }
+        return byLabel;
     }
 
     /**
      * Splits the median, the 99th percentile and the mean; empty if no operation succeeded.
      *
-     * @param latency the result of {@link LatencyFigures#of(List)} for the measured operations
+     * @param latency the statistics of the successful requests
      */
-    List<LatencyBreakdown> of(List<Operation> measured, List<LatencyFigures> latency) {
-        List<Operation> succeeded = measured.stream()
-                .filter(operation -> operation.outcome() == Operation.Outcome.OK)
-                .toList();
+    List<LatencyBreakdown> of(List<LatencyFigures> latency) {
         if (succeeded.isEmpty()) {
             return List.of();
         }
@@ -70,23 +100,25 @@ final class LatencySplit {
                 split(LatencyBreakdown.MEAN, all.mean(), succeeded));
     }
 
-    private static List<Operation> closest(List<Operation> operations, long nanos) {
+    private static List<Request> closest(List<Request> operations, long nanos) {
         long[] distances = operations.stream()
-                .mapToLong(operation -> Math.abs(latency(operation) - nanos))
+                .mapToLong(operation -> Math.abs(operation.latency() - nanos))
                 .filter(distance -> distance <= nanos / 100 * TOLERANCE_PERCENT)
                 .toArray();
         Arrays.sort(distances);
         int count = Math.min(NEIGHBOURS, Math.max(1, operations.size() / 100 * TOLERANCE_PERCENT));
         long limit = distances[Math.min(count, distances.length) - 1];
         return operations.stream()
-                .filter(operation -> Math.abs(latency(operation) - nanos) <= limit)
+                .filter(operation -> Math.abs(operation.latency() - nanos) <= limit)
                 .toList();
     }
 
     /** Scales the summed parts of some operations to a total in nanoseconds. The largest part takes what rounding loses. */
-    private LatencyBreakdown split(String statistic, long total, List<Operation> operations) {
+    private LatencyBreakdown split(String statistic, long total, List<Request> operations) {
         long[] nanos = new long[PARTS.length];
-        for (Operation operation : operations) {
+        Map<String, Long> queued = new TreeMap<>();
+        for (Request operation : operations) {
+            QueueCauses.addTo(queued, queueCauses.getOrDefault(operation.index(), Map.of()));
             long[] parts = parts(operation);
             for (int part = 0; part < nanos.length; part++) {
                 nanos[part] += parts[part];
@@ -101,22 +133,25 @@ final class LatencySplit {
                     .longValue();
         }
         nanos[largest] += total - Arrays.stream(nanos).sum();
+        Map<String, Long> causes = onceSent(nanos);
+        QueueCauses.addTo(causes, QueueCauses.scaled(queued, nanos[QUEUE]));
         return new LatencyBreakdown(
                 statistic,
                 operations.size(),
                 Arrays.stream(nanos).boxed().toList(),
-                largest == QUEUE && !statistic.equals(LatencyBreakdown.MEAN) ? queuedBehind(operations) : null);
+                largest == QUEUE && !statistic.equals(LatencyBreakdown.MEAN) ? queuedBehind(operations) : null,
+                causes);
     }
 
     /** Returns what the clients did while some operations were queued; null if they had no request in progress for most of that time. */
-    private @Nullable String queuedBehind(List<Operation> operations) {
+    private @Nullable String queuedBehind(List<Request> operations) {
         long[] busy = new long[FAILED + 1];
         long queued = 0;
-        for (Operation waiting : operations.subList(0, Math.min(NEIGHBOURS, operations.size()))) {
-            queued += waiting.invokedAt() - waiting.intendedAt();
-            for (Operation earlier : byClient.getOrDefault(waiting.client(), List.of())) {
-                long overlap = Math.min(earlier.completedAt(), waiting.invokedAt())
-                        - Math.max(earlier.invokedAt(), waiting.intendedAt());
+        for (Request waiting : operations.subList(0, Math.min(NEIGHBOURS, operations.size()))) {
+            queued += waiting.sentAt() - waiting.dueAt();
+            for (Request earlier : byClient.getOrDefault(waiting.client(), List.of())) {
+                long overlap =
+                        Math.min(earlier.endedAt(), waiting.sentAt()) - Math.max(earlier.sentAt(), waiting.dueAt());
                 if (overlap > 0) {
                     addOverlap(busy, earlier, overlap);
                 }
@@ -130,30 +165,26 @@ final class LatencySplit {
     }
 
     /** Distributes some nanoseconds of an operation over its parts, in proportion to their size. */
-    private void addOverlap(long[] busy, Operation operation, long nanos) {
-        if (operation.outcome() != Operation.Outcome.OK) {
+    private void addOverlap(long[] busy, Request operation, long nanos) {
+        if (!operation.succeeded()) {
             busy[FAILED] += nanos;
             return;
         }
         long[] parts = parts(operation);
-        double fraction = (double) nanos / (operation.completedAt() - operation.invokedAt());
+        double fraction = (double) nanos / (operation.endedAt() - operation.sentAt());
         for (int part = 0; part < parts.length; part++) {
             busy[part] += part == QUEUE ? 0 : (long) (fraction * parts[part]);
         }
     }
 
-    private long[] parts(Operation operation) {
+    private long[] parts(Request operation) {
         long[] parts = partsOf.apply(operation.index());
         if (parts == null) {
             parts = new long[PARTS.length];
-            parts[QUEUE] = operation.invokedAt() - operation.intendedAt();
-            parts[LatencyPart.UNATTRIBUTED.index()] = operation.completedAt() - operation.invokedAt();
+            parts[QUEUE] = operation.sentAt() - operation.dueAt();
+            parts[LatencyPart.UNATTRIBUTED.index()] = operation.endedAt() - operation.sentAt();
         }
         return parts;
-    }
-
-    private static long latency(Operation operation) {
-        return operation.completedAt() - operation.intendedAt();
     }
 
     private static int largest(long[] values) {

@@ -6,11 +6,11 @@ import dev.orrery.scenarios.result.NodeReports;
 import dev.orrery.scenarios.result.NodeReports.RoleChange;
 import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RoleRank;
-import dev.orrery.sim.check.Outages;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.history.History;
-import dev.orrery.sim.history.Operation;
-import dev.orrery.sim.history.Operation.Outcome;
+import dev.orrery.sim.request.LatencyDistribution;
+import dev.orrery.sim.request.Outages;
+import dev.orrery.sim.request.Request;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.RetryLog;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NoticeableOutages {
     static final long MIN_NANOS = 100_000_000;
-    private static final int MIN_MEDIANS = 10;
+    static final int MIN_MEDIANS = 10;
     private static final long MIN_NANOS_AT_START = 1_000_000_000;
 
     /** The minimum duration of a partial outage: longer than a client waits before it sends a lost message again. */
@@ -52,7 +52,7 @@ final class NoticeableOutages {
 
     private static final String OPERATIONS = " operations";
 
-    private final List<Operation> operations;
+    private final List<Request> operations;
     private final long warmUp;
     private final long endedAt;
     /** The median latency in nanoseconds, without the time for which requests waited in their clients, as they do after an outage. */
@@ -65,23 +65,21 @@ final class NoticeableOutages {
     private final RetryLog retries;
 
     /** An outage, and the operations that waited in it. */
-    private record Part(Outages.Outage outage, String scope, List<Operation> waiting) {}
+    private record Part(Outages.Outage outage, String scope, List<Request> waiting) {}
 
-    NoticeableOutages(List<Operation> operations, long warmUp, long endedAt, OutageContext context) {
-        this.operations = operations;
-        this.warmUp = warmUp;
-        this.endedAt = endedAt;
+    NoticeableOutages(RequestMetrics requests, OutageContext context) {
+        operations = requests.waiting();
+        warmUp = requests.ledger().from();
+        endedAt = requests.ledger().until();
         plan = context.plan();
         faults = context.faults();
         reports = context.reports();
         stallReason = context.stallReason();
         retries = context.retries();
-        long[] latencies = operations.stream()
-                .filter(operation -> operation.outcome() == Outcome.OK && operation.invokedAt() >= warmUp)
-                .mapToLong(operation -> operation.completedAt() - operation.invokedAt() - operation.workNanos())
-                .sorted()
-                .toArray();
-        median = latencies.length == 0 ? 0 : latencies[latencies.length / 2];
+        median = LatencyDistribution.of(operations.stream()
+                        .filter(request -> request.succeeded() && request.sentAt() >= warmUp)
+                        .mapToLong(Request::serviceTime))
+                .median();
     }
 
     /** Returns the outages of all operations, in the order of time. */
@@ -98,8 +96,8 @@ final class NoticeableOutages {
     /** Returns the outages of all operations, of kinds of operations and of keys, in the order of time. */
     List<Outage> all() {
         List<Part> found = new ArrayList<>(parts());
-        Map<String, List<Operation>> kinds =
-                operations.stream().collect(Collectors.groupingBy(Operation::f, TreeMap::new, Collectors.toList()));
+        Map<String, List<Request>> kinds =
+                operations.stream().collect(Collectors.groupingBy(Request::name, TreeMap::new, Collectors.toList()));
         if (kinds.size() > 1) {
             kinds.forEach((f, ofKind) -> addKind(found, partial(ofKind, f + OPERATIONS)));
         }
@@ -110,8 +108,8 @@ final class NoticeableOutages {
                 .toList();
     }
 
-    private List<Outages.Outage> of(List<Operation> some) {
-        List<Outages.Outage> all = Outages.between(some, Math.min(warmUp, endedAt), endedAt);
+    private List<Outages.Outage> of(List<Request> some) {
+        List<Outages.Outage> all = Outages.between(some, warmUp, endedAt);
         List<Outages.Outage> gaps = all.stream()
                 .filter(outage -> outage.length()
                         >= Math.max(warmUp == 0 && outage.equals(all.get(0)) ? MIN_NANOS_AT_START : 0, noticeable()))
@@ -125,7 +123,7 @@ final class NoticeableOutages {
 
     /** Returns the time without an answer that users notice, in nanoseconds. */
     private long noticeable() {
-        long measured = endedAt - Math.min(warmUp, endedAt);
+        long measured = endedAt - warmUp;
         return Math.max(
                 MIN_NANOS,
                 Math.min(MIN_MEDIANS * median, Math.min(SlowResponses.ALWAYS_AN_OUTAGE_NANOS, measured / 2)));
@@ -135,10 +133,10 @@ final class NoticeableOutages {
      * Returns the outages of some operations. Time in which their clients were busy with other operations, or in which any client worked, does
      * not count.
      */
-    private List<Part> partial(List<Operation> some, String scope) {
-        List<Operation> asked =
-                some.stream().map(NoticeableOutages::fromInvocation).toList();
-        List<Operation> andWork = Stream.concat(
+    private List<Part> partial(List<Request> some, String scope) {
+        List<Request> asked =
+                some.stream().map(request -> request.from(request.sentAt())).toList();
+        List<Request> andWork = Stream.concat(
                         asked.stream().filter(operation -> !isAtWork(operation)),
                         operations.stream().filter(this::isAtWork))
                 .toList();
@@ -152,43 +150,24 @@ final class NoticeableOutages {
                 .toList();
     }
 
-    private boolean isAtWork(Operation operation) {
+    private boolean isAtWork(Request operation) {
         return operation.workNanos() > 0
-                && (operation.outcome() == Outcome.OK
-                        || (operation.outcome() == Outcome.OPEN
-                                && operation.invokedAt() + operation.workNanos() >= endedAt));
+                && (operation.succeeded()
+                        || (!operation.isFinished() && operation.sentAt() + operation.workNanos() >= endedAt));
     }
 
-    private static boolean isInVain(Operation operation) {
-        return operation.outcome() != Outcome.OK
-                || operation.completedAt() - operation.intendedAt() >= MIN_PARTIAL_NANOS;
+    private static boolean isInVain(Request operation) {
+        return !operation.succeeded() || operation.latency() >= MIN_PARTIAL_NANOS;
     }
 
-    private static Operation fromInvocation(Operation operation) {
-        return new Operation(
-                operation.index(),
-                operation.process(),
-                operation.client(),
-                operation.f(),
-                operation.key(),
-                null,
-                null,
-                operation.invokedAt(),
-                operation.invokedAt(),
-                operation.completedAt(),
-                operation.outcome(),
-                null,
-                operation.workNanos());
-    }
-
-    private static List<Operation> waiting(List<Operation> some, Outages.Outage outage) {
+    private static List<Request> waiting(List<Request> some, Outages.Outage outage) {
         return some.stream()
-                .filter(operation -> operation.invokedAt() < outage.to() && endOf(operation) > outage.from())
+                .filter(operation -> operation.sentAt() < outage.to() && endOf(operation) > outage.from())
                 .toList();
     }
 
-    private static long endOf(Operation operation) {
-        return operation.completedAt() == Operation.NEVER ? Long.MAX_VALUE : operation.completedAt();
+    private static long endOf(Request operation) {
+        return !operation.isFinished() ? Long.MAX_VALUE : operation.endedAt();
     }
 
     /** Adds the outages of one kind of operation. If another kind was unavailable at the same time, its outage lists both kinds. */
@@ -224,7 +203,7 @@ final class NoticeableOutages {
 
     /** Returns the outages of single keys. Those at the same time become one, as long as the longest of them. */
     private List<Part> ofKeys() {
-        Map<String, List<Operation>> keys = operations.stream()
+        Map<String, List<Request>> keys = operations.stream()
                 .filter(operation -> operation.key() != null)
                 .collect(Collectors.groupingBy(
                         operation -> String.valueOf(operation.key()), LinkedHashMap::new, Collectors.toList()));
@@ -284,8 +263,7 @@ final class NoticeableOutages {
         for (int retry = retries.size() - 1; retry >= 0 && retries.at(retry) > turn; retry--) {
             if (retries.at(retry) <= outage.to() && retries.at(retry) - turn > outage.length() / 4) {
                 int operation = retries.operation(retry);
-                return operations.stream()
-                        .anyMatch(each -> each.index() == operation && each.completedAt() == outage.to());
+                return operations.stream().anyMatch(each -> each.index() == operation && each.endedAt() == outage.to());
             }
         }
         return false;
@@ -293,17 +271,15 @@ final class NoticeableOutages {
 
     /** Returns the time at which an outage could be noticed: clients that were at work did not wait for anything else before. */
     private long noticedAt(Part part) {
-        long work =
-                part.waiting().stream().mapToLong(Operation::workNanos).max().orElse(0);
+        long work = part.waiting().stream().mapToLong(Request::workNanos).max().orElse(0);
         return part.outage().from() + Math.max(noticeable(), work);
     }
 
-    private List<Integer> longest(List<Operation> waiting) {
+    private List<Integer> longest(List<Request> waiting) {
         return waiting.stream()
-                .sorted(Comparator.comparingLong(
-                        operation -> operation.invokedAt() - Math.min(endOf(operation), endedAt)))
+                .sorted(Comparator.comparingLong(operation -> operation.sentAt() - Math.min(endOf(operation), endedAt)))
                 .limit(MAX_OPERATIONS)
-                .map(Operation::index)
+                .map(Request::index)
                 .toList();
     }
 

@@ -16,6 +16,8 @@ import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.exhibit.Ring;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
+import dev.orrery.sim.request.LatencyDistribution;
+import dev.orrery.sim.request.Request;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.shared.Broadcast;
 import java.util.ArrayList;
@@ -58,12 +60,8 @@ record ReportFigures(
             null,
             List.of());
 
-    /**
-     * ReportFigures a run at its end.
-     *
-     * @param gone the clients that do not wait for answers
-     */
-    static ReportFigures of(Scenario scenario, RunSetup stage, GoneClients gone) {
+    /** Measures a run at its end. */
+    static ReportFigures of(Scenario scenario, RunSetup stage, RequestMetrics requests) {
         Simulation simulation = stage.simulation();
         History history = simulation.history();
         long end = simulation.now();
@@ -73,7 +71,7 @@ record ReportFigures(
         ExecutedPlan plan = FaultReport.of(stage.faults(), simulation);
         OutageContext context = new OutageContext(
                 plan, history.faults(), stage.reports().reports(), stage.stallReason(), stage.retries());
-        CapacityReport capacity = new CapacityReport(scenario, simulation, measured);
+        CapacityReport capacity = new CapacityReport(scenario, simulation);
         List<Exhibit> exhibits = new ArrayList<>(capacity.exhibits());
         exhibits.addAll(stage.cluster().exhibits());
         List<String> notices = new ArrayList<>();
@@ -85,17 +83,18 @@ record ReportFigures(
         if (scenario.system().program().isPresent() || scenario.workload().provider() instanceof Broadcast) {
             cost(stage, measured).ifPresent(notices::add);
         }
-        List<LatencyFigures> latency = LatencyFigures.of(measured);
+        List<LatencyFigures> latency = LatencyFigures.of(requests.ledger().only(Request::succeeded));
+        List<Outage> outages = new NoticeableOutages(requests, context).all();
         return new ReportFigures(
                 latency,
-                new LatencySplit(history.operations(), stage.latencyParts()).of(measured, latency),
-                new NoticeableOutages(gone.forOutages(history.operations()), scenario.warmUp(), end, context).all(),
-                ClientsByZone.of(history, stage.clients(), gone, scenario.warmUp(), end, context),
+                new LatencySplit(requests.ledger(), outages, stage.latencyParts()).of(latency),
+                outages,
+                ClientsByZone.of(history, stage.clients(), requests, context),
                 AttemptFigures.of(history, stage.retries(), end),
                 plan,
                 messages(simulation),
                 MetricFigures.of(simulation.metrics(), end),
-                capacity.figures(),
+                capacity.figures(requests.ledger()),
                 exhibits,
                 stage.cluster().ring(history),
                 notices);
@@ -103,14 +102,14 @@ record ReportFigures(
 
     /** Returns the metrics by which the Fly.io challenges judge a solution; empty if there was no operation. */
     private static Optional<String> cost(RunSetup stage, List<Operation> measured) {
-        long[] stable = StableLatencies.of(measured, add -> true).sorted().toArray();
+        LatencyDistribution stable = LatencyDistribution.of(StableLatencies.of(measured, add -> true));
         Measure measure = Measure.MAELSTROM_MESSAGES;
         return stage.messagesPerOperation(measure)
-                .map(messages -> measure.word() + " " + measure.unit().text(messages)
-                        + (stable.length == 0
+                .map(messages -> measure.word() + " " + measure.unit().rounded(messages)
+                        + (stable.count() == 0
                                 ? ""
-                                : ", stable-latency p50 " + Durations.brief(stable[(stable.length - 1) / 2]) + ", max "
-                                        + Durations.brief(stable[stable.length - 1])));
+                                : ", stable-latency p50 " + Durations.brief(stable.median()) + ", max "
+                                        + Durations.brief(stable.max())));
     }
 
     /** Returns the most frequent reason why operations were not answered, if most of them were not; otherwise null. */

@@ -19,12 +19,14 @@ import dev.orrery.sim.engine.RunEnd;
 import dev.orrery.sim.fault.FaultInjector;
 import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.history.History;
+import dev.orrery.sim.history.HistoryRequests;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.metrics.Gauge;
 import dev.orrery.sim.metrics.Metrics;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.NativeSystem;
@@ -37,8 +39,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The set-up of one run: the simulation with its servers, clients, faults, checks and observers. */
@@ -58,6 +64,8 @@ final class RunSetup {
     private List<NodeId> clients = List.of();
     private RetryLog retries = new RetryLog();
     private Witness witness = Witness.NONE;
+    private Predicate<String> isLongPoll = name -> false;
+    private @Nullable Supplier<RequestLedger> ledger;
     private @Nullable SimulationException broken;
     private long tracedBeforeReseeding;
 
@@ -149,6 +157,12 @@ final class RunSetup {
                 scenario.workload().planned(),
                 this::addClient);
         clients = asking.ids();
+        isLongPoll = workload::isLongPoll;
+        NavigableSet<Long> bounds = new TreeSet<>(List.of(scenario.warmUp()));
+        scenario.thresholds()
+                .forEach(threshold -> bounds.addAll(
+                        List.of(threshold.part().from(), threshold.part().until())));
+        ledger = () -> asking.ledger(workload, scenario.workload().mix(), bounds);
         retries = asking.retries();
         witness = options.blind() ? Witness.NONE : asking.witness();
         clients.forEach(faults::client);
@@ -278,7 +292,7 @@ final class RunSetup {
         if (isMaelstroms) {
             nodes.addAll(cluster.services().keySet());
         }
-        return ThresholdCheck.ratio(
+        return Measure.ratio(
                 simulation.messagesAmong(nodes),
                 1,
                 isMaelstroms ? history.size() : history.count(Operation.Outcome.OK));
@@ -324,6 +338,20 @@ final class RunSetup {
     /** Returns the parts of a successful operation's latency by its index; they are recorded only for a run with reports. */
     IntFunction<long @Nullable []> latencyParts() {
         return latencyParts;
+    }
+
+    /** Collects the requests of the finished run, measured from the end of the warm-up. Call this once. */
+    RequestLedger closeLedger() {
+        long end = simulation.now();
+        return (ledger == null
+                        ? RequestLedger.of(
+                                HistoryRequests.of(simulation.history().operations(), end), end)
+                        : ledger.get())
+                .between(scenario.warmUp(), end);
+    }
+
+    WaitingRequests waiting() {
+        return new WaitingRequests(cluster.lockTerms(), isLongPoll, simulation.now());
     }
 
     RetryLog retries() {

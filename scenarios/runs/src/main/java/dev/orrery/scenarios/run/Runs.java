@@ -9,6 +9,7 @@ import dev.orrery.scenarios.hunt.Variation;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.OperationCounts;
+import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.RunResult.Extent;
@@ -26,14 +27,15 @@ import dev.orrery.sim.check.Convergence;
 import dev.orrery.sim.check.Witness;
 import dev.orrery.sim.engine.Digest;
 import dev.orrery.sim.engine.RunEnd;
+import dev.orrery.sim.exhibit.JobRuns;
 import dev.orrery.sim.exhibit.LoadBalance;
-import dev.orrery.sim.exhibit.LockTerm;
 import dev.orrery.sim.exhibit.LockUsage;
 import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Provenance;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.system.NativeSystem;
 import dev.orrery.sim.time.Durations;
@@ -45,6 +47,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Runs a scenario with a seed. */
 public final class Runs {
@@ -93,7 +96,16 @@ public final class Runs {
             simulation.streamTrace(header, stream.out(), writing);
         }
         RunEnd end = stage.play();
-        RunResult result = result(end, began);
+        LockUsage lock = scenario.workload()
+                .provider()
+                .lockUsage(
+                        scenario.workload().options(),
+                        simulation.history(),
+                        stage.cluster().lockTerms(),
+                        simulation.now());
+        RequestMetrics requests =
+                new RequestMetrics(stage.closeLedger(), simulation.history(), stage.waiting(), lock instanceof JobRuns);
+        RunResult result = result(end, began, requests, lock);
         if (options.recording() instanceof Recording.Stream) {
             simulation.endTrace();
         }
@@ -106,7 +118,8 @@ public final class Runs {
                 stage.faults(),
                 stage.cluster(),
                 scenario,
-                stage.log.lines);
+                stage.log.lines,
+                requests);
     }
 
     private TraceHeader header() {
@@ -170,7 +183,7 @@ public final class Runs {
         return new Provenance(workload.provider().name(), chosen, checks);
     }
 
-    private RunResult result(RunEnd end, long began) {
+    private RunResult result(RunEnd end, long began, RequestMetrics requests, @Nullable LockUsage lock) {
         Simulation simulation = stage.simulation();
         Verdicts verdicts = new Verdicts(
                 simulation, stage.cluster(), end == RunEnd.INTERRUPTED, stage.witness(), options.progress());
@@ -189,14 +202,9 @@ public final class Runs {
         if (exits != null) {
             notices.add(exits);
         }
-        List<CheckVerdict> checks = checks(verdicts);
+        List<CheckVerdict> checks = checks(verdicts, requests.ledger());
         OperationCounts operations = OperationCounts.of(simulation.history());
-        List<LockTerm> terms = stage.cluster().lockTerms();
-        LockUsage lock = scenario.workload()
-                .provider()
-                .lockUsage(scenario.workload().options(), simulation.history(), terms, simulation.now());
-        GoneClients gone = GoneClients.of(simulation, stage.clients(), terms, lock);
-        ReportFigures figures = options.reports() ? ReportFigures.of(scenario, stage, gone) : ReportFigures.NONE;
+        ReportFigures figures = options.reports() ? ReportFigures.of(scenario, stage, requests) : ReportFigures.NONE;
         notices.addAll(figures.notices());
         boolean needsBalance = options.reports()
                 || scenario.thresholds().stream()
@@ -206,18 +214,18 @@ public final class Runs {
         if (end == RunEnd.REACHED) {
             ThresholdCheck limits = new ThresholdCheck(
                     simulation.history(),
-                    gone,
+                    requests,
                     stage.notes(),
                     measure -> measure == Measure.WRITES_LOST
                             ? RunSetup.writesLost(simulation).map(BigDecimal::valueOf)
                             : stage.messagesPerOperation(measure),
                     balance,
                     lock,
-                    scenario.warmUp(),
+                    scenario,
                     simulation.now());
             scenario.thresholds().forEach(threshold -> thresholds.add(limits.compare(threshold)));
         } else if (!scenario.thresholds().isEmpty()) {
-            notices.add("thresholds are not checked, because the run ended early");
+            notices.add(RunResult.THRESHOLDS_SKIPPED);
         }
         // A hunt draws its faults at random, so the scenario's author has nothing to fix.
         List<FaultWarning> warnings =
@@ -258,7 +266,8 @@ public final class Runs {
                 notices,
                 balance,
                 figures.breakdown(),
-                lock);
+                lock,
+                options.reports() ? RequestFigures.of(requests.ledger()) : RequestFigures.counting(requests.ledger()));
     }
 
     /** Returns whether all servers that elect a leader elect the same one. */
@@ -269,7 +278,7 @@ public final class Runs {
                 <= 1;
     }
 
-    private List<CheckVerdict> checks(Verdicts verdicts) {
+    private List<CheckVerdict> checks(Verdicts verdicts, RequestLedger ledger) {
         Stage scripted = stage.scripted();
         if (scripted != null) {
             return List.of(scripted.verdict());
@@ -293,7 +302,7 @@ public final class Runs {
         }
         Heal heal = scenario.faults().heal();
         if (heal != null) {
-            checks.add(availability(heal, verdicts));
+            checks.add(availability(heal, verdicts, ledger));
             if (scenario.system().provider().converges()) {
                 checks.add(convergence(heal, verdicts));
             }
@@ -301,12 +310,19 @@ public final class Runs {
         return checks;
     }
 
-    private CheckVerdict availability(Heal heal, Verdicts verdicts) {
+    private CheckVerdict availability(Heal heal, Verdicts verdicts, RequestLedger ledger) {
         long now = stage.simulation().now();
         if (now < heal.at()) {
             return Verdicts.unknown(AVAILABILITY, "the run ended before the heal at " + Durations.format(heal.at()));
         }
-        return verdicts.of(AVAILABILITY, new Availability(heal.at(), heal.convergeWithin(), now, stage.stallReason()));
+        return verdicts.of(
+                AVAILABILITY,
+                new Availability(
+                        heal.at(),
+                        heal.convergeWithin(),
+                        now,
+                        stage.stallReason(),
+                        stage.waiting().of(ledger)));
     }
 
     private CheckVerdict convergence(Heal heal, Verdicts verdicts) {

@@ -1,10 +1,9 @@
 package dev.orrery.scenarios.run;
 
-import dev.orrery.sim.check.Outages;
-import dev.orrery.sim.check.Outages.Outage;
 import dev.orrery.sim.history.History;
-import dev.orrery.sim.history.Operation;
-import dev.orrery.sim.history.Operation.Outcome;
+import dev.orrery.sim.request.Outages;
+import dev.orrery.sim.request.Outages.Outage;
+import dev.orrery.sim.request.Request;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -31,39 +30,37 @@ final class SlowResponses {
 
     private static final int MIN_REQUESTS = 5;
 
-    private final Operation[] byInvocation;
-    private final Operation[] byCompletion;
+    private final Request[] byInvocation;
+    private final Request[] byCompletion;
     private final long[] invocations;
     private final long[] completions;
     private final long[] failures;
     private final long[] interruptions;
 
-    SlowResponses(List<Operation> operations, List<History.Fault> faults) {
+    SlowResponses(List<Request> operations, List<History.Fault> faults) {
         interruptions = faults.stream()
                 .filter(fault -> !SLOWING.matcher(fault.f()).matches())
                 .mapToLong(History.Fault::at)
                 .toArray();
         byInvocation = operations.stream()
-                .filter(operation -> operation.outcome() == Outcome.OK)
-                .sorted(Comparator.comparingLong(Operation::invokedAt))
-                .toArray(Operation[]::new);
+                .filter(operation -> operation.succeeded())
+                .sorted(Comparator.comparingLong(Request::sentAt))
+                .toArray(Request[]::new);
         byCompletion = byInvocation.clone();
-        Arrays.sort(byCompletion, Comparator.comparingLong(Operation::completedAt));
-        invocations =
-                Arrays.stream(byInvocation).mapToLong(Operation::invokedAt).toArray();
-        completions =
-                Arrays.stream(byCompletion).mapToLong(Operation::completedAt).toArray();
+        Arrays.sort(byCompletion, Comparator.comparingLong(Request::endedAt));
+        invocations = Arrays.stream(byInvocation).mapToLong(Request::sentAt).toArray();
+        completions = Arrays.stream(byCompletion).mapToLong(Request::endedAt).toArray();
         failures = operations.stream()
-                .filter(operation -> operation.outcome() == Outcome.FAIL || operation.outcome() == Outcome.INFO)
-                .mapToLong(Operation::completedAt)
+                .filter(operation -> operation.isFinished() && !operation.succeeded())
+                .mapToLong(Request::endedAt)
                 .sorted()
                 .toArray();
     }
 
     /** Returns the longest outage in a period, in nanoseconds. If no gap is long enough to notice, it is simply the longest gap. */
-    static long longestOutage(List<Operation> operations, List<History.Fault> faults, long from, long to) {
+    static long longestOutage(List<Request> operations, List<History.Fault> faults, long from, long to) {
         List<Outage> gaps = Outages.between(operations, from, to);
-        long longest = gaps.stream().mapToLong(Outage::length).max().orElse(0);
+        long longest = Outages.longest(gaps);
         if (longest < NoticeableOutages.MIN_NANOS) {
             return longest;
         }
@@ -86,23 +83,19 @@ final class SlowResponses {
             return false;
         }
         // In a queue, a stall adds to a latency that is already long, so the request that ends the gap counts as well.
-        long waited = Math.max(gap.length(), before < byCompletion.length ? latency(byCompletion[before]) : 0);
+        long waited = Math.max(gap.length(), before < byCompletion.length ? byCompletion[before].serviceTime() : 0);
         int requests = Math.max(MIN_REQUESTS, ROUNDS * succeeded);
         return areMostlySlow(byCompletion, before - requests, before, waited)
                 || areMostlySlow(byInvocation, after, after + requests, waited);
     }
 
     /** Returns whether most of the operations in a range took a comparable time. Places beyond the array count as fast. */
-    private static boolean areMostlySlow(Operation[] operations, int from, int to, long waited) {
+    private static boolean areMostlySlow(Request[] operations, int from, int to, long waited) {
         int slow = 0;
         for (int i = Math.max(0, from); i < Math.min(operations.length, to); i++) {
-            slow += FACTOR * latency(operations[i]) > waited ? 1 : 0;
+            slow += FACTOR * operations[i].serviceTime() > waited ? 1 : 0;
         }
         return 2 * slow > to - from;
-    }
-
-    private static long latency(Operation operation) {
-        return operation.completedAt() - operation.invokedAt() - operation.workNanos();
     }
 
     private static int countBefore(long[] sorted, long time) {

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.run;
 
 import dev.orrery.scenarios.Measure;
+import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
@@ -10,61 +11,58 @@ import dev.orrery.sim.exhibit.LoadBalance;
 import dev.orrery.sim.exhibit.LockUsage;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
-import dev.orrery.sim.history.Operation.Outcome;
+import dev.orrery.sim.request.LatencyDistribution;
+import dev.orrery.sim.request.Request;
+import dev.orrery.sim.request.RequestCounts;
+import dev.orrery.sim.request.RequestLedger;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.List;
-import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Measures a run and compares the figures with the scenario's thresholds. */
 final class ThresholdCheck {
-    private static final long SECOND = 1_000_000_000;
-    private static final BigDecimal ALMOST_ALL = new BigDecimal("99.99");
-    private static final int DECIMALS = 2;
-    private static final long UNKNOWN = -1;
+    private static final String STALLED =
+            "depends on stalled requests that the end of the run cut short: use a longer duration";
 
     private final History history;
-    private final GoneClients gone;
+    private final RequestMetrics requests;
     private final NoteCounter events;
     private final Function<Measure, Optional<BigDecimal>> counts;
     private final @Nullable LoadBalance balance;
     private final @Nullable LockUsage lock;
-    private final long warmUp;
+    private final Scenario scenario;
     private final long endedAt;
 
     /**
      * Measures a run.
      *
-     * @param gone the clients that do not wait for answers, since they were killed for good
      * @param events the counted events of the system
      * @param counts counts the messages between servers, and the lost writes
      * @param balance the load balance of the ring; null if the system has no ring
      * @param lock the leaders or job runs of a workload on a lock; null for other workloads
-     * @param warmUp virtual nanoseconds from which on it is measured
      * @param endedAt virtual nanoseconds at which it ended
      */
     ThresholdCheck(
             History history,
-            GoneClients gone,
+            RequestMetrics requests,
             NoteCounter events,
             Function<Measure, Optional<BigDecimal>> counts,
             @Nullable LoadBalance balance,
             @Nullable LockUsage lock,
-            long warmUp,
+            Scenario scenario,
             long endedAt) {
         this.history = history;
-        this.gone = gone;
+        this.requests = requests;
         this.events = events;
         this.counts = counts;
         this.balance = balance;
         this.lock = lock;
-        this.warmUp = warmUp;
+        this.scenario = scenario;
         this.endedAt = endedAt;
     }
 
@@ -72,14 +70,23 @@ final class ThresholdCheck {
     RunResult.Threshold compare(Threshold threshold) {
         Measurement measurement = new Measurement(threshold);
         Optional<BigDecimal> measured = measurement.value();
-        return new RunResult.Threshold(
-                threshold.label(),
-                threshold.bound(),
-                measured.map(value -> threshold.measure().unit().text(value))
-                        .orElse(whyUnmeasured(threshold.measure())),
-                measured.map(value -> threshold.holds(value) ? Verdict.PASS : Verdict.FAIL)
-                        .orElse(Verdict.INCONCLUSIVE),
-                measured.filter(threshold::holds).isPresent() ? measurement.notExercised(measured.get()) : null);
+        if (measured.isEmpty()) {
+            return new RunResult.Threshold(
+                    threshold.label(), threshold.bound(), whyUnmeasured(threshold.measure()), Verdict.INCONCLUSIVE);
+        }
+        String value = threshold.measure().unit().rounded(measured.get(), threshold.limit());
+        if (!threshold.holds(measured.get())) {
+            return new RunResult.Threshold(threshold.label(), threshold.bound(), value, Verdict.FAIL);
+        }
+        String doubt = measurement.doubt();
+        return doubt == null
+                ? new RunResult.Threshold(
+                        threshold.label(),
+                        threshold.bound(),
+                        value,
+                        Verdict.PASS,
+                        measurement.notExercised(measured.get()))
+                : new RunResult.Threshold(threshold.label(), threshold.bound(), doubt, Verdict.INCONCLUSIVE);
     }
 
     private String whyUnmeasured(Measure measure) {
@@ -105,23 +112,26 @@ final class ThresholdCheck {
                 && leaders.twoLeadersSince().filter(since -> since <= time).isPresent();
     }
 
-    /** The measurement for one threshold. Operations count if their clients intended to send them in the measured time. */
+    /** The measurement for one threshold. Requests count if they were due in the measured period. */
     private final class Measurement {
         private final Threshold threshold;
         private final long from;
         private final long until;
-        private final List<Operation> inZone;
+        private final RequestMetrics measured;
 
         Measurement(Threshold threshold) {
             this.threshold = threshold;
             Threshold.Part part = threshold.part();
-            from = part.from() < 0 ? warmUp : part.from();
+            from = part.from() < 0 ? scenario.warmUp() : part.from();
             until = Math.min(part.until(), endedAt);
-            inZone = part.zone().isEmpty()
-                    ? history.operations()
-                    : history.operations().stream()
-                            .filter(operation -> part.zone().equals(history.zoneOf(operation.client())))
-                            .toList();
+            measured = requests.inZone(part.zone()).between(from, until);
+        }
+
+        private List<Request> timed(RequestLedger ledger) {
+            return ledger.timed().stream()
+                    .filter(request -> threshold.f().equals(Threshold.ALL_OPERATIONS)
+                            || threshold.f().equals(request.name()))
+                    .toList();
         }
 
         Optional<BigDecimal> value() {
@@ -129,37 +139,17 @@ final class ThresholdCheck {
                 return Optional.empty();
             }
             return switch (threshold.measure()) {
-                case PERCENTILE -> percentile();
-                case MAX ->
-                    latencies().max().stream().mapToObj(BigDecimal::valueOf).findFirst();
-                case MEAN -> mean();
-                case UNAVAILABLE ->
-                    lock instanceof JobRuns
-                            ? Optional.empty()
-                            : Optional.of(BigDecimal.valueOf(SlowResponses.longestOutage(
-                                    gone.forOutages(inZone), history.faults(), from, until)));
-                case THROUGHPUT -> ratio(answered(), SECOND, until - from);
-                case FAILED -> share(operation -> operation.outcome() == Outcome.FAIL);
-                case UNKNOWN ->
-                    share(operation -> operation.outcome() == Outcome.INFO || operation.outcome() == Outcome.OPEN);
+                case PERCENTILE, MAX, MEAN ->
+                    statistic(
+                            threshold.f().equals(Threshold.STABLE)
+                                    ? stableLatencies()
+                                    : LatencyDistribution.of(timed(measured.ledger())));
+                case UNAVAILABLE, THROUGHPUT, ANSWERED, FAILED, UNKNOWN -> measured.value(threshold.measure());
                 case WRITES_LOST -> counts.apply(Measure.WRITES_LOST);
                 case REPLICA_LAG -> events.replicaLag(from, until).map(BigDecimal::valueOf);
                 case SEVERAL_LEADERS -> overlap();
                 case SEVERAL_HOLDERS -> overlap().filter(longest -> !isCutShort(longest));
                 case EVENT -> Optional.of(BigDecimal.valueOf(events.count(threshold.name(), from, until)));
-                case ANSWERED ->
-                    ratio(
-                                    operations()
-                                            .filter(operation -> operation.outcome() == Outcome.OK)
-                                            .count(),
-                                    100,
-                                    operations()
-                                            .filter(operation -> operation.outcome() != Outcome.OPEN)
-                                            .count())
-                            // One failure in a long run must not be rounded away.
-                            .map(percent -> operations().anyMatch(operation -> operation.error() != null)
-                                    ? percent.min(ALMOST_ALL)
-                                    : percent);
                 case MESSAGES, MAELSTROM_MESSAGES -> counts.apply(threshold.measure());
                 case OWNERSHIP_BALANCE, KEY_BALANCE, REQUEST_BALANCE, MOVED_KEYS ->
                     Optional.ofNullable(balance).flatMap(threshold.measure()::of);
@@ -197,7 +187,9 @@ final class ThresholdCheck {
             }
             return switch (threshold.measure()) {
                 case UNAVAILABLE ->
-                    operations().findAny().isEmpty() ? "no client sent a request in the measured period" : null;
+                    measured.ledger().due().isEmpty() || measured.waiting().isEmpty()
+                            ? "no client sent a request in the measured period"
+                            : null;
                 case SEVERAL_LEADERS -> events.hadRole(threshold.measure()) ? null : "no server became a leader";
                 case SEVERAL_HOLDERS -> events.hadRole(threshold.measure()) ? null : "no client held a lock";
                 case MOVED_KEYS ->
@@ -208,77 +200,75 @@ final class ThresholdCheck {
             };
         }
 
-        private Stream<Operation> operations() {
-            return inZone.stream().filter(this::isMeasured);
-        }
-
-        private boolean isMeasured(Operation operation) {
-            return operation.intendedAt() >= from && operation.intendedAt() <= until;
-        }
-
-        private LongStream latencies() {
-            if (threshold.f().equals(Threshold.STABLE)) {
-                return StableLatencies.of(inZone, this::isMeasured);
+        /** Returns why a limit that is met may be met only because clients stopped waiting; otherwise null. */
+        @Nullable
+        String doubt() {
+            Measure measure = threshold.measure();
+            if (measure.isShare()) {
+                RequestCounts atWorst =
+                        measured.ledger().assumingOverdue(stalledAtTheEnd()).counts();
+                return measure.of(atWorst).map(threshold::holds).orElse(true) ? null : STALLED;
             }
-            return gone.awaited(inZone).stream()
-                    .filter(operation -> threshold.f().equals(Threshold.ALL_OPERATIONS)
-                            || threshold.f().equals(operation.f()))
-                    .mapToLong(this::latency)
-                    .filter(latency -> latency != UNKNOWN);
-        }
-
-        /**
-         * Returns the latency of an operation in nanoseconds. That of an operation without an answer is unknown until it has waited for longer
-         * than the threshold allows, within the measured time; from then on the time that it waited counts.
-         */
-        private long latency(Operation operation) {
-            if (operation.outcome() == Outcome.OK) {
-                return isMeasured(operation) ? operation.completedAt() - operation.intendedAt() : UNKNOWN;
+            if (!measure.isLatency() || threshold.f().equals(Threshold.STABLE)) {
+                return null;
             }
-            long end = operation.completedAt() == Operation.NEVER ? endedAt : operation.completedAt();
-            long waited = operation.intendedAt() > until ? 0 : end - Math.max(operation.intendedAt(), from);
-            return threshold.isUpperLimit() && !threshold.holds(BigDecimal.valueOf(waited)) ? waited : UNKNOWN;
+            List<Request> timed = timed(measured.ledger().assumingOverdue(stalledAtTheEnd()));
+            if (timed.stream().noneMatch(Request::succeeded)) {
+                return "no request succeeded";
+            }
+            if (isMissedIfEndless(timed, request -> request.timedOut() && request.isFinished())) {
+                return "requests timed out before they reached the limit: raise workload.timeout";
+            }
+            return isMissedIfEndless(
+                            timed, request -> request.timedOut() || request.outcome() == Request.Outcome.OVERDUE)
+                    ? STALLED
+                    : null;
         }
 
-        /** Returns the smallest latency that at least this share of the operations did not exceed. */
-        private Optional<BigDecimal> percentile() {
-            long[] sorted = latencies().sorted().toArray();
-            int place = threshold
-                    .quantile()
-                    .multiply(BigDecimal.valueOf(sorted.length))
-                    .setScale(0, RoundingMode.CEILING)
-                    .intValue();
-            return sorted.length == 0
-                    ? Optional.empty()
-                    : Optional.of(BigDecimal.valueOf(sorted[Math.max(place, 1) - 1]));
+        /** Returns whether a percentile or the maximum would miss its upper limit if the matching requests had waited longer. */
+        private boolean isMissedIfEndless(List<Request> timed, Predicate<Request> cutShort) {
+            return threshold.isUpperLimit()
+                    && threshold.measure() != Measure.MEAN
+                    && timed.stream().anyMatch(cutShort)
+                    && !threshold.holds(statistic(LatencyDistribution.of(timed.stream()
+                                    .map(request -> cutShort.test(request)
+                                            ? request.ending(Long.MAX_VALUE, request.outcome(), 0)
+                                            : request)
+                                    .toList()))
+                            .orElseThrow());
         }
 
-        private Optional<BigDecimal> mean() {
-            LongSummaryStatistics all = latencies().summaryStatistics();
-            return all.getCount() == 0
-                    ? Optional.empty()
-                    : Optional.of(BigDecimal.valueOf(all.getSum() / all.getCount()));
+        /** Selects the unfinished requests that had waited unusually long. A standby, which has a longer timeout, is meant to wait. */
+        private Predicate<Request> stalledAtTheEnd() {
+            Map<String, Long> medians = new TreeMap<>();
+            Function<String, Long> median = name -> LatencyDistribution.of(measured.ledger()
+                            .only(other -> other.succeeded() && other.name().equals(name))
+                            .due())
+                    .median();
+            return request -> request.timeout() <= scenario.workload().timeout()
+                    && request.latency() - request.workNanos() > NoticeableOutages.MIN_NANOS
+                    && request.latency()
+                            > NoticeableOutages.MIN_MEDIANS * medians.computeIfAbsent(request.name(), median);
         }
 
-        private long answered() {
-            return inZone.stream()
-                    .filter(operation -> operation.outcome() == Outcome.OK
-                            && operation.completedAt() >= from
-                            && operation.completedAt() <= until)
-                    .count();
+        private LatencyDistribution stableLatencies() {
+            List<Operation> operations = measured.ledger().sent().stream()
+                    .map(request -> history.get(request.index()))
+                    .toList();
+            return LatencyDistribution.of(
+                    StableLatencies.of(operations, add -> add.intendedAt() >= from && add.intendedAt() <= until));
         }
 
-        private Optional<BigDecimal> share(Predicate<Operation> condition) {
-            return ratio(
-                    operations().filter(condition).count(), 100, operations().count());
+        private Optional<BigDecimal> statistic(LatencyDistribution latencies) {
+            if (latencies.count() == 0) {
+                return Optional.empty();
+            }
+            return Optional.of(BigDecimal.valueOf(
+                    switch (threshold.measure()) {
+                        case MAX -> latencies.max();
+                        case MEAN -> latencies.mean();
+                        default -> latencies.quantile(threshold.quantile().doubleValue());
+                    }));
         }
-    }
-
-    static Optional<BigDecimal> ratio(long part, long scale, long whole) {
-        return whole == 0
-                ? Optional.empty()
-                : Optional.of(BigDecimal.valueOf(part)
-                        .multiply(BigDecimal.valueOf(scale))
-                        .divide(BigDecimal.valueOf(whole), DECIMALS, RoundingMode.HALF_UP));
     }
 }

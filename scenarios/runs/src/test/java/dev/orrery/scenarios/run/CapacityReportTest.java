@@ -119,9 +119,7 @@ class CapacityReportTest {
         List<String> remarks = run(election).capacity().latencyRemarks();
         assertEquals(1, remarks.size(), remarks::toString);
         assertTrue(
-                remarks.get(0)
-                        .matches(
-                                "excludes the warm-up of 500ms, in which \\d+ operations failed or had an unknown result"),
+                remarks.get(0).matches("excludes the warm-up of 500ms, in which \\d+ requests did not succeed in time"),
                 remarks::toString);
     }
 

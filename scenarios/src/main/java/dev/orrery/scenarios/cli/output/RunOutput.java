@@ -2,6 +2,8 @@ package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.language.YamlNode;
+import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.replay.LineDifference;
 import dev.orrery.scenarios.replay.Replay;
 import dev.orrery.scenarios.result.ResultDocument;
@@ -9,6 +11,7 @@ import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.SimulationException;
+import dev.orrery.sim.check.Check;
 import dev.orrery.sim.random.Seed;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -41,11 +44,9 @@ public final class RunOutput {
             return;
         }
         if (!output.quiet()) {
-            output.print(RunSummary.body(result, output.symbols()));
+            List<String> named = namedChecks(subject);
+            output.print(RunSummary.body(result, output.symbols(), check -> output.verbose() || named.contains(check)));
             output.print(RunSummary.skippedThresholds(subject.scenario(), result));
-        }
-        if (output.verbose()) {
-            output.print(RunSummary.reasonsNotExercised(result, output.symbols()));
         }
         // The notices of a program have its messages per operation, and its most common error.
         if (output.verbose()
@@ -54,7 +55,7 @@ public final class RunOutput {
                     .filter(notice -> output.verbose() || !notice.startsWith("thresholds"))
                     .forEach(notice -> output.printField("note", notice));
         }
-        output.print(RunSummary.warnings(result, output.symbols()));
+        output.print(RunSummary.warnings(subject.scenario(), result, output.symbols()));
         output.print(List.of(RunSummary.verdict(result, output.symbols())));
         if (!result.outcome().expected()) {
             output.printField("reproduce", reproduction.typed());
@@ -71,6 +72,13 @@ public final class RunOutput {
             }
             folder.notices().forEach(notice -> output.printField("note", notice));
         }
+    }
+
+    /** Returns the checks that the scenario's author listed. */
+    private static List<String> namedChecks(Subject subject) {
+        return YamlReader.parse(subject.text()) instanceof YamlNode.Mapping root && root.find("checks") != null
+                ? subject.scenario().checks().stream().map(Check::name).toList()
+                : List.of();
     }
 
     /** Prints the directory of the chart files, if the run has any. */

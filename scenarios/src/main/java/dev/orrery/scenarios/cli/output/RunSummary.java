@@ -10,11 +10,10 @@ import dev.orrery.scenarios.result.CapacityFigures;
 import dev.orrery.scenarios.result.CapacityFigures.ServerLoad;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.ExecutedPlan;
-import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.LatencyBreakdown;
 import dev.orrery.scenarios.result.LatencyFigures;
-import dev.orrery.scenarios.result.OperationCounts;
 import dev.orrery.scenarios.result.Outage;
+import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.RunResult.Extent;
@@ -26,16 +25,18 @@ import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.exhibit.JobRuns;
 import dev.orrery.sim.exhibit.LoadBalance;
 import dev.orrery.sim.exhibit.LoadBalance.Load;
-import dev.orrery.sim.latency.LatencyPart;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.time.Durations;
+import dev.orrery.sim.workload.Load.Closed;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -43,12 +44,11 @@ import java.util.stream.Collectors;
  *
  * <pre>
  * raft-leader-isolated  raft-kv, 5 nodes, 8 clients, 60s virtual, seed 0x2A
- *   ✓ election-safety      3 terms with a leader
- *   - lease-safety         not exercised: no read was served under a lease
  *   ✗ leader-completeness  at 12.25ms, event 4812
  *       n4 leads term 3 without entry 7, which was committed in term 2
- *   latency     p50 8.6ms  p99 210ms  p99.9 1.02s  max 1.02s
- *   operations  3,871 ok  52 failed  77 unknown
+ *   ✓ 12 other checks passed, 3 not exercised (-v lists them)
+ *   requests    4,000 due: 3,871 ok (96.78%), 52 failed, 77 unknown
+ *   latency     p50 8.6ms  p99 1s  p99.9 1.02s  max 1.02s
  *   faults      3 partition, 5 kill
  *   60s virtual in 0.42s (143x), 184,211 events, digest 0x9F3C21AA00000000
  * FAILED  leader-completeness failed
@@ -94,11 +94,19 @@ final class RunSummary {
                 + Durations.format(scenario.duration()) + " virtual, " + seeds;
     }
 
-    /** Returns the lines between the first one and the verdict. */
-    static List<String> body(RunResult result, StatusSymbols symbols) {
+    /**
+     * Returns the lines between the first one and the verdict.
+     *
+     * @param isListed selects, by name, the checks that get their own line even if they found no violation
+     */
+    static List<String> body(RunResult result, StatusSymbols symbols, Predicate<String> isListed) {
         RunSummary summary = new RunSummary(result, symbols);
-        summary.addChecks();
-        summary.addThresholds();
+        summary.addVerdicts(isListed);
+        if (result.lock() == null) {
+            result.requests()
+                    .latency("acquire")
+                    .ifPresent(acquire -> summary.addFigure("acquire", percentiles(acquire)));
+        }
         summary.addOutages();
         summary.lines.addAll(LockSummary.lines(result));
         summary.addFigures();
@@ -108,16 +116,6 @@ final class RunSummary {
         summary.addExtent();
         summary.addGuarantee();
         return summary.lines;
-    }
-
-    /** Returns a line with the reason for each check that {@link #body} only lists as not exercised. */
-    static List<String> reasonsNotExercised(RunResult result, StatusSymbols symbols) {
-        List<CheckVerdict> checks = groupedChecks(result);
-        int width = longestName(checks);
-        return checks.stream()
-                .map(check ->
-                        INDENT + symbols.unviolated(TextLayout.padded(check.name(), width), "", check.notExercised()))
-                .toList();
     }
 
     /** Returns a line if the scenario has thresholds and the run stopped before they were evaluated. */
@@ -134,10 +132,23 @@ final class RunSummary {
                         + (stoppedAtViolation ? "stopped at a violation (see --keep-going)" : "ended early")));
     }
 
-    /** Returns the lines directly above the verdict: the faults that the run did not test. */
-    static List<String> warnings(RunResult result, StatusSymbols symbols) {
-        return symbols.warnings(
-                result.plan().warnings().stream().map(FaultWarning::text).toList());
+    /** Returns the lines directly above the verdict: what the run did not test. */
+    static List<String> warnings(Scenario scenario, RunResult result, StatusSymbols symbols) {
+        List<String> warnings = new ArrayList<>();
+        result.plan().warnings().forEach(warning -> warnings.add(warning.text()));
+        boolean countsRequests = scenario.thresholds().stream()
+                .anyMatch(threshold -> threshold.measure() == Measure.PERCENTILE
+                        || threshold.measure() == Measure.MEAN
+                        || threshold.measure().isShare());
+        if (countsRequests
+                && result.outcome().verdict() == Verdict.PASS
+                && !result.outages().isEmpty()
+                && scenario.workload().load() instanceof Closed) {
+            warnings.add(
+                    "with 'think', clients send nothing while they wait, so percentages and percentiles understate an outage:"
+                            + " use 'rate', or a threshold on 'unavailable'");
+        }
+        return symbols.warnings(warnings);
     }
 
     /** Returns the last line: the verdict. */
@@ -182,16 +193,41 @@ final class RunSummary {
                 .filter(zone -> zone.longestOutage() >= nanos + ZoneFigures.MIN_OUTAGE_NANOS)
                 .map(zone -> (words.isEmpty() ? ", unavailable" : words + ",") + " in zone " + zone.zone()
                         + " for up to " + Durations.brief(zone.longestOutage()))
-                .orElse(words);
+                .orElse(words.isEmpty() ? result.requests().backlogCaveat() : words);
     }
 
-    private void addChecks() {
-        List<CheckVerdict> grouped = groupedChecks(result);
-        List<CheckVerdict> listed = result.checks().stream()
-                .filter(check -> !grouped.contains(check))
+    /** Adds the checks and thresholds, starting with the failures. */
+    private void addVerdicts(Predicate<String> isListed) {
+        List<CheckVerdict> others = result.checks().stream()
+                .filter(check -> check.verdict() == Verdict.PASS
+                        && !isListed.test(check.name())
+                        && !check.name().equals(result.outcome().expect()))
                 .toList();
-        int width = longestName(listed);
-        for (CheckVerdict check : listed) {
+        List<CheckVerdict> folded = others.size() > 1 ? others : List.of();
+        List<CheckVerdict> listed = result.checks().stream()
+                .filter(check -> !folded.contains(check))
+                .toList();
+        for (Verdict verdict : List.of(Verdict.FAIL, Verdict.INCONCLUSIVE, Verdict.PASS)) {
+            addChecks(
+                    listed.stream().filter(check -> check.verdict() == verdict).toList(), longestName(listed));
+            addThresholds(result.thresholds().stream()
+                    .filter(threshold -> threshold.verdict() == verdict)
+                    .toList());
+        }
+        if (!folded.isEmpty()) {
+            long passed = folded.stream().filter(CheckVerdict::isPassed).count();
+            long untested = folded.size() - passed;
+            String noun = listed.isEmpty() ? "check" : "other check";
+            String counts = passed == 0
+                    ? symbols.notExercised() + " " + Numbers.count(untested, noun) + " not exercised"
+                    : symbols.pass() + " " + Numbers.count(passed, noun) + " passed"
+                            + (untested == 0 ? "" : ", " + untested + " not exercised");
+            lines.add(INDENT + counts + " (-v lists them)");
+        }
+    }
+
+    private void addChecks(List<CheckVerdict> checks, int width) {
+        for (CheckVerdict check : checks) {
             String name = TextLayout.padded(check.name(), width);
             switch (check.verdict()) {
                 case PASS -> lines.add(INDENT + symbols.unviolated(name, check.message(), check.notExercised()));
@@ -202,16 +238,6 @@ final class RunSummary {
                 }
             }
         }
-        if (!grouped.isEmpty()) {
-            lines.add(INDENT + symbols.notExercised() + " not exercised (-v shows why): "
-                    + grouped.stream().map(CheckVerdict::name).collect(Collectors.joining(", ")));
-        }
-    }
-
-    /** Returns the unexercised checks that share a line. If there is only one, it keeps its line and its reason. */
-    private static List<CheckVerdict> groupedChecks(RunResult result) {
-        List<CheckVerdict> checks = result.notExercised();
-        return checks.size() > 1 ? checks : List.of();
     }
 
     private static int longestName(List<CheckVerdict> checks) {
@@ -229,8 +255,8 @@ final class RunSummary {
                 : "operation " + check.operations().get(0);
     }
 
-    private void addThresholds() {
-        for (Threshold threshold : result.thresholds()) {
+    private void addThresholds(List<Threshold> thresholds) {
+        for (Threshold threshold : thresholds) {
             if (threshold.notExercised() != null) {
                 lines.add(INDENT + symbols.unviolated(threshold.name(), "", threshold.notExercised()));
                 continue;
@@ -301,28 +327,26 @@ final class RunSummary {
     }
 
     private void addFigures() {
-        for (LatencyFigures latency : result.latency()) {
-            if (latency.f().equals(LatencyFigures.ALL)) {
-                addFigure(
-                        "latency",
-                        "p50 " + Durations.brief(latency.p50()) + "  p99 " + Durations.brief(latency.p99())
-                                + "  p99.9 " + Durations.brief(latency.p999()) + "  max "
-                                + Durations.brief(latency.max()));
-            }
-        }
+        RequestFigures requests = result.requests();
+        addFigure(
+                "requests",
+                Numbers.count(requests.counts().due())
+                        + (requests.from() > 0 ? " due after the warm-up: " : " due: ")
+                        + RequestFigures.describe(requests.counts()));
+        Optional<String> latency = requests.latency(LatencyFigures.ALL).map(RunSummary::percentiles);
+        latency.ifPresent(all -> addFigure("latency", all));
         result.capacity().latencyRemarks().forEach(remark -> addFigure("", remark));
+        result.latency().stream()
+                .limit(1)
+                .map(RunSummary::percentiles)
+                .filter(successful -> !latency.equals(Optional.of(successful)))
+                .forEach(successful -> addFigure("successful", successful));
         result.breakdown().stream()
                 .filter(breakdown -> !breakdown.statistic().equals(LatencyBreakdown.MEAN) && breakdown.total() > 0)
                 .forEach(this::addParts);
         if (ZoneFigures.differ(result.zones())) {
             addZones();
         }
-        OperationCounts operations = result.operations();
-        addFigure(
-                "operations",
-                Numbers.count(operations.ok()) + " ok" + Numbers.countIfAny(operations.fail(), "failed")
-                        + Numbers.countIfAny(operations.info(), "unknown")
-                        + Numbers.countIfAny(operations.open(), "open"));
         AttemptFigures attempts = result.attempts();
         if (attempts.retryPercent() >= MIN_RETRY_PERCENT) {
             int worst = attempts.worstWindow();
@@ -338,13 +362,20 @@ final class RunSummary {
         }
     }
 
+    private static String percentiles(LatencyFigures latency) {
+        return "p50 " + Durations.brief(latency.p50()) + "  p99 " + Durations.brief(latency.p99()) + "  p99.9 "
+                + Durations.brief(latency.p999()) + "  max " + Durations.brief(latency.max());
+    }
+
     private void addParts(LatencyBreakdown breakdown) {
-        List<LatencyPart> parts = breakdown.largestFirst();
+        List<Map.Entry<String, Long>> parts = breakdown.causes().entrySet().stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .toList();
         List<String> terms = new ArrayList<>();
         long rest = breakdown.total();
-        for (LatencyPart part : parts.size() > MAX_TERMS ? parts.subList(0, MAX_TERMS - 1) : parts) {
-            terms.add(part.label() + " " + Durations.brief(breakdown.nanos(part)));
-            rest -= breakdown.nanos(part);
+        for (Map.Entry<String, Long> part : parts.size() > MAX_TERMS ? parts.subList(0, MAX_TERMS - 1) : parts) {
+            terms.add(part.getKey() + " " + Durations.brief(part.getValue()));
+            rest -= part.getValue();
         }
         if (rest > 0) {
             terms.add((parts.size() - terms.size()) + " smaller parts " + Durations.brief(rest));
@@ -379,15 +410,16 @@ final class RunSummary {
     private void addZones() {
         List<List<String>> rows = new ArrayList<>();
         for (ZoneFigures zone : result.zones()) {
-            LatencyFigures latency = zone.latency();
+            LatencyFigures latency = zone.requests().latency(LatencyFigures.ALL).orElse(null);
+            RequestCounts counts = zone.requests().counts();
             rows.add(List.of(
                     zone.zone(),
                     Numbers.count(zone.clients()),
                     latency == null ? "-" : Durations.brief(latency.p50()),
                     latency == null ? "-" : Durations.brief(latency.p99()),
-                    Numbers.count(zone.operations().ok()),
-                    Numbers.count(zone.operations().fail()),
-                    Numbers.count(zone.operations().info() + zone.operations().open()),
+                    Numbers.count(counts.ok()),
+                    Numbers.count(counts.failedOrLate()),
+                    Numbers.count(counts.unknown()),
                     zone.longestOutage() == 0 ? "-" : Durations.brief(zone.longestOutage())));
         }
         List<String> heading = List.of("zone", "clients", "p50", "p99", "ok", "failed", "unknown", "unavailable");

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.scenarios.sweep.FaultTable;
 import dev.orrery.scenarios.sweep.Group;
@@ -7,6 +8,7 @@ import dev.orrery.scenarios.sweep.Outlook;
 import dev.orrery.scenarios.sweep.Summary;
 import dev.orrery.scenarios.sweep.Tally;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -85,6 +87,10 @@ public final class SweepSummary {
                         + " inconclusive");
         if (summary.expectsFailure()) {
             addField("expected", summary.expect() + " failed in " + shown(summary));
+        }
+        RequestCounts requests = summary.requests();
+        if (requests.ok() < requests.decided()) {
+            addField("requests", Numbers.count(requests.due()) + " due: " + RequestFigures.describe(requests));
         }
         List<String> operations = summary.coverage().neverSucceeded();
         if (!operations.isEmpty()) {

@@ -8,7 +8,9 @@ import dev.orrery.reports.plot.Table;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.time.Durations;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,14 +38,15 @@ public record SystemComparison(Scenario scenario, Seed seed, List<SystemResult> 
     }
 
     private static List<String> row(SystemResult result) {
-        LatencyFigures latency = result.latency();
+        LatencyFigures latency = result.requests().latency(LatencyFigures.ALL).orElse(null);
+        RequestCounts counts = result.requests().counts();
         Double messages = result.messagesPerCommit();
         return List.of(
                 result.system(),
                 result.verdict().word(),
-                Numbers.count(result.operations().ok()),
-                Numbers.count(result.operations().fail()),
-                Numbers.count(result.operations().info() + result.operations().open()),
+                Numbers.count(counts.ok()),
+                Numbers.count(counts.failedOrLate()),
+                Numbers.count(counts.unknown()),
                 Durations.brief(result.unavailable()),
                 latency == null ? "-" : Durations.brief(latency.p50()),
                 latency == null ? "-" : Durations.brief(latency.p99()),
@@ -85,7 +88,7 @@ public record SystemComparison(Scenario scenario, Seed seed, List<SystemResult> 
                         "latency",
                         "Operation latency",
                         Axis.logarithmic("latency (ms)"),
-                        Axis.percent("completed operations (%)"),
+                        Axis.percent("requests (%)"),
                         results.stream().map(SystemResult::latencies).toList(),
                         List.of()));
     }
@@ -119,6 +122,7 @@ public record SystemComparison(Scenario scenario, Seed seed, List<SystemResult> 
         }
         json.put("messages", result.messages());
         json.put("messagesPerCommit", result.messagesPerCommit());
+        json.put("requests", ResultJson.REQUESTS.json(result.requests()));
         return json;
     }
 }

@@ -9,12 +9,12 @@ import dev.orrery.reports.series.Throughput;
 import dev.orrery.reports.series.TimeWindows;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.OperationCounts;
+import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
-import dev.orrery.sim.check.Outages;
 import dev.orrery.sim.fault.ExecutedFault;
-import dev.orrery.sim.history.Operation;
+import dev.orrery.sim.request.LatencyDistribution;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param throughput completed operations per second, over the virtual time in seconds
  * @param latencies the distribution of the latency in milliseconds
  * @param faults the times at which faults were active, as high as the highest throughput
+ * @param requests all requests that were due after the warm-up
  */
 public record SystemResult(
         String system,
@@ -41,7 +42,8 @@ public record SystemResult(
         long messages,
         Line throughput,
         Line latencies,
-        Band faults) {
+        Band faults,
+        RequestFigures requests) {
     private static final double NANOS_PER_SECOND = 1e9;
     private static final double NANOS_PER_MS = 1e6;
 
@@ -60,7 +62,7 @@ public record SystemResult(
                 system,
                 result.outcome().verdict(),
                 result.operations(),
-                Outages.longest(run.history(), 0, duration),
+                run.requests().longestOutage(),
                 result.latency().stream()
                         .filter(each -> each.f().equals(LatencyFigures.ALL))
                         .findFirst()
@@ -68,7 +70,8 @@ public record SystemResult(
                 run.messagesAmongServers(),
                 throughput,
                 latencies(system, run),
-                new Band("faults, " + system, faults(run.faults(), duration, highest)));
+                new Band("faults, " + system, faults(run.faults(), duration, highest)),
+                result.requests());
     }
 
     /**
@@ -92,18 +95,14 @@ public record SystemResult(
     }
 
     private static Line latencies(String system, FinishedRun run) {
-        List<Double> all = run.history().operations().stream()
-                .filter(operation -> operation.outcome() == Operation.Outcome.OK)
-                .map(operation -> (operation.completedAt() - operation.intendedAt()) / NANOS_PER_MS)
-                .sorted()
-                .toList();
-        if (all.isEmpty()) {
+        LatencyDistribution all = LatencyDistribution.of(run.requests().ledger().timed());
+        if (all.count() == 0) {
             return new Line(system, Stroke.STEPS, List.of());
         }
         List<Double> sample = new ArrayList<>();
-        int points = Math.min(all.size(), MAX_POINTS);
-        for (int i = 1; i <= points; i++) {
-            sample.add(all.get((int) ((long) i * all.size() / points) - 1));
+        long points = Math.min(all.count(), MAX_POINTS);
+        for (long i = 1; i <= points; i++) {
+            sample.add(all.quantile((double) i / points) / NANOS_PER_MS);
         }
         return Line.distribution(system, sample);
     }

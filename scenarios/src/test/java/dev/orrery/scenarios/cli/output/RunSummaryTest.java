@@ -46,16 +46,26 @@ final class RunSummaryTest {
             new CheckVerdict("linearizable", Verdict.INCONCLUSIVE, "gave up", null, null, List.of());
 
     @Test
-    void checksAreListedWithTheirEvidence() {
+    void failedChecksComeFirst() {
         assertEquals(
                 List.of(
-                        "  ✓ election-safety      812 terms had a leader",
                         "  ✗ leader-completeness  at 12.25ms, event 4812",
                         "      n4 leads term 3 without entry 7,",
                         "      which was committed in term 2",
-                        "  ? linearizable         gave up"),
-                RunSummary.body(result("pass", false, HELD, BROKEN, UNKNOWN), UTF_8)
+                        "  ? linearizable         gave up",
+                        "  ✓ election-safety      812 terms had a leader"),
+                RunSummary.body(result("pass", false, HELD, BROKEN, UNKNOWN), UTF_8, check -> true)
                         .subList(0, 5));
+    }
+
+    @Test
+    void passingChecksThatAreNotListedShareOneLine() {
+        RunResult result = result("pass", false, HELD, HELD, HELD, BROKEN, UNKNOWN);
+        List<String> all = RunSummary.body(result, UTF_8, check -> true);
+        List<String> folded = RunSummary.body(result, UTF_8, check -> false);
+
+        assertEquals(all.size() - 2, folded.size());
+        assertEquals(all.subList(0, 4), folded.subList(0, 4));
     }
 
     @Test
@@ -64,13 +74,14 @@ final class RunSummaryTest {
                 List.of(
                         "  ✓ op-latency.p99  210ms, limit < 500ms",
                         "  unavailable 412ms starting at 10s; ended 2ms after n2 became leader",
+                        "  requests    4,000 due: 3,871 ok (96.78%), 52 failed, 77 unknown",
                         "  latency     p50 8.6ms  p99 210ms  p99.9 1.02s  max 1.02s",
-                        "  operations  3,871 ok  52 failed  77 unknown",
                         "  goals       leader-changed 3x, snapshot-installed not seen",
                         "  faults      2 kill, 1 partition",
                         "  not fired   kill when leader-elected",
                         "  1m virtual in 0.42s (143x), 184,211 events, digest 0x000000009F3C21AA"),
-                RunSummary.body(result("pass", false, HELD), UTF_8).subList(1, 9));
+                RunSummary.body(result("pass", false, HELD), UTF_8, check -> true)
+                        .subList(1, 9));
     }
 
     @Test
@@ -78,14 +89,15 @@ final class RunSummaryTest {
         Threshold nothing = new Threshold("op-latency.p99", "< 500ms", "nothing was measured", Verdict.INCONCLUSIVE);
         assertEquals(
                 "  ? op-latency.p99  nothing was measured, limit < 500ms",
-                RunSummary.body(result(nothing, "pass", false, HELD), UTF_8).get(1));
+                RunSummary.body(result(nothing, "pass", false, HELD), UTF_8, check -> true)
+                        .get(0));
     }
 
     @Test
     void asciiReplacesSymbols() {
-        List<String> lines = RunSummary.body(result("pass", false, HELD, BROKEN), StatusSymbols.plain());
-        assertEquals("  ok   election-safety      812 terms had a leader", lines.get(0));
-        assertEquals("  FAIL leader-completeness  at 12.25ms, event 4812", lines.get(1));
+        List<String> lines = RunSummary.body(result("pass", false, HELD, BROKEN), StatusSymbols.plain(), check -> true);
+        assertEquals("  ok   election-safety      812 terms had a leader", lines.get(3));
+        assertEquals("  FAIL leader-completeness  at 12.25ms, event 4812", lines.get(0));
         assertTrue(lines.stream().allMatch(StandardCharsets.US_ASCII.newEncoder()::canEncode), lines::toString);
     }
 

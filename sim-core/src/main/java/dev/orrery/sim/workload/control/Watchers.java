@@ -108,6 +108,11 @@ public final class Watchers implements WorkloadProvider {
         }
 
         @Override
+        public boolean isLongPoll(String f) {
+            return f.equals(WATCH);
+        }
+
+        @Override
         public long workNanos(Invocation invocation) {
             return invocation.f().equals(WATCH) ? WAIT_NANOS : 0;
         }

@@ -7,9 +7,11 @@ import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
-import dev.orrery.scenarios.study.Quantile;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.request.LatencyDistribution;
+import dev.orrery.sim.request.Request;
+import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.workload.Load;
 import dev.orrery.sim.workload.Rate;
 import java.util.List;
@@ -112,27 +114,21 @@ record LoadTest(Scenario scenario, Seed seed, long limit, int clients, long warm
                         new Load.Stage(IDLE, lastAnswers)),
                 clients(rate),
                 end + lastAnswers);
-        List<Long> latencies = run.history().operations().stream()
-                .filter(operation -> operation.intendedAt() >= warmUp && operation.intendedAt() < end)
-                .map(LoadTest::latency)
-                .sorted()
-                .toList();
-        long answered =
-                latencies.stream().filter(latency -> latency != LoadPoint.NEVER).count();
+        RequestLedger ledger = run.requests().ledger().between(warmUp, end);
+        // A request without success misses every limit.
+        LatencyDistribution latencies = LatencyDistribution.of(ledger.due().stream()
+                .map(request ->
+                        request.succeeded() ? request : request.from(0).ending(LoadPoint.NEVER, request.outcome(), 0))
+                .toList());
+        long answered = ledger.only(Request::succeeded).due().size();
         List<ServerLoad> servers = run.capacity().servers();
         return new LoadPoint(
                 rate,
                 answered * SECOND / length,
-                latencies.isEmpty() ? LoadPoint.NEVER : Quantile.of(latencies, 0.5),
-                latencies.isEmpty() ? LoadPoint.NEVER : Quantile.of(latencies, 0.99),
+                latencies.count() == 0 ? LoadPoint.NEVER : latencies.quantile(0.5),
+                latencies.count() == 0 ? LoadPoint.NEVER : latencies.quantile(0.99),
                 servers.isEmpty() ? "" : servers.get(0).node(),
                 servers.isEmpty() ? 0 : Math.min(100, servers.get(0).busyPercent() * (end + lastAnswers) / length));
-    }
-
-    private static long latency(Operation operation) {
-        return operation.outcome() == Operation.Outcome.OK
-                ? operation.completedAt() - operation.intendedAt()
-                : LoadPoint.NEVER;
     }
 
     /** Returns whether the latency under a load is within the limit. */

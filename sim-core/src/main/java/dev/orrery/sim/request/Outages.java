@@ -1,14 +1,11 @@
-package dev.orrery.sim.check;
+package dev.orrery.sim.request;
 
-import dev.orrery.sim.history.History;
-import dev.orrery.sim.history.Operation;
-import dev.orrery.sim.history.Operation.Outcome;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
 /**
- * Finds the outages in a history: the periods in which clients were waiting and no operation succeeded, however short.
+ * Finds the outages in a list of requests: the periods in which clients were waiting and no operation succeeded, however short.
  *
  * <p>An operation waits from its intended start until it completes, except while the client itself works in it. An outage begins with the
  * last answer, or when the first operation starts to wait after it, and ends with the next answer. An operation that fails, or whose
@@ -48,28 +45,13 @@ public final class Outages {
     private Outages() {}
 
     /**
-     * The duration of the longest outage in nanoseconds; 0 if there is none.
-     *
-     * @param from virtual nanoseconds, at least 0
-     * @param to virtual nanoseconds, at least {@code from}, or an {@link IllegalArgumentException}
-     */
-    public static long longest(History history, long from, long to) {
-        return longest(between(history, from, to));
-    }
-
-    /**
      * All outages between two times, in order. One that began before {@code from} counts from then on, and one that ends after
      * {@code to} counts until then.
      *
      * @param from virtual nanoseconds, at least 0
      * @param to virtual nanoseconds, at least {@code from}, or an {@link IllegalArgumentException}
      */
-    public static List<Outage> between(History history, long from, long to) {
-        return between(history.operations(), from, to);
-    }
-
-    /** As {@link #between(History, long, long)}, for some of the operations only, such as those on one key. */
-    public static List<Outage> between(List<Operation> operations, long from, long to) {
+    public static List<Outage> between(List<Request> operations, long from, long to) {
         if (from < 0 || to < from) {
             throw new IllegalArgumentException(
                     "the end " + to + " is before the start " + from + ", or one of them is negative");
@@ -77,20 +59,20 @@ public final class Outages {
         return new Outages().sweep(operations, from, to);
     }
 
-    static long longest(List<Outage> outages) {
+    /** Returns the duration of the longest outage in nanoseconds; 0 if there is none. */
+    public static long longest(List<Outage> outages) {
         return outages.stream().mapToLong(Outage::length).max().orElse(0);
     }
 
     /** At the same nanosecond, starts come before completions, since an operation may complete at the moment it starts. */
-    private List<Outage> sweep(List<Operation> operations, long from, long to) {
-        long[] starts =
-                operations.stream().mapToLong(Operation::intendedAt).sorted().toArray();
+    private List<Outage> sweep(List<Request> operations, long from, long to) {
+        long[] starts = operations.stream().mapToLong(Request::dueAt).sorted().toArray();
         long[] works = operations.stream()
                 .mapToLong(operation -> workFrom(operation, to))
                 .filter(at -> at != NONE)
                 .sorted()
                 .toArray();
-        Operation[] completed = completions(operations);
+        Request[] completed = completions(operations);
         boolean begun = false;
         int a = 0;
         int w = 0;
@@ -98,7 +80,7 @@ public final class Outages {
         while (a < starts.length || w < works.length || c < completed.length) {
             long start = a < starts.length ? starts[a] : Long.MAX_VALUE;
             long work = w < works.length ? works[w] : Long.MAX_VALUE;
-            long completion = c < completed.length ? completed[c].completedAt() : Long.MAX_VALUE;
+            long completion = c < completed.length ? completed[c].endedAt() : Long.MAX_VALUE;
             long now = Math.min(start, Math.min(work, completion));
             if (now > to) {
                 break;
@@ -123,15 +105,15 @@ public final class Outages {
     }
 
     /** Returns the time at which a client has begun to work in an operation that succeeded or may still do so; {@link #NONE} if it does not. */
-    private static long workFrom(Operation operation, long to) {
+    private static long workFrom(Request operation, long to) {
         long work = operation.workNanos();
         if (work == 0) {
             return NONE;
-        } else if (operation.outcome() == Outcome.OK) {
-            return Math.max(operation.invokedAt(), operation.completedAt() - work);
+        } else if (operation.succeeded()) {
+            return Math.max(operation.sentAt(), operation.endedAt() - work);
         }
-        boolean mayStillWork = operation.outcome() == Outcome.OPEN && operation.invokedAt() + work >= to;
-        return mayStillWork ? operation.invokedAt() : NONE;
+        boolean mayStillWork = !operation.isFinished() && operation.sentAt() + work >= to;
+        return mayStillWork ? operation.sentAt() : NONE;
     }
 
     /** Discards the outages before the period of interest. */
@@ -171,16 +153,16 @@ public final class Outages {
         working++;
     }
 
-    private void complete(Operation operation) {
+    private void complete(Request operation) {
         waiting--;
-        if (operation.outcome() == Outcome.OK) {
-            answer(operation.completedAt());
+        if (operation.succeeded()) {
+            answer(operation.endedAt());
             working -= operation.workNanos() > 0 ? 1 : 0;
-            since = waiting > 0 && working == 0 ? operation.completedAt() : NONE;
+            since = waiting > 0 && working == 0 ? operation.endedAt() : NONE;
         } else {
             resumedAt = NONE;
         }
-        lastCompletedAt = operation.completedAt();
+        lastCompletedAt = operation.endedAt();
     }
 
     /** Ends the current outage, if there is one. */
@@ -197,10 +179,10 @@ public final class Outages {
         resumedAt = NONE;
     }
 
-    private static Operation[] completions(List<Operation> operations) {
+    private static Request[] completions(List<Request> operations) {
         return operations.stream()
-                .filter(operation -> operation.completedAt() != Operation.NEVER)
-                .sorted(Comparator.comparingLong(Operation::completedAt))
-                .toArray(Operation[]::new);
+                .filter(operation -> operation.isFinished())
+                .sorted(Comparator.comparingLong(Request::endedAt))
+                .toArray(Request[]::new);
     }
 }

@@ -1,14 +1,15 @@
-package dev.orrery.sim.check;
+package dev.orrery.sim.request;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.orrery.sim.check.Outages.Outage;
 import dev.orrery.sim.history.ClientRecorder;
 import dev.orrery.sim.history.History;
+import dev.orrery.sim.history.HistoryRequests;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.random.RandomStream;
+import dev.orrery.sim.request.Outages.Outage;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,8 +19,8 @@ class OutagesTest {
 
     @Test
     void noRequestsMeanNoOutage() {
-        assertEquals(List.of(), Outages.between(history, 0, 100));
-        assertEquals(0, Outages.longest(history, 0, 100));
+        assertEquals(List.of(), between(history, 0, 100));
+        assertEquals(0, Outages.longest(between(history, 0, 100)));
     }
 
     @Test
@@ -27,8 +28,8 @@ class OutagesTest {
         ok(0, 10, 15);
         ok(0, 40, 42);
 
-        assertEquals(List.of(answered(10, 15), answered(40, 42)), Outages.between(history, 0, 100));
-        assertEquals(5, Outages.longest(history, 0, 100));
+        assertEquals(List.of(answered(10, 15), answered(40, 42)), between(history, 0, 100));
+        assertEquals(5, Outages.longest(between(history, 0, 100)));
     }
 
     @Test
@@ -37,7 +38,7 @@ class OutagesTest {
         fail(0, 20, 21);
         ok(0, 30, 33);
 
-        assertEquals(List.of(answered(10, 21), answered(30, 33)), Outages.between(history, 0, 100));
+        assertEquals(List.of(answered(10, 21), answered(30, 33)), between(history, 0, 100));
     }
 
     @Test
@@ -45,7 +46,7 @@ class OutagesTest {
         fail(0, 10, 11);
         history.invoke(0, "read", null, null, 90, 90);
 
-        assertEquals(List.of(new Outage(10, 11, false), new Outage(90, 100, false)), Outages.between(history, 0, 100));
+        assertEquals(List.of(new Outage(10, 11, false), new Outage(90, 100, false)), between(history, 0, 100));
     }
 
     @Test
@@ -53,7 +54,7 @@ class OutagesTest {
         fail(0, 10, 50);
         history.invoke(0, "read", null, null, 52, 52);
 
-        assertEquals(List.of(new Outage(10, 100, false)), Outages.between(history, 0, 100));
+        assertEquals(List.of(new Outage(10, 100, false)), between(history, 0, 100));
     }
 
     @Test
@@ -65,14 +66,14 @@ class OutagesTest {
         history.ok(other, null, 70);
         worker.invoke("use", null, null, 80, 80, 50);
 
-        assertEquals(List.of(answered(10, 14), answered(64, 70), answered(80, 80)), Outages.between(history, 0, 100));
+        assertEquals(List.of(answered(10, 14), answered(64, 70), answered(80, 80)), between(history, 0, 100));
     }
 
     @Test
     void clientThatDiesAtWorkWaits() {
         new ClientRecorder(history, "c1", 0, 1).invoke("use", null, null, 10, 10, 50);
 
-        assertEquals(List.of(new Outage(10, 100, false)), Outages.between(history, 0, 100));
+        assertEquals(List.of(new Outage(10, 100, false)), between(history, 0, 100));
     }
 
     @Test
@@ -81,14 +82,14 @@ class OutagesTest {
         ok(1, 20, 25);
         history.ok(slow, null, 60);
 
-        assertEquals(List.of(answered(10, 25), answered(25, 60)), Outages.between(history, 0, 100));
+        assertEquals(List.of(answered(10, 25), answered(25, 60)), between(history, 0, 100));
     }
 
     @Test
     void outageStartsAtTheIntendedTime() {
         history.ok(history.invoke(0, "read", null, null, 5, 30), null, 31);
 
-        assertEquals(List.of(answered(5, 31)), Outages.between(history, 0, 100));
+        assertEquals(List.of(answered(5, 31)), between(history, 0, 100));
     }
 
     @Test
@@ -96,14 +97,14 @@ class OutagesTest {
         fail(0, 10, 12);
         history.info(history.invoke(0, "read", null, null, 20, 20), "timed out", 50);
 
-        assertEquals(List.of(new Outage(10, 50, false)), Outages.between(history, 0, 100));
+        assertEquals(List.of(new Outage(10, 50, false)), between(history, 0, 100));
     }
 
     @Test
     void openOperationWaitsUntilTheEnd() {
         history.invoke(0, "read", null, null, 10, 10);
 
-        assertEquals(List.of(new Outage(10, 100, false)), Outages.between(history, 0, 100));
+        assertEquals(List.of(new Outage(10, 100, false)), between(history, 0, 100));
     }
 
     @Test
@@ -111,17 +112,17 @@ class OutagesTest {
         ok(0, 10, 15);
         history.ok(history.invoke(0, "read", null, null, 20, 20), null, 60);
 
-        assertEquals(List.of(answered(40, 60)), Outages.between(history, 40, 100));
-        assertEquals(List.of(), Outages.between(history, 61, 100));
+        assertEquals(List.of(answered(40, 60)), between(history, 40, 100));
+        assertEquals(List.of(), between(history, 61, 100));
     }
 
     @Test
     void openOutageCountsUntilTheEnd() {
         history.ok(history.invoke(0, "read", null, null, 20, 20), null, 60);
 
-        assertEquals(List.of(new Outage(20, 59, false)), Outages.between(history, 0, 59));
-        assertEquals(List.of(answered(20, 60)), Outages.between(history, 0, 60));
-        assertEquals(List.of(), Outages.between(history, 0, 19));
+        assertEquals(List.of(new Outage(20, 59, false)), between(history, 0, 59));
+        assertEquals(List.of(answered(20, 60)), between(history, 0, 60));
+        assertEquals(List.of(), between(history, 0, 19));
     }
 
     @Test
@@ -129,13 +130,13 @@ class OutagesTest {
         fail(0, 10, 12);
         ok(0, 50, 51);
 
-        assertEquals(List.of(answered(50, 51)), Outages.between(history, 30, 100));
+        assertEquals(List.of(answered(50, 51)), between(history, 30, 100));
     }
 
     @Test
     void reversedPeriodIsRejected() {
-        assertThrows(IllegalArgumentException.class, () -> Outages.between(history, 10, 9));
-        assertThrows(IllegalArgumentException.class, () -> Outages.between(history, -1, 9));
+        assertThrows(IllegalArgumentException.class, () -> between(history, 10, 9));
+        assertThrows(IllegalArgumentException.class, () -> between(history, -1, 9));
     }
 
     @Test
@@ -146,7 +147,7 @@ class OutagesTest {
             for (long from = 0; from <= 40; from += 10) {
                 List<Outage> expected = byDefinition(random, from, from + 30);
                 String where = "seed " + seed + " from " + from;
-                assertEquals(expected, Outages.between(random, from, from + 30), where);
+                assertEquals(expected, between(random, from, from + 30), where);
                 found += expected.size();
             }
         }
@@ -245,5 +246,9 @@ class OutagesTest {
 
     private static Outage answered(long from, long to) {
         return new Outage(from, to, true);
+    }
+
+    private static List<Outage> between(History of, long from, long to) {
+        return Outages.between(HistoryRequests.of(of.operations(), to), from, to);
     }
 }

@@ -1,0 +1,102 @@
+package dev.orrery.scenarios.result;
+
+import static org.apiguardian.api.API.Status.EXPERIMENTAL;
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import dev.orrery.scenarios.Measure;
+import dev.orrery.sim.request.RequestCounts;
+import dev.orrery.sim.request.RequestLedger;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.apiguardian.api.API;
+
+/**
+ * The outcomes and latencies of all requests that were due after the warm-up, including requests that were never sent.
+ *
+ * @param from the end of the warm-up in virtual nanoseconds; negative unless {@link #isComplete}
+ * @param counts the number of requests by outcome
+ * @param latency the latency statistics for all requests, then per operation name; empty in a sweep
+ * @param windowNanos the length of a window in virtual nanoseconds
+ * @param windows the requests that were due in each window from the start of the run; empty if no request was late or never sent
+ */
+@API(status = EXPERIMENTAL, since = "0.4.0")
+public record RequestFigures(
+        long from, RequestCounts counts, List<LatencyFigures> latency, long windowNanos, List<RequestCounts> windows) {
+
+    private static final int WINDOWS = 100;
+
+    /** Copies the lists. */
+    @API(status = INTERNAL)
+    public RequestFigures {
+        latency = List.copyOf(latency);
+        windows = List.copyOf(windows);
+    }
+
+    /** Returns only the counts of a ledger. */
+    @API(status = INTERNAL)
+    public static RequestFigures counting(RequestLedger ledger) {
+        return new RequestFigures(ledger.from(), ledger.counts(), List.of(), 0, List.of());
+    }
+
+    /** Returns the counts and latencies of a ledger. */
+    @API(status = INTERNAL)
+    public static RequestFigures of(RequestLedger ledger) {
+        RequestCounts counts = ledger.counts();
+        long width = Math.max(1, ledger.until() / WINDOWS);
+        return new RequestFigures(
+                ledger.from(),
+                counts,
+                LatencyFigures.of(ledger),
+                width,
+                counts.late() + counts.neverSent() == 0
+                        ? List.of()
+                        : ledger.between(0, ledger.until()).counts(width, WINDOWS));
+    }
+
+    /** Returns what a result from before version 0.4.0 knows about its requests. */
+    static RequestFigures ofSent(OperationCounts sent, List<LatencyFigures> successful) {
+        return new RequestFigures(
+                -1,
+                new RequestCounts(sent.ok(), 0, sent.fail(), sent.info(), 0, sent.open(), 0),
+                successful,
+                0,
+                List.of());
+    }
+
+    /** Returns false for a result from before version 0.4.0, which counts only sent requests and times only successful requests. */
+    public boolean isComplete() {
+        return from >= 0;
+    }
+
+    /** Returns the latency of an operation, or of {@value LatencyFigures#ALL}; empty if it has none. */
+    public Optional<LatencyFigures> latency(String name) {
+        return latency.stream().filter(each -> each.f().equals(name)).findFirst();
+    }
+
+    /** Returns a clause for a passing verdict if the clients could not keep up with their load; otherwise an empty string. */
+    @API(status = INTERNAL)
+    public String backlogCaveat() {
+        return counts.late() + counts.neverSent() == 0
+                ? ""
+                : ", but only "
+                        + Measure.Unit.PERCENT.rounded(
+                                Measure.ANSWERED.of(counts).orElseThrow()) + " of the requests succeeded in time";
+    }
+
+    /** Returns the outcomes that occurred, such as {@code 900 ok (47.37%), 1,000 never sent}. */
+    @API(status = INTERNAL)
+    public static String describe(RequestCounts counts) {
+        String answered = Measure.ANSWERED
+                .of(counts)
+                .map(percent -> " (" + Measure.Unit.PERCENT.rounded(percent) + ")")
+                .orElse("");
+        return counts.byOutcome().entrySet().stream()
+                .filter(count -> count.getValue() > 0 || count.getKey().equals("ok"))
+                .map(count -> String.format(Locale.ROOT, "%,d ", count.getValue())
+                        + count.getKey()
+                        + (count.getKey().equals("ok") ? answered : ""))
+                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,77 @@
+package dev.orrery.scenarios.run;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+
+import dev.orrery.scenarios.Measure;
+import dev.orrery.sim.history.History;
+import dev.orrery.sim.request.Request;
+import dev.orrery.sim.request.RequestLedger;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.apiguardian.api.API;
+
+/** The metrics of a run's requests, or of some of them. Summaries, thresholds, comparisons and assessments all take their values from here. */
+@API(status = INTERNAL)
+public final class RequestMetrics {
+
+    private static final long SECOND = 1_000_000_000;
+
+    private final RequestLedger ledger;
+    private final History history;
+    private final WaitingRequests waiting;
+
+    /** Whether the clients run a scheduled job. It has missed periods instead of outages, because nobody asks for the lock between periods. */
+    private final boolean isScheduled;
+
+    RequestMetrics(RequestLedger ledger, History history, WaitingRequests waiting, boolean isScheduled) {
+        this.ledger = ledger;
+        this.history = history;
+        this.waiting = waiting;
+        this.isScheduled = isScheduled;
+    }
+
+    /** Returns the requests and the measured period. */
+    public RequestLedger ledger() {
+        return ledger;
+    }
+
+    RequestMetrics with(RequestLedger other) {
+        return new RequestMetrics(other, history, waiting, isScheduled);
+    }
+
+    /** Returns the metrics of another period, in virtual nanoseconds. */
+    public RequestMetrics between(long from, long until) {
+        return with(ledger.between(from, until));
+    }
+
+    /** Returns the metrics of the matching requests. */
+    public RequestMetrics only(Predicate<Request> condition) {
+        return with(ledger.only(condition));
+    }
+
+    /** Returns the metrics of the clients in a zone, or of all clients if the zone is empty. */
+    public RequestMetrics inZone(String zone) {
+        return zone.isEmpty() ? this : only(request -> zone.equals(history.zoneOf(request.client())));
+    }
+
+    /** Returns the requests from which outages are computed. */
+    public List<Request> waiting() {
+        return isScheduled ? List.of() : waiting.of(ledger);
+    }
+
+    /** Returns the longest outage in nanoseconds. */
+    public long longestOutage() {
+        return SlowResponses.longestOutage(waiting(), history.faults(), ledger.from(), ledger.until());
+    }
+
+    /** Returns the unrounded throughput, longest outage or percentage of requests; empty if there is nothing to measure. */
+    public Optional<BigDecimal> value(Measure measure) {
+        return switch (measure) {
+            case UNAVAILABLE -> isScheduled ? Optional.empty() : Optional.of(BigDecimal.valueOf(longestOutage()));
+            case THROUGHPUT -> Measure.ratio(ledger.responses(), SECOND, ledger.until() - ledger.from());
+            default -> measure.of(ledger.counts());
+        };
+    }
+}

@@ -1,0 +1,86 @@
+package dev.orrery.scenarios.run;
+
+import dev.orrery.sim.exhibit.LockTerm;
+import dev.orrery.sim.request.Request;
+import dev.orrery.sim.request.Request.Outcome;
+import dev.orrery.sim.request.RequestLedger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The selection of the requests from which outages are computed. A lock is available while its holder works, even if that work never
+ * completes. A long poll says nothing about availability, and a dead client does not wait.
+ */
+final class WaitingRequests {
+
+    /** The maximum time that a holder's requests to the resource may add to work that the end of the run interrupts. */
+    private static final long MAX_REQUEST_NANOS = 1_000_000_000;
+
+    /** By client, the times at which it failed while it held a lock, in virtual nanoseconds. */
+    private final Map<String, NavigableSet<Long>> failedHolders = new TreeMap<>();
+
+    /** The clients that held a lock and were healthy when the run ended. */
+    private final Set<String> holders = new TreeSet<>();
+
+    private final Predicate<String> isLongPoll;
+    private final long endedAt;
+
+    WaitingRequests(List<LockTerm> terms, Predicate<String> isLongPoll, long endedAt) {
+        this.isLongPoll = isLongPoll;
+        this.endedAt = endedAt;
+        for (LockTerm term : terms) {
+            if (term.failed()) {
+                failedHolders
+                        .computeIfAbsent(term.client(), client -> new TreeSet<>())
+                        .add(term.workedUntil());
+            }
+            if (term.workedUntil() == Long.MAX_VALUE) {
+                holders.add(term.client());
+            }
+        }
+    }
+
+    List<Request> of(RequestLedger ledger) {
+        List<Request> waiting = new ArrayList<>();
+        for (Request request : ledger.sent()) {
+            if (isLongPoll.test(request.name())) {
+                continue;
+            }
+            Request rest = workingUntilTheEnd(request);
+            Long failedAt = failureDuringWork(request);
+            if (failedAt != null) {
+                waiting.add(request.from(request.sentAt()).ending(failedAt, Outcome.OK, failedAt - request.sentAt()));
+                rest = request.from(failedAt).ending(request.endedAt(), request.outcome(), 0);
+            }
+            if (rest.isFinished() || rest.endedAt() == endedAt) {
+                waiting.add(rest);
+            }
+        }
+        return waiting;
+    }
+
+    /** Counts a healthy holder's last request as work, if the run ended between that work and the response to its write. */
+    private Request workingUntilTheEnd(Request request) {
+        return !request.isFinished()
+                        && holders.contains(request.client())
+                        && request.serviceTime() > 0
+                        && request.serviceTime() < Math.min(request.workNanos(), MAX_REQUEST_NANOS)
+                ? request.from(request.sentAt()).ending(endedAt, request.outcome(), endedAt - request.sentAt())
+                : request;
+    }
+
+    private @Nullable Long failureDuringWork(Request request) {
+        NavigableSet<Long> failures = failedHolders.get(request.client());
+        Long failedAt = failures == null ? null : failures.higher(request.sentAt());
+        return failedAt == null || failedAt > Math.min(request.sentAt() + request.workNanos(), request.endedAt())
+                ? null
+                : failedAt;
+    }
+}

@@ -1,0 +1,248 @@
+package dev.orrery.scenarios.run;
+
+import static dev.orrery.scenarios.result.Verdict.FAIL;
+import static dev.orrery.scenarios.result.Verdict.INCONCLUSIVE;
+import static dev.orrery.scenarios.result.Verdict.PASS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.result.LatencyBreakdown;
+import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.scenarios.result.RequestFigures;
+import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.request.RequestCounts;
+import dev.orrery.sim.time.Durations;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The counts, latencies and verdicts that follow from the request ledger. All runs use seed 1. */
+class DueRequestsTest {
+
+    private static final long MILLI = 1_000_000;
+    private static final long SECOND = 1_000 * MILLI;
+    private static final String DEAD = "{kill: {mode: all}, at: 5s}";
+    private static final String SLO = "answered: '>= 95%', failed: '< 5%', op-latency.p95: '< 50ms'";
+
+    private static FinishedRun run(String system, String workload, String faults, String thresholds) {
+        String text = "name: due\nduration: 10s\nwarm-up: 1s\nsystem: {name: %s}\nworkload: {name: %s}\n"
+                        .formatted(system, workload)
+                + (faults.isEmpty() ? "" : "faults: [" + faults + "]\n")
+                + (thresholds.isEmpty() ? "" : "thresholds: {" + thresholds + "}\n");
+        var read = ScenarioReader.read("due", text);
+        assertNotNull(read.scenario(), read.problems()::toString);
+        return Runs.run(Subject.of(read.scenario(), text), new Seed(1), RunOptions.DEFAULT.keepGoing(true));
+    }
+
+    private static RunResult raft(String load, String faults, String thresholds) {
+        return run("raft-kv, nodes: 3", "register, " + load, faults, thresholds).result();
+    }
+
+    private static List<Verdict> verdicts(RunResult result) {
+        return result.thresholds().stream().map(RunResult.Threshold::verdict).toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4, 200})
+    void deadClusterFailsWithAnyNumberOfClients(int clients) {
+        RunResult result = raft("rate: 100/s, clients: " + clients, DEAD, SLO);
+
+        assertEquals(List.of(FAIL, FAIL, FAIL), verdicts(result));
+        assertEquals(900, result.requests().counts().decided());
+        assertEquals("44.44%", result.thresholds().get(0).value());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 200})
+    void healthyClusterMeetsTheStrictestLimits(int clients) {
+        RunResult result = raft(
+                "rate: 300/s, clients: " + clients,
+                "",
+                "answered: '>= 100%', unknown: '<= 0%', failed: '<= 0%', op-latency.max: '< 50ms'");
+
+        assertEquals(List.of(PASS, PASS, PASS, PASS), verdicts(result));
+        assertTrue(result.requests().counts().inProgress() > 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 200})
+    void nothingIsAnsweredWhileAllServersAreDown(int clients) {
+        RunResult result = raft(
+                "rate: 100/s, clients: " + clients,
+                "{kill: {mode: all}, at: 2s, for: 5s}",
+                "answered: {limit: '> 1%', from: 3s, until: 6s}");
+
+        assertEquals("0%", result.thresholds().get(0).value());
+    }
+
+    /** One client and one server are a queue: a read takes 2 ms, or 1 s to time out while the server is paused. */
+    @ParameterizedTest
+    @ValueSource(longs = {5_500, 9_500, 20_000})
+    void stalledServerAgreesWithAQueueModel(long resumesAt) {
+        RequestFigures requests = run(
+                        "raft-kv, nodes: 1, options: {reads: read-index, client-retry: 5s}",
+                        "register, clients: 1, rate: 100/s, mix: {read: 1}",
+                        "{pause: {node: n1}, at: 3005ms, for: " + (resumesAt - 3_005) + "ms}",
+                        "")
+                .result()
+                .requests();
+
+        List<Long> waits = new ArrayList<>();
+        Map<String, Long> counts = new TreeMap<>();
+        long free = 0;
+        for (long due = 1_000; due < 10_000; due += 10) {
+            long sent = Math.max(due, free);
+            long response = (sent < 3_005 ? sent + 1 : Math.max(sent + 1, resumesAt)) + 1;
+            free = Math.min(response, sent + 1_000);
+            long waited = Math.min(free, 10_000) - due;
+            String outcome = free < response ? "failed" : waited > 1_000 ? "late" : "ok";
+            if (free > 10_000) {
+                outcome = waited <= 1_000 && resumesAt < 10_000
+                        ? "in progress"
+                        : sent > 10_000 ? "never sent" : "unknown";
+            }
+            counts.merge(outcome, 1L, Long::sum);
+            if (!outcome.equals("in progress")) {
+                waits.add(waited * MILLI);
+            }
+        }
+        waits.sort(null);
+        int n = waits.size();
+
+        requests.counts()
+                .byOutcome()
+                .forEach((outcome, count) -> assertEquals(counts.getOrDefault(outcome, 0L), count, outcome));
+        assertEquals(
+                new LatencyFigures(
+                        "all",
+                        n,
+                        waits.get((n - 1) / 2),
+                        waits.get((90 * n - 1) / 100),
+                        waits.get((99 * n - 1) / 100),
+                        waits.get((999 * n - 1) / 1000),
+                        waits.get(n - 1),
+                        waits.stream().mapToLong(Long::longValue).sum() / n),
+                requests.latency().get(0));
+    }
+
+    @Test
+    void thresholdAndSummaryHaveOnePercentile() {
+        RunResult result = raft("rate: 100/s", DEAD, "op-latency.p99: '< 1s', write-latency.p90: '< 1s'");
+
+        assertEquals(
+                result.requests().latency("all").orElseThrow().p99(),
+                Durations.parse(result.thresholds().get(0).value()));
+        assertEquals(
+                result.requests().latency("write").orElseThrow().p90(),
+                Durations.parse(result.thresholds().get(1).value()));
+    }
+
+    @Test
+    void unsentRequestsAreThoseThatAHealthyRunSends() {
+        List<List<String>> runs = Stream.of("", DEAD, "{kill: {node: c1}, at: 2s, for: 3s}")
+                .map(fault -> run("raft-kv, nodes: 3", "register, rate: 50/s, arrival: poisson", fault, "")
+                        .requests()
+                        .ledger()
+                        .due()
+                        .stream()
+                        .map(request -> request.client() + " " + request.name() + " " + request.dueAt())
+                        .sorted()
+                        .toList())
+                .toList();
+
+        assertEquals(runs.get(0), runs.get(1));
+        assertEquals(runs.get(0), runs.get(2));
+    }
+
+    @Test
+    void billionsOfUnsentRequestsTakeBoundedMemory() {
+        FinishedRun run = run("raft-kv, nodes: 3", "register, rate: 500/us", "{kill: {mode: all}, at: 0s}", "");
+
+        assertTrue(run.requests().ledger().due().size() < 101_000);
+        assertEquals(4_500_000_000L, run.result().requests().counts().due());
+        assertEquals(4.5 * SECOND, run.result().requests().latency().get(0).p50(), MILLI);
+    }
+
+    @Test
+    void requestsOfAKilledClientAreCancelled() {
+        RunResult result = raft("rate: 100/s, clients: 4", "{kill: {node: c1}, at: 5001ms}", SLO);
+
+        assertEquals(
+                new RequestCounts(775, 0, 0, 0, 0, 0, 125), result.requests().counts());
+        assertEquals(List.of(PASS, PASS, PASS), verdicts(result));
+    }
+
+    @Test
+    void longTimeoutDoesNotHideADeadCluster() {
+        assertEquals(List.of(INCONCLUSIVE, INCONCLUSIVE, FAIL), verdicts(raft("rate: 100/s, timeout: 1m", DEAD, SLO)));
+    }
+
+    @Test
+    void shortTimeoutDoesNotMeetALongerLimit() {
+        assertEquals(
+                List.of(INCONCLUSIVE), verdicts(raft("rate: 100/s, clients: 200", DEAD, "op-latency.p99: '< 2s'")));
+    }
+
+    @Test
+    void criticalSectionIsOneRequest() {
+        RequestCounts counts = run("central-lock, nodes: 2", "critical-section, rate: 10/s", DEAD, "")
+                .result()
+                .requests()
+                .counts();
+
+        assertEquals(90, counts.due());
+        assertEquals(40, counts.ok());
+    }
+
+    @Test
+    void watchesHideNoOutage() {
+        String workload = "watchers, clients: 3, rate: 30/s";
+        String limits = "unavailable: '< 1s', answered: '>= 100%'";
+
+        assertEquals(
+                List.of(FAIL, FAIL),
+                verdicts(run(
+                                "raft-kv, nodes: 3",
+                                workload,
+                                "{kill: {role: follower, mode: all}, at: 3s, for: 4s}",
+                                limits)
+                        .result()));
+        assertEquals(
+                List.of(PASS, PASS),
+                verdicts(run("raft-kv, nodes: 3", workload, "", limits).result()));
+    }
+
+    @Test
+    void limitsAreComparedBeforeRounding() {
+        RunResult result = raft("rate: 100/s", DEAD, "answered: ['> 44.44%', {limit: '<= 44.44%', from: 1s}]");
+
+        assertEquals(List.of(PASS, FAIL), verdicts(result));
+        assertEquals("44.444%", result.thresholds().get(0).value());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "rate: 100/s, clients: 4 | {kill: {mode: all}, at: 3s, for: 3s} | outage",
+                "rate: 400/s, clients: 1 | ''                                   | client queue"
+            })
+    void backlogIsAttributedToItsCause(String load, String fault, String cause) {
+        LatencyBreakdown p99 = raft(load, fault, "").breakdown().get(1);
+
+        assertEquals(
+                p99.total(),
+                p99.causes().values().stream().mapToLong(Long::longValue).sum());
+        assertTrue(p99.causes().get(cause) > 0.9 * p99.total(), p99::toString);
+    }
+}

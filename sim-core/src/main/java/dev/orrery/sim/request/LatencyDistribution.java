@@ -1,0 +1,77 @@
+package dev.orrery.sim.request;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.LongStream;
+
+/** A set of latencies in nanoseconds, with exact percentiles. The statistics require at least one latency. */
+public final class LatencyDistribution {
+
+    private final long[] sorted;
+
+    /** For each position in {@link #sorted}, the number of requests up to and including it. */
+    private final long[] ranks;
+
+    private LatencyDistribution(long[] latencies, List<Request> batches) {
+        sorted = latencies;
+        Arrays.sort(sorted);
+        ranks = new long[sorted.length];
+        for (Request batch : batches) {
+            ranks[Arrays.binarySearch(sorted, batch.latency())] += batch.count() - 1;
+        }
+        for (int i = 0; i < ranks.length; i++) {
+            ranks[i] += 1 + (i == 0 ? 0 : ranks[i - 1]);
+        }
+    }
+
+    /** Returns the distribution of the given latencies. */
+    public static LatencyDistribution of(LongStream latencies) {
+        return new LatencyDistribution(latencies.toArray(), List.of());
+    }
+
+    /** Returns the distribution of the latencies of all the given requests. */
+    public static LatencyDistribution of(List<Request> requests) {
+        return new LatencyDistribution(
+                requests.stream().mapToLong(Request::latency).toArray(),
+                requests.stream().filter(request -> request.count() > 1).toList());
+    }
+
+    /** Returns the number of requests. */
+    public long count() {
+        return ranks.length == 0 ? 0 : ranks[ranks.length - 1];
+    }
+
+    /** Returns the smallest latency that at least this fraction of the requests did not exceed. */
+    public long quantile(double fraction) {
+        // In binary arithmetic, 0.07 times 100 would be more than 7.
+        long rank = BigDecimal.valueOf(fraction)
+                .multiply(BigDecimal.valueOf(count()))
+                .setScale(0, RoundingMode.CEILING)
+                .longValue();
+        int found = Arrays.binarySearch(ranks, rank);
+        return sorted[found < 0 ? -found - 1 : found];
+    }
+
+    /** Returns the median; 0 if there are no latencies. */
+    public long median() {
+        return sorted.length == 0 ? 0 : quantile(0.5);
+    }
+
+    /** Returns the maximum. */
+    public long max() {
+        return sorted[sorted.length - 1];
+    }
+
+    /** Returns the mean, rounded down. */
+    public long mean() {
+        BigInteger sum = BigInteger.ZERO;
+        for (int i = 0; i < sorted.length; i++) {
+            long requests = ranks[i] - (i == 0 ? 0 : ranks[i - 1]);
+            sum = sum.add(BigInteger.valueOf(sorted[i]).multiply(BigInteger.valueOf(requests)));
+        }
+        return sum.divide(BigInteger.valueOf(count())).longValue();
+    }
+}

@@ -1,0 +1,164 @@
+package dev.orrery.sim.request;
+
+import dev.orrery.sim.request.Request.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+/** Every request that was due, and the period in which they are measured. All times are in nanoseconds. */
+public final class RequestLedger {
+
+    private final List<Request> all;
+    private final long from;
+    private final long until;
+    private final long end;
+
+    private RequestLedger(List<Request> all, long from, long until, long end) {
+        this.all = all;
+        this.from = from;
+        this.until = until;
+        this.end = end;
+    }
+
+    /**
+     * Returns the ledger of a whole run. If the run ended in an outage that had already lasted longer than a request's timeout, that request
+     * is overdue, even if it was due only a moment ago.
+     */
+    public static RequestLedger of(List<Request> requests, long end) {
+        long lastSuccess = 0;
+        for (Request request : requests) {
+            lastSuccess = request.succeeded() ? Math.max(lastSuccess, request.endedAt()) : lastSuccess;
+        }
+        long outage = 0;
+        for (Request request : requests) {
+            if (request.dueAt() >= lastSuccess && request.timedOut()) {
+                outage = Math.max(outage, end - request.dueAt());
+            }
+        }
+        long lasted = outage;
+        return new RequestLedger(requests, 0, end, end)
+                .assumingOverdue(request -> lasted - request.workNanos() > request.timeout());
+    }
+
+    /** Returns the ledger as it would be if the matching requests in progress missed their deadlines. */
+    public RequestLedger assumingOverdue(Predicate<Request> condition) {
+        List<Request> changed = new ArrayList<>(all);
+        changed.replaceAll(request -> request.outcome() == Outcome.IN_PROGRESS && condition.test(request)
+                ? request.ending(request.endedAt(), Outcome.OVERDUE, request.workNanos())
+                : request);
+        return new RequestLedger(changed, from, until, end);
+    }
+
+    /** Returns the ledger that measures the requests due from {@code start} until just before {@code stop}. */
+    public RequestLedger between(long start, long stop) {
+        return new RequestLedger(all, Math.min(start, end), Math.min(stop, end), end);
+    }
+
+    /** Returns the ledger of the matching requests. */
+    public RequestLedger only(Predicate<Request> condition) {
+        return new RequestLedger(all.stream().filter(condition).toList(), from, until, end);
+    }
+
+    /** Returns the start of the measured period. */
+    public long from() {
+        return from;
+    }
+
+    /** Returns the end of the measured period. */
+    public long until() {
+        return until;
+    }
+
+    /** Returns the requests that were sent at any time, in the order of their indices. */
+    public List<Request> sent() {
+        return all.stream().filter(Request::wasSent).toList();
+    }
+
+    /** Returns the requests that were due in the measured period. */
+    public List<Request> due() {
+        return all.stream().filter(this::isDue).toList();
+    }
+
+    private boolean isDue(Request request) {
+        return request.dueAt() >= from && (request.dueAt() < until || (request.isFinished() && until == end));
+    }
+
+    /** Counts the requests that were due in the measured period. */
+    public RequestCounts counts() {
+        return count(due());
+    }
+
+    /** Counts the requests that were due in each of a number of equal windows, which cover the measured period. */
+    public List<RequestCounts> counts(long width, int windows) {
+        Map<Long, List<Request>> byWindow = due().stream()
+                .collect(Collectors.groupingBy(
+                        request -> Math.min(windows - 1, (request.dueAt() - from) / width),
+                        TreeMap::new,
+                        Collectors.toList()));
+        return LongStream.range(0, windows)
+                .mapToObj(window -> count(byWindow.getOrDefault(window, List.of())))
+                .toList();
+    }
+
+    private static RequestCounts count(List<Request> requests) {
+        long ok = 0;
+        long late = 0;
+        long failed = 0;
+        long unknown = 0;
+        long neverSent = 0;
+        long inProgress = 0;
+        long cancelled = 0;
+        for (Request request : requests) {
+            switch (request.outcome()) {
+                case OK -> ok += request.count();
+                case LATE -> late += request.count();
+                case FAILED -> failed += request.count();
+                case UNKNOWN, OVERDUE -> {
+                    unknown += request.wasSent() ? request.count() : 0;
+                    neverSent += request.wasSent() ? 0 : request.count();
+                }
+                case IN_PROGRESS -> inProgress += request.count();
+                case CANCELLED -> cancelled += request.count();
+            }
+        }
+        return new RequestCounts(ok, late, failed, unknown, neverSent, inProgress, cancelled);
+    }
+
+    /** Returns the number of successful responses that arrived in the measured period, whenever their requests were due. */
+    public long responses() {
+        return all.stream()
+                .filter(request -> request.succeeded() && request.endedAt() >= from && request.endedAt() <= until)
+                .count();
+    }
+
+    /**
+     * Returns the requests that the latency metrics cover. A request without success counts with the time that it waited, unless that is
+     * at most the median of the successful requests: a quick rejection must not make a system look fast. A request in progress counts
+     * only if it is already slower than all of them. A request that was sent before the measured period and never finished counts from the
+     * start of that period.
+     */
+    public List<Request> timed() {
+        List<Request> timed = new ArrayList<>();
+        List<Request> others = new ArrayList<>();
+        for (Request request : all) {
+            if (isDue(request)) {
+                (request.succeeded() ? timed : others).add(request);
+            } else if (request.wasSent() && !request.isFinished() && request.sentAt() < from) {
+                others.add(request.from(from));
+            }
+        }
+        if (!timed.isEmpty() && !others.isEmpty()) {
+            LatencyDistribution successful = LatencyDistribution.of(timed);
+            long median = successful.median();
+            others.removeIf(request -> !request.timedOut()
+                    && request.latency() <= (request.outcome() == Outcome.IN_PROGRESS ? successful.max() : median));
+        }
+        others.removeIf(request -> request.outcome() == Outcome.CANCELLED || request.latency() < 0);
+        timed.addAll(others);
+        return timed;
+    }
+}
