@@ -97,7 +97,7 @@ final class MaelstromVerdictsTest {
 
     @Test
     void runStopsAtTheFirstWrongEcho() {
-        assertTrue(maelstrom("echo", "command").out().contains("operations  1 ok"));
+        assertTrue(maelstrom("echo", "command").out().contains("due: 1 ok"));
     }
 
     @Test

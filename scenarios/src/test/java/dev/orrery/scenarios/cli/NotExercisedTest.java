@@ -56,7 +56,7 @@ final class NotExercisedTest {
         assertShows(
                 execute("run"),
                 0,
-                "- not exercised (-v shows why): linearizable, lease-safety",
+                "- lease-safety not exercised",
                 "- several-holders not exercised: no client held a lock",
                 "PASSED 1 check (2 more not exercised)");
         assertShows(execute("run", "-v"), 0, "- linearizable not exercised: no read completed");

@@ -31,11 +31,10 @@ final class SummaryLinesTest {
     private Path folder = Path.of("");
 
     @Test
-    void unexercisedChecksShareOneLine() throws IOException {
-        assertEquals(
-                List.of("- not exercised (-v shows why): linearizable, lease-safety"),
-                run(writes()).stream().filter(line -> line.startsWith("- ")).toList());
-    }
+    void onlyNamedChecksHaveTheirOwnLines() throws IOException {
+        assertEquals(2, run(writes()).stream().filter(line -> line.contains("not exercised:")).count());
+assertEquals(0, run(writes(), "--set", "checks=null").stream().filter(line -> line.contains("not exercised:")).count());
+}
 
     @Test
     void verboseSummaryGivesTheReasons() throws IOException {
