@@ -107,7 +107,12 @@ public final class SectionClient implements Client, Holder {
 
                 @Override
                 public void failed(Failure failure) {
-                    request(message, then);
+                    if (failure == Failure.REFUSED) {
+                        // A rejection can take no time, so an immediate retry would stop virtual time.
+                        host.after("retry-resource", retryNanos, () -> request(message, then));
+                    } else {
+                        request(message, then);
+                    }
                 }
             });
         }
