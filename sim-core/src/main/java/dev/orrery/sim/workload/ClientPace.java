@@ -13,6 +13,7 @@ import java.util.function.LongSupplier;
 final class ClientPace {
     private static final int OPERATION = 1;
     private static final int GAP = 2;
+    private static final long SPIN_PAUSE_NANOS = 1_000_000;
 
     /** The time of the next operation of a client that has finished. */
     static final long NEVER = Long.MAX_VALUE;
@@ -106,7 +107,10 @@ final class ClientPace {
     /** Ends the present operation; returns the time of the next one. */
     long next(long now) {
         ordinal++;
-        intendedAt = nextTime(now);
+        long next = nextTime(now);
+        // Without think time, requests that are rejected instantly would stop virtual time.
+        boolean tookNoTime = load instanceof Load.Closed && ordinal > 0 && next == intendedAt;
+        intendedAt = tookNoTime ? next + SPIN_PAUSE_NANOS : next;
         return skipOthers();
     }
 
