@@ -2,6 +2,7 @@ package dev.orrery.scenarios;
 
 import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.NativeSystem;
@@ -124,5 +125,22 @@ public record SystemSpec(SystemProvider provider, List<Node> nodes, Options opti
             servers.add(new NodeId(servers.size(), node.name()));
         }
         return servers;
+    }
+
+    /** Returns the node that a lock protects. It is empty for other systems. */
+    public Optional<NodeId> resource() {
+        return servers().stream().skip(serverCount()).findFirst();
+    }
+
+    /** Returns the number of initial servers, excluding a lock's resource. */
+    public int serverCount() {
+        return provider.hasResource() ? nodes.size() - 1 : nodes.size();
+    }
+
+    /** Returns the cluster's size for a header, such as {@code 5 nodes} or {@code 2 servers and the resource}. */
+    public String describeNodes() {
+        return provider.hasResource()
+                ? Counted.of(serverCount(), "server") + " and the resource"
+                : Counted.of(nodes.size(), "node");
     }
 }

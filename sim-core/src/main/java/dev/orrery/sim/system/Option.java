@@ -5,8 +5,12 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.orrery.sim.time.DurationRange;
 import dev.orrery.sim.time.Durations;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,6 +32,7 @@ public final class Option<T> {
     private final String description;
     private final Function<String, T> parser;
     private final List<String> variations;
+    private final Map<String, List<String>> disabledBy;
 
     /** The format of an option's value, for schemas and reference pages. */
     @API(status = STABLE, since = "0.1.0")
@@ -66,7 +71,7 @@ public final class Option<T> {
     }
 
     private Option(String name, Form form, String initial, String description, Function<String, T> parser) {
-        this(name, form, initial, description, parser, List.of());
+        this(name, form, initial, description, parser, List.of(), Collections.emptyMap());
     }
 
     private Option(
@@ -75,13 +80,15 @@ public final class Option<T> {
             String initial,
             String description,
             Function<String, T> parser,
-            List<String> variations) {
+            List<String> variations,
+            Map<String, List<String>> disabledBy) {
         this.name = name;
         this.form = form;
         this.initial = initial;
         this.description = description;
         this.parser = parser;
         this.variations = variations;
+        this.disabledBy = disabledBy;
         this.initialValue = parser.apply(initial);
     }
 
@@ -219,7 +226,23 @@ public final class Option<T> {
      */
     public Option<T> varied(String... values) {
         List.of(values).forEach(this::parse);
-        return new Option<>(name, form, initial, description, parser, List.of(values));
+        return new Option<>(name, form, initial, description, parser, List.of(values), disabledBy);
+    }
+
+    /** Returns a copy that has no effect while another option has one of the given values. A scenario that sets it then gets a warning. */
+    public Option<T> ignoredWith(String other, String... values) {
+        Map<String, List<String>> all = new TreeMap<>(disabledBy);
+        all.put(other, List.of(values));
+        return new Option<>(name, form, initial, description, parser, variations, all);
+    }
+
+    /** Returns the setting that leaves this option without an effect, such as {@code reads: log}; empty if there is none. */
+    public Optional<String> ignoredBecauseOf(Options options) {
+        return options.texts().entrySet().stream()
+                .filter(other ->
+                        disabledBy.getOrDefault(other.getKey(), List.of()).contains(other.getValue()))
+                .map(other -> other.getKey() + ": " + other.getValue())
+                .findFirst();
     }
 
     /** Returns the values passed to {@link #varied}. */

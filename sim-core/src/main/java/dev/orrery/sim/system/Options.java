@@ -48,9 +48,21 @@ public final class Options {
      */
     public Options with(String option, String value) {
         Map<String, String> given = texts();
-        given.keySet().retainAll(chosen);
         given.put(option, value);
-        return of(List.copyOf(values.keySet()), given);
+        Options changed = of(List.copyOf(values.keySet()), given);
+        changed.chosen.retainAll(chosen);
+        changed.chosen.add(option);
+        return changed;
+    }
+
+    /** Returns these values with another default for one option. An explicitly specified value takes precedence. */
+    public Options withDefault(Option<?> option, String value) {
+        if (isChosen(option)) {
+            return this;
+        }
+        Options changed = with(option.name(), value);
+        changed.chosen.remove(option.name());
+        return changed;
     }
 
     /** Returns the defaults of all options. */

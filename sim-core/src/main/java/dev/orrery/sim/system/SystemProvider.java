@@ -132,6 +132,27 @@ public interface SystemProvider {
         return false;
     }
 
+    /** Returns the number of nodes in a scenario that specifies none, including the {@linkplain #hasResource resource}. The default is 5. */
+    default int defaultNodes(Options options) {
+        return 5;
+    }
+
+    /**
+     * Returns whether the last node is the resource that a lock protects. The resource is in no quorum, and random targets never select it.
+     * The server counts and lists that the other methods receive include it. By default there is no resource.
+     */
+    default boolean hasResource() {
+        return false;
+    }
+
+    /**
+     * Returns whether a system with a {@linkplain #hasResource resource} is available while a majority of the other nodes is. The default
+     * is false.
+     */
+    default boolean grantsByMajority(Options options) {
+        return false;
+    }
+
     /**
      * Validates the combination of a server count and options, each of which is valid by itself. The default accepts any combination.
      *

@@ -57,6 +57,31 @@ public interface WorkloadProvider {
         return false;
     }
 
+    /** Returns the keys under {@code workload} that have no effect on it, such as {@code keys} or {@code mix}. By default there are none. */
+    default List<String> ignoredKeys() {
+        return List.of();
+    }
+
+    /** Returns the request rate of a scenario that specifies no load. The default is 100 per second. */
+    default Rate defaultRate(Options options) {
+        return new Rate(100, 1_000_000_000);
+    }
+
+    /**
+     * Returns the options with {@linkplain Options#withDefault defaults} that fit the rest of the scenario. By default they are unchanged.
+     *
+     * @param system the options of the system
+     * @param durationNanos the length of the run in virtual nanoseconds
+     */
+    default Options fit(Options options, Options system, long durationNanos) {
+        return options;
+    }
+
+    /** Returns a warning about options that do not fit the system's options, as a clause for the scenario's author. The default is null. */
+    default @Nullable String doubt(Options options, Options system) {
+        return null;
+    }
+
     /**
      * Returns the data for the metrics of a workload on a lock, after a run; null, the default, if the workload has no such metrics.
      *
