@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: lock-redlock-errors
 description: The stores sync their keys and the resource syncs its fencing tokens, under sync errors, read errors and power failures.
-system: {name: redlock, nodes: 4, options: {ttl: 500ms, durable: true, client-retry: 50ms, fencing: true, expiry-clock: monotonic}}
+system: {name: redlock, servers: 3, options: {ttl: 500ms, durable: true, client-retry: 50ms, fencing: true, expiry-clock: monotonic}}
 duration: 6s
 network: {latency: 1ms..10ms, loss: 1%, duplicate: 1%}
 disk: {sync: 500us..5ms}
@@ -13,6 +13,6 @@ faults:
   - disk-read-error: {target: {mode: all}, percent: 50%}
     every: 500ms..900ms
     for: 300ms
-  - kill: {target: {mode: one}, restart-after: 1ms..20ms}
+  - kill: {target: {nodes: [n1, n2, n3, n4], mode: one}, restart-after: 1ms..20ms}
     every: 100ms..400ms
 heal: {at: 4s, core: all, converge-within: 1900ms}

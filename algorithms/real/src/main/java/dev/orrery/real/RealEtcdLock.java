@@ -8,6 +8,7 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Response;
 import dev.orrery.sim.system.NativeSystem;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import java.util.List;
 import java.util.function.Consumer;
@@ -131,5 +132,10 @@ public final class RealEtcdLock extends RealLock {
     /** Returns the lease ID for an attempt, whose value ends with 64 random bits. */
     private static String lease(String value) {
         return "\"" + (Long.parseUnsignedLong(value.substring(value.lastIndexOf(':') + 1), HEXADECIMAL) >>> 1) + "\"";
+    }
+
+    @Override
+    public boolean grantsByMajority(Options options) {
+        return true;
     }
 }

@@ -66,6 +66,11 @@ public final class RealRedisLock extends RealLock {
         return super.tolerates(fault, options) && !fault.startsWith("clock-");
     }
 
+    @Override
+    public boolean grantsByMajority(Options options) {
+        return options.get(TOPOLOGY).equals(RedisServers.REDLOCK);
+    }
+
     private static RedisServers redis(Deployment deployment) {
         return new RedisServers(deployment, deployment.get(TOPOLOGY));
     }

@@ -51,11 +51,17 @@ public final class TimelinePlot {
         }
         List<SpanPlot.Lane> lanes = new ArrayList<>();
         for (int i = 0; i < shown.size(); i++) {
-            lanes.add(new SpanPlot.Lane(shown.get(i).node(), spans.get(i)));
+            lanes.add(new SpanPlot.Lane(label(shown.get(i)), spans.get(i)));
         }
         TimeFrame whole = RunTime.frame(result);
         TimeFrame frame = new TimeFrame(start, end, whole.faults(), whole.violations());
         return new SpanPlot("timeline", title(shown), RunTime.axis(frame), words, lanes, () -> csv(all, result));
+    }
+
+    private static String label(Lane lane) {
+        boolean isResource =
+                lane.segments().stream().anyMatch(segment -> segment.role().equals("resource"));
+        return isResource ? lane.node() + " (resource)" : lane.node();
     }
 
     private static String title(List<Lane> lanes) {

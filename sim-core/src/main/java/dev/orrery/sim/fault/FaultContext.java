@@ -37,7 +37,7 @@ final class FaultContext {
     /** Returns the groups of servers that decide now, each by a majority. */
     List<List<NodeId>> electorates() {
         List<List<NodeId>> groups = deciding.get();
-        return groups.isEmpty() ? List.of(roster.servers()) : groups;
+        return groups.isEmpty() ? List.of(roster.members()) : groups;
     }
 
     /** Returns whether the heal has happened. After it no fault begins or ends. */

@@ -79,6 +79,11 @@ public final class FaultInjector {
         context.roster.addServer(node);
     }
 
+    /** Marks a registered server as a lock's protected resource. Random targets never select it, and a healed quorum always includes it. */
+    public void resource(NodeId node) {
+        context.roster.markResource(node);
+    }
+
     /** Registers a client, which is affected only by faults that target it explicitly. */
     public void client(NodeId node) {
         context.roster.addClient(node);
@@ -178,7 +183,7 @@ public final class FaultInjector {
     private Set<NodeId> healedQuorum(List<NodeId> servers, long key) {
         List<NodeId> order = new ArrayList<>(TargetChoice.shuffled(servers, key));
         order.sort(Comparator.comparing(context.damage::isDamaged));
-        Set<NodeId> quorum = new TreeSet<>();
+        Set<NodeId> quorum = new TreeSet<>(context.roster.resources());
         for (List<NodeId> electorate : context.electorates()) {
             order.stream()
                     .filter(electorate::contains)
@@ -317,9 +322,11 @@ public final class FaultInjector {
      * keep its data and respond without such a majority.
      */
     public boolean hasSoundMajority() {
-        return context.electorates().stream()
-                .allMatch(electorate ->
-                        electorate.stream().filter(this::isSound).count() >= TargetChoice.majority(electorate.size()));
+        return context.roster.resources().stream().noneMatch(context.damage::isDamaged)
+                && context.electorates().stream()
+                        .allMatch(electorate ->
+                                electorate.stream().filter(this::isSound).count()
+                                        >= TargetChoice.majority(electorate.size()));
     }
 
     private boolean isSound(NodeId server) {

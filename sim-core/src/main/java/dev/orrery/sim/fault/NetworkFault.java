@@ -119,7 +119,7 @@ public sealed interface NetworkFault extends Fault {
             }
             List<List<NodeId>> connected = shape == Shape.GROUPS
                     ? existing(roster)
-                    : PartitionShapes.groups(shape, roster.servers(), chosen, choices.key(Choice.SHAPE));
+                    : PartitionShapes.groups(shape, roster.members(), chosen, choices.key(Choice.SHAPE));
             if (connected.isEmpty()) {
                 return null;
             }

@@ -12,6 +12,8 @@ final class Roster {
     private final Simulation simulation;
     private final List<NodeId> all = new ArrayList<>();
     private final List<NodeId> fallibleServices = new ArrayList<>();
+    private final List<NodeId> resources = new ArrayList<>();
+
     /** The clients and the services. */
     private final BitSet notServers = new BitSet();
 
@@ -21,6 +23,20 @@ final class Roster {
 
     void addServer(NodeId node) {
         all.add(node);
+    }
+
+    void markResource(NodeId node) {
+        resources.add(node);
+    }
+
+    /** Returns the servers that are a lock's protected resource. */
+    List<NodeId> resources() {
+        return resources;
+    }
+
+    /** Returns the servers that count for a minority or a majority: all except a lock's resource. */
+    List<NodeId> members() {
+        return servers().stream().filter(node -> !resources.contains(node)).toList();
     }
 
     void addClient(NodeId node) {

@@ -73,7 +73,8 @@ final class TargetChoice {
             List<NodeId> servers = withRole(roster.servers(), role);
             return servers.isEmpty() ? withRole(roster.clients(), role) : servers;
         }
-        return roster.servers().stream()
+        List<NodeId> candidates = target.mode() == Target.Mode.ALL ? roster.servers() : roster.members();
+        return candidates.stream()
                 .filter(node -> zone == null || zone.equals(simulation.zone(node)))
                 .toList();
     }

@@ -31,6 +31,11 @@ public final class CentralLock extends LockProvider {
     }
 
     @Override
+    public int defaultNodes(Options options) {
+        return 2;
+    }
+
+    @Override
     protected List<Option<?>> ownOptions() {
         return List.of(LeaseOptions.LEASE, LeaseOptions.DRIFT);
     }
@@ -50,7 +55,8 @@ public final class CentralLock extends LockProvider {
     protected @Nullable String ownObjection(int locking, Options options) {
         return locking == 1
                 ? null
-                : "central-lock needs 2 nodes, a server and the protected resource, not " + (locking + 1);
+                : "central-lock needs 2 nodes, a server and the protected resource, not " + (locking + 1)
+                        + ": write 'servers: 1'";
     }
 
     @Override

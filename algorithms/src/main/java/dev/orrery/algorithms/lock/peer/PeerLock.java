@@ -83,6 +83,12 @@ public abstract class PeerLock extends LockProvider {
     protected final LockAlgorithm algorithm(List<NodeId> servers, Options options, long retryNanos, LockRules rules) {
         Lease lease = LeaseOptions.lease(options);
         return new LockAlgorithm() {
+            /** Makes each peer a group, because one unreachable peer can block the lock. */
+            @Override
+            public List<List<NodeId>> electorates() {
+                return servers.stream().map(List::of).toList();
+            }
+
             @Override
             public Process server(Host host) {
                 return peer(host, servers, lease, options, rules);

@@ -34,6 +34,11 @@ public abstract class ReplicatedLock extends LockProvider {
         return SERVERS.roles();
     }
 
+    @Override
+    public final boolean grantsByMajority(Options options) {
+        return true;
+    }
+
     /** The last node is the resource, and the others form a Raft group. */
     @Override
     public final boolean survivesLossOf(int server, int servers, Options options) {

@@ -47,10 +47,11 @@ public final class Redlock extends LockProvider {
             false,
             "Whether stores sync a key before they respond, like Redis with appendfsync always. Otherwise a crash loses the key.");
     private static final Option<Boolean> DELAYED_RESTART = Option.flag(
-            "delayed-restart",
-            true,
-            "Whether a store without durable keys stays unavailable for one ttl after a crash, as the Redlock specification advises."
-                    + " Redis does not do this by itself: use false if your servers restart immediately.");
+                    "delayed-restart",
+                    true,
+                    "Whether a store without durable keys stays unavailable for one ttl after a crash, as the Redlock specification advises."
+                            + " Redis does not do this by itself: use false if your servers restart immediately.")
+            .ignoredWith("durable", "true");
     private static final String MONOTONIC = "monotonic";
     private static final Option<String> EXPIRY_CLOCK = Option.choice(
             "expiry-clock",
@@ -83,6 +84,18 @@ public final class Redlock extends LockProvider {
                 DURABLE,
                 DELAYED_RESTART,
                 EXPIRY_CLOCK);
+    }
+
+    @Override
+    public boolean grantsByMajority(Options options) {
+        return options.get(QUORUM) == 0;
+    }
+
+    @Override
+    public @Nullable String doubt(Options options) {
+        return options.isChosen(PROLONG) && options.get(RENEWAL_INTERVAL) > 0
+                ? "'prolong' has no effect with a 'renewal-interval': remove one of them"
+                : null;
     }
 
     /** Mutual exclusion depends on stores that keep each key for its whole ttl. */

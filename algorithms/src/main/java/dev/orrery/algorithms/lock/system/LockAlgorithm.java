@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import dev.orrery.algorithms.lock.DistributedLock;
 import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.node.Host;
+import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Binary;
 import java.util.List;
@@ -26,6 +27,11 @@ public interface LockAlgorithm {
 
     /** Returns the installed programs that the servers execute. */
     default List<Binary> binaries() {
+        return List.of();
+    }
+
+    /** Returns the groups of servers that each need a majority. The default is empty, which means that all servers form one group. */
+    default List<List<NodeId>> electorates() {
         return List.of();
     }
 }

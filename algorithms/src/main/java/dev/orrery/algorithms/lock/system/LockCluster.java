@@ -37,7 +37,8 @@ final class LockCluster implements Cluster {
             boolean reentrant,
             long retryNanos,
             LockRules rules,
-            LeaseTimes lease) {
+            LeaseTimes lease,
+            boolean byMajority) {
         this.algorithm = algorithm;
         this.resource = resource;
         this.fencing = fencing;
@@ -45,7 +46,7 @@ final class LockCluster implements Cluster {
         this.retryNanos = retryNanos;
         this.rules = rules;
         terms = new TermRecorder(running, resource);
-        stallReason = new LockStallReason(running, resource, lease, terms);
+        stallReason = new LockStallReason(running, resource, lease, terms, byMajority);
     }
 
     @Override
@@ -64,6 +65,11 @@ final class LockCluster implements Cluster {
     @Override
     public Client client(Host host, Driver driver) {
         return new SectionClient(host, algorithm.lock(host, driver), resource, reentrant, retryNanos, rules);
+    }
+
+    @Override
+    public List<List<NodeId>> electorates() {
+        return algorithm.electorates();
     }
 
     @Override

@@ -81,6 +81,11 @@ public abstract class LockProvider implements SystemProvider {
         return null;
     }
 
+    @Override
+    public boolean hasResource() {
+        return true;
+    }
+
     /** Excludes clock drift from the tolerated faults, because leases are safe only if the drift is small. */
     @Override
     public boolean tolerates(String fault, Options options) {
@@ -146,6 +151,7 @@ public abstract class LockProvider implements SystemProvider {
                 options.get(REENTRANT),
                 retry,
                 rules,
-                LeaseTimes.of(options));
+                LeaseTimes.of(options),
+                grantsByMajority(options));
     }
 }

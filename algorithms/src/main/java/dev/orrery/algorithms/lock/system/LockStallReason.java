@@ -23,6 +23,7 @@ final class LockStallReason implements Observer, StallReason {
     private static final String HOLDER = "holder";
     private static final String WAITING = "waiting";
     private static final String LEADER = "leader";
+    private static final String RECOVERING = "recovering";
 
     /** The minimum length of a term that is kept. Shorter ones do not explain an outage that users notice. */
     private static final long MIN_NANOS = 50_000_000;
@@ -37,13 +38,14 @@ final class LockStallReason implements Observer, StallReason {
 
     private final LeaseTimes times;
     private final TermRecorder holders;
+    private final boolean byMajority;
 
     private final NodeConditions conditions = new NodeConditions();
     private final Map<NodeId, Term> current = new TreeMap<>();
     private final List<Term> terms = new ArrayList<>();
     private boolean hasLeaders;
 
-    /** The time in virtual nanoseconds for which a node held the lock, waited for it, or led the servers. */
+    /** The time in virtual nanoseconds for which a node held the lock, waited for it, led the servers, or recovered. */
     private static final class Term {
         final NodeId node;
         final String role;
@@ -60,12 +62,17 @@ final class LockStallReason implements Observer, StallReason {
             this.from = from;
         }
 
+        long overlap(long begin, long end) {
+            return Math.max(0, Math.min(to, end) - Math.max(from, begin));
+        }
+
         boolean isMostOf(long begin, long end) {
-            return 2 * (Math.min(to, end) - Math.max(from, begin)) > end - begin;
+            return 2 * overlap(begin, end) > end - begin;
         }
     }
 
-    LockStallReason(Set<NodeId> servers, NodeId resource, LeaseTimes times, TermRecorder holders) {
+    LockStallReason(Set<NodeId> servers, NodeId resource, LeaseTimes times, TermRecorder holders, boolean byMajority) {
+        this.byMajority = byMajority;
         this.servers = servers;
         this.resource = resource;
         this.times = times;
@@ -94,7 +101,7 @@ final class LockStallReason implements Observer, StallReason {
                     .filter(term -> term.isKilled && term.to == Long.MAX_VALUE)
                     .forEach(term -> term.to = at);
         }
-        if (role.equals(HOLDER) || role.equals(WAITING) || role.equals(LEADER)) {
+        if (role.equals(HOLDER) || role.equals(WAITING) || role.equals(LEADER) || role.equals(RECOVERING)) {
             hasLeaders |= role.equals(LEADER);
             Term begun = new Term(node, role, at);
             current.put(node, begun);
@@ -113,7 +120,7 @@ final class LockStallReason implements Observer, StallReason {
     public void down(NodeId node, long at) {
         conditions.down(node, at);
         Term over = current.remove(node);
-        if (over != null && !over.role.equals(LEADER)) {
+        if (over != null && !over.role.equals(LEADER) && !over.role.equals(RECOVERING)) {
             over.isKilled = true;
             over.killedAt = at;
         } else if (over != null) {
@@ -125,15 +132,35 @@ final class LockStallReason implements Observer, StallReason {
     public @Nullable String between(long from, long to) {
         List<String> reasons = new ArrayList<>();
         String noQuorum = conditions.withoutQuorum(servers, servers.size() / 2 + 1, from, to);
-        List<NodeId> all = new ArrayList<>(servers);
+        long led = terms.stream()
+                .filter(term -> term.role.equals(LEADER))
+                .mapToLong(term -> term.overlap(from, to))
+                .sum();
+        boolean isLeaderless = hasLeaders && 2 * led <= to - from;
+        List<NodeId> recovering = mostly(RECOVERING, from, to);
+        List<NodeId> unavailable = servers.stream()
+                .filter(server -> recovering.contains(server)
+                        || !conditions.stopped(List.of(server), from, to).isEmpty())
+                .toList();
+        // A minority cannot block a lock that needs only a majority, unless it includes the leader.
+        boolean serversMatter = !byMajority
+                || isLeaderless
+                || 2 * unavailable.size() >= servers.size()
+                || mostly(LEADER, from, to).stream().anyMatch(unavailable::contains);
+        List<NodeId> all = new ArrayList<>(serversMatter ? unavailable : List.of());
         all.add(resource);
         String stopped = conditions.stopped(all, from, to);
-        if (noQuorum != null && servers.size() > 2) {
+        if (noQuorum != null && servers.size() > 2 && (hasLeaders || !byMajority || serversMatter)) {
             reasons.add(noQuorum);
         } else if (!stopped.isEmpty()) {
             reasons.add(stopped);
         }
-        if (hasLeaders && terms.stream().noneMatch(term -> term.role.equals(LEADER) && term.isMostOf(from, to))) {
+        if (serversMatter && !recovering.isEmpty()) {
+            reasons.add(String.join(", ", recovering.stream().map(NodeId::name).toList())
+                    + (recovering.size() == 1 ? " was" : " were") + " still recovering and did not grant the lock"
+                    + times.clause());
+        }
+        if (isLeaderless) {
             reasons.add("the lock servers had no leader");
         }
         failedHolder(from)
@@ -142,10 +169,16 @@ final class LockStallReason implements Observer, StallReason {
                         .reduce((lost, latest) -> latest)
                         .map(holder -> describe(holder, from, to)))
                 .ifPresentOrElse(reasons::add, () -> addStoppedClients(from, to, reasons));
-        return reasons.isEmpty()
-                ? "no client held the lock: the clients that requested it were waiting for each other or for lost"
-                        + " messages"
-                : String.join("; ", reasons);
+        return reasons.isEmpty() ? null : String.join("; ", reasons);
+    }
+
+    /** Returns the nodes that had a role for most of a period. */
+    private List<NodeId> mostly(String role, long from, long to) {
+        return terms.stream()
+                .filter(term -> term.role.equals(role) && term.isMostOf(from, to))
+                .map(term -> term.node)
+                .distinct()
+                .toList();
     }
 
     /** Describes the holder whose pause, partition or expired lease started an outage at this time, if there is one. */
@@ -159,12 +192,7 @@ final class LockStallReason implements Observer, StallReason {
 
     /** Adds the clients that were stopped while they waited for the lock, so that others had to wait for them. */
     private void addStoppedClients(long from, long to, List<String> reasons) {
-        List<NodeId> waiting = terms.stream()
-                .filter(term -> term.role.equals(WAITING) && term.isMostOf(from, to))
-                .map(term -> term.node)
-                .distinct()
-                .toList();
-        String stopped = conditions.stopped(waiting, from, to);
+        String stopped = conditions.stopped(mostly(WAITING, from, to), from, to);
         if (!stopped.isEmpty()) {
             reasons.add(stopped + ", with a pending request for the lock"
                     + (times.lease().isEmpty()
