@@ -124,7 +124,7 @@ public record Situation(String name, String faults, int load, long peak, List<St
                                         .map(SystemSpec.Node::name)
                                         .toList() + "}")
                 .replace(REPLICAS, followers(system, system.nodes().size() - 1))
-                .replace("$followers", followers(system, (system.nodes().size() + 1) / 2))
+                .replace("$followers", followers(system, (system.serverCount() + 1) / 2))
                 .replace("$follower", followers(system, 1));
         long lastStart = faults.contains(SECOND) ? timing.second() : timing.begin();
         Optional<Subject> subject = with(
@@ -158,12 +158,12 @@ public record Situation(String name, String faults, int load, long peak, List<St
     /** Returns the reason why this situation does not apply to a cluster, or null. */
     private @Nullable String obstacle(Scenario cluster, String zone) {
         SystemSpec system = cluster.system();
-        int servers = system.nodes().size();
+        int servers = system.serverCount();
         if (name.contains(ZONE) && zone.isEmpty()) {
             return "the servers have no zones";
         } else if ((faults.contains(LOCK_SERVICE) || faults.contains(REPLICAS))
                 && !system.provider()
-                        .fallibleServices(servers, system.options())
+                        .fallibleServices(system.nodes().size(), system.options())
                         .contains(LOCK_SERVICE)) {
             return "there is no lock service";
         } else if (servers == 1 && (faults.contains("$follower") || faults.contains("partition"))) {

@@ -125,6 +125,7 @@ final class RunSetup {
         for (SystemSpec.Node server : scenario.system().nodes()) {
             faults.server(addServer(server.name(), server.zone(), server.cores()));
         }
+        scenario.system().resource().ifPresent(faults::resource);
         List<String> fallible = scenario.system()
                 .provider()
                 .fallibleServices(

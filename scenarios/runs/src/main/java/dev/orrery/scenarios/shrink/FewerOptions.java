@@ -4,6 +4,10 @@ import dev.orrery.scenarios.ClientZones;
 import dev.orrery.scenarios.NodeRemoval;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.WorkloadSpec;
+import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.language.keys.Catalog;
+import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.driver.DriverConfig;
 import dev.orrery.sim.system.Option;
@@ -34,16 +38,24 @@ final class FewerOptions implements Reduction {
         Scenario least = reduce(
                 scenario.system().provider().options(),
                 scenario.system().options(),
-                options -> scenario.withSystem(scenario.system().withOptions(options)),
+                options -> reread(scenario.withSystem(scenario.system().withOptions(options))),
                 oracle::fails);
         return withoutClientSettings(
                 reduce(
                         least.workload().provider().options(),
                         least.workload().options(),
-                        options -> least.withWorkload(least.workload().withOptions(options)),
+                        options -> reread(least.withWorkload(least.workload().withOptions(options))),
                         candidate -> workloadChecks(candidate).containsAll(workloadChecks(least))
                                 && oracle.fails(candidate)),
                 oracle);
+    }
+
+    /** Returns a scenario as its file would give it, because checks and some defaults follow from the options. */
+    private static Scenario reread(Scenario scenario) {
+        Scenario read = ScenarioReader.read(
+                        "shrunk.yaml", ScenarioWriter.write(scenario), Overrides.NONE, Catalog.of(scenario))
+                .scenario();
+        return read == null ? scenario : read;
     }
 
     /** Returns the scenario's checks that its workload offers. A scenario file is invalid without the options that enable them. */
@@ -72,7 +84,7 @@ final class FewerOptions implements Reduction {
         Map<String, String> texts = options.texts();
         List<String> chosen = new ArrayList<>();
         for (Option<?> option : known) {
-            if (!option.initial().equals(texts.get(option.name()))) {
+            if (options.isChosen(option)) {
                 chosen.add(option.name());
             }
         }
