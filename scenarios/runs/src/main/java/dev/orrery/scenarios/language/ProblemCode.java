@@ -453,7 +453,18 @@ public enum ProblemCode {
             concurrent values of a key, which is not linearizable.
 
             What happens: the check runs as usual, but a failure does not indicate a bug in the system. The message
-            suggests a suitable workload, check or option.""", true);
+            suggests a suitable workload, check or option.""", true),
+
+    SMALLER_QUORUM(16, "a lock with fewer servers than nodes", """
+            The last node of a lock is the protected resource, so an odd number of nodes has an even number of servers.
+
+            What happens: the lock tolerates one failure fewer than the number suggests. For example, 'nodes: 3' has two
+            servers and stops when either fails. Write 'servers: 3' for three servers and the resource.""", true),
+
+    IGNORED_KEY(17, "a key that has no effect", """
+            The system or the workload does not use this key, or uses it only with other options.
+
+            What happens: the run is the same as without the key. Remove the key, or follow the message.""", true);
 
     private final int number;
     private final String title;

@@ -61,7 +61,7 @@ public final class YamlReader {
     /** Reads a stream, as {@link #read(String, InputStream)} does, and sets some of its values. */
     public static Reading read(String name, InputStream stream, Overrides overrides) throws IOException {
         Reading file = read(name, stream);
-        if (file.root() == null || overrides.isEmpty()) {
+        if (file.root() == null) {
             return file;
         }
         Problems problems = new Problems(name);

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli.options;
 
+import dev.orrery.scenarios.language.ShortForms;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.language.keys.Profile;
@@ -30,7 +31,10 @@ final class OtherSystem {
             for (YamlNode.Entry entry : described.entries()) {
                 // Another system has its own defaults, not those of the product.
                 if (List.of(NAME, LIKE).contains(entry.key().text()) && entry.value() instanceof YamlNode.Scalar own) {
-                    replacements.add(new Replacement(entry.key(), NAME));
+                    // A short form has no key in the text.
+                    if (entry.key().line() != own.line() || entry.key().column() != own.column()) {
+                        replacements.add(new Replacement(entry.key(), NAME));
+                    }
                     replacements.add(new Replacement(own, system));
                 }
             }
@@ -58,7 +62,7 @@ final class OtherSystem {
 
     private static @Nullable YamlNode root(String text) {
         try {
-            return YamlReader.parse(text);
+            return ShortForms.expand(YamlReader.parse(text));
         } catch (IllegalArgumentException reportedLater) {
             return null;
         }

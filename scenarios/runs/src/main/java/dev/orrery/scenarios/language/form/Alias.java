@@ -38,7 +38,7 @@ public record Alias(String name, String key, @Nullable String inner, boolean isI
     }
 
     /** Returns a mapping in which the standard key replaces this alias. Reports an error if the mapping has both. */
-    Mapping resolve(Mapping mapping, Scope scope) {
+    Mapping resolve(Mapping mapping, @Nullable Key<?, ?> standard, Scope scope) {
         List<Entry> entries = new ArrayList<>(mapping.entries());
         int index = indexOf(entries, name);
         if (index < 0) {
@@ -57,8 +57,12 @@ public record Alias(String name, String key, @Nullable String inner, boolean isI
                 add(entries, index, key, at, new Mapping(List.of(), at.line(), at.column(), at.length()), scope);
             }
             int outer = indexOf(entries, key);
+            YamlNode whole = entries.get(outer).value();
+            if (standard != null) {
+                whole = LongForm.expand(standard.form().shapes().get(0), whole, scope);
+            }
             // A value of another kind is reported by the form of its key.
-            if (entries.get(outer).value() instanceof Mapping nested) {
+            if (whole instanceof Mapping nested) {
                 List<Entry> innerEntries = new ArrayList<>(nested.entries());
                 add(innerEntries, innerEntries.size(), inner, at, value, scope);
                 entries.set(outer, new Entry(entries.get(outer).key(), with(nested, innerEntries)));

@@ -1,8 +1,10 @@
 package dev.orrery.scenarios.language.form;
 
+import dev.orrery.scenarios.language.ShortForms;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlNode.Scalar;
 import dev.orrery.scenarios.language.YamlNode.Sequence;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -13,6 +15,29 @@ final class LongForm {
     private static final Scalar NONSENSE = new Scalar("no-such-word", true, 1, 1, 1);
 
     private LongForm() {}
+
+    /** Returns the mapping that a {@linkplain Shape#shortForm short form} stands for, or the value itself if it is none or is ambiguous. */
+    static YamlNode expand(Shape<?> shape, YamlNode value, Scope scope) {
+        if (value instanceof YamlNode.Mapping || shape.shortKeys().isEmpty()) {
+            return value;
+        }
+        List<YamlNode> meanings = new ArrayList<>();
+        for (Key<?, ?> key : shape.shortKeys()) {
+            YamlNode written = key.form() instanceof ListForm<?> && value instanceof Scalar item ? listOf(item) : value;
+            if (accepts(key.form(), written, scope)) {
+                meanings.add(ShortForms.under(key.name(), written));
+            }
+        }
+        Key<?, ?> first = shape.shortKeys().get(0);
+        if (meanings.isEmpty()
+                && first.form() instanceof ListForm<?>
+                && of(shape, value, scope).isEmpty()) {
+            // Without a suggestion, the list's own error says which names exist.
+            return ShortForms.under(first.name(), value instanceof Scalar item ? listOf(item) : value);
+        }
+        // After an error, names may be unknown and then match every key. That is no reason for a second error.
+        return meanings.size() == 1 || (meanings.size() > 1 && scope.errors() > 0) ? meanings.get(0) : value;
+    }
 
     /** Returns a mapping in one line of YAML that has the value at the first key that accepts it; empty if no key does. */
     static Optional<String> of(Shape<?> shape, YamlNode value, Scope scope) {

@@ -35,6 +35,8 @@ public final class Shape<R> implements Form<R> {
     private ProblemCode unknownKeyCode = ProblemCode.UNKNOWN_KEY;
     private String unknownKeyNoun = "key";
     private final List<Alias> aliases = new ArrayList<>();
+    private List<? extends Key<R, ?>> shortKeys = List.of();
+
     /** The keys and their aliases. */
     private final Set<String> spellings = new LinkedHashSet<>();
 
@@ -123,6 +125,16 @@ public final class Shape<R> implements Form<R> {
         return this;
     }
 
+    /** Accepts the value of one of these keys instead of the mapping, such as {@code n1} for {@code {nodes: [n1]}}. */
+    public Shape<R> shortForm(List<? extends Key<R, ?>> among) {
+        shortKeys = among;
+        return this;
+    }
+
+    List<? extends Key<R, ?>> shortKeys() {
+        return shortKeys;
+    }
+
     /** Returns the aliases in their order. */
     public List<Alias> aliases() {
         return List.copyOf(aliases);
@@ -185,7 +197,7 @@ public final class Shape<R> implements Form<R> {
 
     @Override
     public @Nullable R read(YamlNode node, Scope scope) {
-        if (!(node instanceof YamlNode.Mapping written)) {
+        if (!(LongForm.expand(this, node, scope) instanceof YamlNode.Mapping written)) {
             reportNoMapping(node, scope);
             return null;
         }
@@ -193,7 +205,7 @@ public final class Shape<R> implements Form<R> {
         YamlNode.Mapping mapping = written;
         for (Alias alias : aliases) {
             if (!isConditional(alias) || mapping.find(alias.key()) != null) {
-                mapping = alias.resolve(mapping, scope);
+                mapping = alias.resolve(mapping, keys.get(alias.key()), scope);
             }
         }
         Values values = new Values(mapping);
@@ -444,7 +456,13 @@ public final class Shape<R> implements Form<R> {
 
     @Override
     public Map<String, Object> schema(Definitions definitions) {
-        return definitions.reference(name.replace(' ', '-'), () -> object(definitions));
+        Map<String, Object> mapping = definitions.reference(name.replace(' ', '-'), () -> object(definitions));
+        List<Object> forms = new ArrayList<>(List.of(mapping));
+        shortKeys.forEach(key -> forms.add(
+                key.form() instanceof Shape<?>
+                        ? Definitions.object("type", List.of("string", "array"))
+                        : key.form().schema(definitions)));
+        return shortKeys.isEmpty() ? mapping : Definitions.object("anyOf", forms);
     }
 
     /** Returns the schema itself instead of a reference to it. */

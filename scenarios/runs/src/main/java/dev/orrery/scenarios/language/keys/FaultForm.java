@@ -79,6 +79,9 @@ final class FaultForm {
         for (Key<Fault, ?> key : keys) {
             shape.key(key.exampleSiblings().isEmpty() ? key.exampleSiblings(neighbours(key)) : key);
         }
+        if (List.of("kill", "stop", "pause").contains(kind)) {
+            shape.shortForm(List.of(keys.get(0)));
+        }
         rules.forEach(shape::rule);
         aliases.forEach(shape::alias);
         List<String> names = keys.stream().map(Key::name).toList();
