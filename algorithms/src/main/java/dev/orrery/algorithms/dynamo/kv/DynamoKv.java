@@ -68,9 +68,10 @@ public final class DynamoKv implements SystemProvider {
     private static final Option<Boolean> ANTI_ENTROPY =
             Option.flag("anti-entropy", true, "Whether owners compare their Merkle trees and exchange differences.");
     private static final Option<Long> ANTI_ENTROPY_EVERY = Option.duration(
-            "anti-entropy-every",
-            "500ms",
-            "Interval at which a server compares its Merkle trees with another owner's.");
+                    "anti-entropy-every",
+                    "500ms",
+                    "Interval at which a server compares its Merkle trees with another owner's.")
+            .ignoredWith("anti-entropy", "false");
     private static final Option<Long> GOSSIP_EVERY = Option.duration(
             "gossip-every", "200ms", "Interval at which a server gossips its view of the ring to a random peer.");
     private static final Option<Long> HANDOFF_EVERY =

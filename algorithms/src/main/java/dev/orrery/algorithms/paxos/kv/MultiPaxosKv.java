@@ -82,16 +82,19 @@ public final class MultiPaxosKv implements SystemProvider {
                     1_000_000,
                     "Number of instances kept before the end of a snapshot, for servers that lag slightly. A restart"
                             + " discards them.")
-            .varied("3");
+            .varied("3")
+            .ignoredWith("snapshot-after", "0");
     private static final Option<Long> SNAPSHOT_CHUNK = Option.count(
                     "snapshot-chunk", 65_536, 1, 1 << 30, "Maximum number of bytes of a snapshot in one message.")
-            .varied("60");
+            .varied("60")
+            .ignoredWith("snapshot-after", "0");
     private static final Option<Long> SNAPSHOT_LIMIT = Option.count(
-            "snapshot-limit",
-            1 << 26,
-            1,
-            1 << 30,
-            "Maximum size of a snapshot in bytes. Larger ones are neither taken nor received.");
+                    "snapshot-limit",
+                    1 << 26,
+                    1,
+                    1 << 30,
+                    "Maximum size of a snapshot in bytes. Larger ones are neither taken nor received.")
+            .ignoredWith("snapshot-after", "0");
     private static final Option<Long> CLIENT_RETRY = Option.duration(
             "client-retry", "500ms", "Time that a client waits for a response before it retries on another server.");
     private static final Option<String> MUTANT = PaxosMutants.ALL.option();

@@ -40,12 +40,13 @@ final class RaftKvOptions {
                             + " (pipelining, dissertation §10.2.2).")
             .varied("4", "16");
     static final Option<Long> MAX_INFLIGHT_BYTES = Option.count(
-            "max-inflight-bytes",
-            1 << 20,
-            1,
-            1 << 30,
-            "With max-inflight above 1, the number of bytes in flight to one follower at which the leader stops"
-                    + " sending.");
+                    "max-inflight-bytes",
+                    1 << 20,
+                    1,
+                    1 << 30,
+                    "With max-inflight above 1, the number of bytes in flight to one follower at which the leader stops"
+                            + " sending.")
+            .ignoredWith("max-inflight", "1");
     static final Option<Boolean> PRE_VOTE = Option.flag(
                     "pre-vote",
                     true,
@@ -78,14 +79,16 @@ final class RaftKvOptions {
                     "With reads: lease, the time for which a leader serves reads, measured from the start of a"
                             + " heartbeat round that a majority acknowledged. Must not exceed the minimum election"
                             + " timeout divided by 1 + clock-drift-bound.")
-            .varied("10ms", "30ms");
+            .varied("10ms", "30ms")
+            .ignoredWith("reads", "log", "read-index", "local");
     static final Option<Long> CLOCK_DRIFT_BOUND = Option.count(
-            "clock-drift-bound",
-            10_000,
-            0,
-            1_000_000,
-            "Maximum drift of one server's clock against another's, in parts per million. Leases are safe only"
-                    + " within this bound.");
+                    "clock-drift-bound",
+                    10_000,
+                    0,
+                    1_000_000,
+                    "Maximum drift of one server's clock against another's, in parts per million. Leases are safe only"
+                            + " within this bound.")
+            .ignoredWith("reads", "log", "read-index", "local");
     static final Option<Long> SNAPSHOT_AFTER = SnapshotOptions.AFTER.varied("5", "50");
     static final Option<Long> SNAPSHOT_KEEP = Option.count(
                     "snapshot-keep",
@@ -93,16 +96,19 @@ final class RaftKvOptions {
                     0,
                     1_000_000,
                     "Number of entries kept when the log is compacted, for followers that lag slightly.")
-            .varied("3");
+            .varied("3")
+            .ignoredWith("snapshot-after", "0");
     static final Option<Long> SNAPSHOT_CHUNK = Option.count(
                     "snapshot-chunk", 65_536, 1, 1 << 30, "Maximum number of bytes of a snapshot in one message.")
-            .varied("60");
+            .varied("60")
+            .ignoredWith("snapshot-after", "0");
     static final Option<Long> SNAPSHOT_LIMIT = Option.count(
-            "snapshot-limit",
-            1 << 26,
-            1,
-            1 << 30,
-            "Maximum size of a snapshot in bytes. Larger ones are neither taken nor received.");
+                    "snapshot-limit",
+                    1 << 26,
+                    1,
+                    1 << 30,
+                    "Maximum size of a snapshot in bytes. Larger ones are neither taken nor received.")
+            .ignoredWith("snapshot-after", "0");
     static final Option<String> MEMBERSHIP = Option.choice(
                     "membership",
                     "single",
@@ -141,7 +147,8 @@ final class RaftKvOptions {
                     "With async-storage: false, whether all events that waited for a sync share the next one, as in"
                             + " etcd. Otherwise each command waits for a separate sync. With async-storage: true,"
                             + " commands always share syncs.")
-            .varied("true");
+            .varied("true")
+            .ignoredWith("async-storage", "true");
     static final Option<DurationRange> APPLY_TIME = Option.delay(
                     "apply-time",
                     "0ms",

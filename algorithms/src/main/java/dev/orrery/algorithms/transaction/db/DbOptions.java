@@ -68,11 +68,12 @@ record DbOptions(
             .varied("60ms", "200ms");
 
     private static final Option<Long> DETECT_EVERY = Option.duration(
-            "detect-every",
-            "10ms",
-            "Interval at which servers look for distributed deadlocks. With deadlock: detect, each server sends its"
-                    + " wait-for graph to the first server. With deadlock: probes, each waiting transaction sends"
-                    + " probes.");
+                    "detect-every",
+                    "10ms",
+                    "Interval at which servers look for distributed deadlocks. With deadlock: detect, each server sends its"
+                            + " wait-for graph to the first server. With deadlock: probes, each waiting transaction sends"
+                            + " probes.")
+            .ignoredWith("deadlock", "wait-die", "wound-wait", "no-wait", "timeout");
 
     static final Option<Long> RESEND = Option.duration(
             "resend",

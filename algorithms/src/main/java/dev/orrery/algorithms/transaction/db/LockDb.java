@@ -37,7 +37,8 @@ public final class LockDb implements SystemProvider {
                     "2s",
                     "With locks: service, the time without a keep-alive from a coordinator after which the service"
                             + " grants its locks to others.")
-            .varied("100ms");
+            .varied("100ms")
+            .ignoredWith("locks", "here");
 
     private static final String TWO_PHASE = "two-phase";
 
