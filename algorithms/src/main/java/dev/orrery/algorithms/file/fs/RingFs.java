@@ -185,6 +185,13 @@ public final class RingFs implements SystemProvider {
         return true;
     }
 
+    /** Returns five if that is enough, and otherwise one more than the metadata group and the replicas of a block need. */
+    @Override
+    public int defaultNodes(Options options) {
+        int needed = (int) (options.get(METADATA_SERVERS) + options.get(COPIES));
+        return needed <= 5 ? 5 : needed + 1;
+    }
+
     @Override
     public boolean survivesLossOf(int server, int servers, Options options) {
         long metadataServers = options.get(METADATA_SERVERS);

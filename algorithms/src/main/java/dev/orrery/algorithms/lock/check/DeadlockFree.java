@@ -16,6 +16,7 @@ public final class DeadlockFree implements HistoryCheck {
     private static final int NONE = -1;
 
     private final long patience;
+    private final long suspicious;
     /** The pending requests for the lock. */
     private final NavigableSet<Integer> open = new TreeSet<>();
 
@@ -30,6 +31,16 @@ public final class DeadlockFree implements HistoryCheck {
      * @param patience the bound in nanoseconds, more than 0
      */
     public DeadlockFree(long patience) {
+        this(patience, patience);
+    }
+
+    /**
+     * Creates a check that does not pass a run that ends during a long stall.
+     *
+     * @param suspicious the length in nanoseconds beyond which an unfinished stall is inconclusive
+     */
+    public DeadlockFree(long patience, long suspicious) {
+        this.suspicious = suspicious;
         this.patience = patience;
     }
 
@@ -52,7 +63,7 @@ public final class DeadlockFree implements HistoryCheck {
             }
             long now = event.invocation() ? operation.invokedAt() : operation.completedAt();
             if (isStalled(now)) {
-                return stall(history, now);
+                return stall(history, now, operation.index());
             }
             if (event.invocation()) {
                 open.add(operation.index());
@@ -70,7 +81,14 @@ public final class DeadlockFree implements HistoryCheck {
             }
         }
         if (isStalled(history.lastAt())) {
-            return stall(history, history.lastAt());
+            return stall(history, history.lastAt(), waiting);
+        }
+        if (waiting != NONE && history.lastAt() - since > suspicious) {
+            return CheckResult.inconclusive(
+                    NAME,
+                    "no client acquired the lock from " + Durations.brief(since)
+                            + " to the end, but a lease may still expire: set 'duration' above "
+                            + Durations.brief(Durations.plus(since, patience)) + lastFault(history));
         }
         return entries == 0
                 ? CheckResult.inconclusive(NAME, "the lock was never acquired, and no request waited for long")
@@ -89,14 +107,15 @@ public final class DeadlockFree implements HistoryCheck {
         return now - since > patience;
     }
 
-    private CheckResult stall(History history, long at) {
+    /** Returns the violation. Its first operation dates it, so that is the request at which the bound was exceeded. */
+    private CheckResult stall(History history, long at, int late) {
         return CheckResult.fail(
                 NAME,
                 "no client acquired the lock from " + Durations.format(since) + ", when "
                         + history.get(waiting).client() + " requested it, to " + Durations.format(at)
                         + ", which is longer than the " + Durations.format(patience) + " allowed, after "
                         + Counted.of(entries, "acquisition") + lastFault(history),
-                List.of(waiting));
+                late == waiting ? List.of(waiting) : List.of(late, waiting));
     }
 
     /** Describes the last fault that began before the stall, which often is its cause. */

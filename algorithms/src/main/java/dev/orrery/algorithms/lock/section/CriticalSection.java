@@ -13,7 +13,9 @@ import dev.orrery.sim.system.Invocation;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.time.DurationRange;
+import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.OperationMix;
+import dev.orrery.sim.workload.Rate;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
 import dev.orrery.sim.workload.WorkloadProvider;
@@ -21,11 +23,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /** The workload {@code critical-section}: clients acquire a lock and use the resource that it protects. */
 public final class CriticalSection implements WorkloadProvider {
     private static final Option<DurationRange> LENGTH = Option.range(
             "length", "10ms", "Time that a client works in its critical section, between reading and writing.");
+    private static final long SECOND = 1_000_000_000;
     private static final String BANK = "bank";
     private static final String NOTHING = "nothing";
     private static final Option<String> GUARDS = Option.choice(
@@ -33,7 +38,7 @@ public final class CriticalSection implements WorkloadProvider {
             "counter",
             List.of("counter", BANK, NOTHING),
             "The protected resource: a counter that clients increment, a bank in which they transfer money between accounts, or"
-                    + " nothing, as for a semaphore.");
+                    + " nothing, which is the default for a semaphore.");
     private static final Option<Boolean> EXTEND =
             Option.flag("extend", false, "Whether clients extend their lease between acquiring the lock and using it.");
     private static final Option<Boolean> REENTRY = Option.flag(
@@ -45,11 +50,13 @@ public final class CriticalSection implements WorkloadProvider {
             1,
             1,
             1000,
-            "Number of clients that may hold the lock at the same time: more than 1 for a semaphore.");
+            "Number of clients that may hold the lock at the same time: more than 1 for a semaphore."
+                    + " If the system has permits, they are the default.");
     private static final Option<Long> PATIENCE = Option.duration(
             "patience",
             "10s",
-            "Maximum time that clients may wait without any acquisition before the deadlock-free check fails.");
+            "Maximum time that clients may wait without any acquisition before the deadlock-free check fails."
+                    + " The default grows to twice the system's lease, plus its delays and the length of the work.");
     private static final Option<Long> MAX_BYPASSES = Option.count(
             "most-bypasses",
             0,
@@ -89,6 +96,65 @@ public final class CriticalSection implements WorkloadProvider {
         return new OperationMix(parts);
     }
 
+    /** Returns at most 10 per second, and a rate at which the work holds the lock for at most a quarter of the time. */
+    @Override
+    public Rate defaultRate(Options options) {
+        long perHour = 3600 * SECOND / 4 / options.get(LENGTH).max();
+        return perHour >= 3600
+                ? new Rate(Math.min(10, perHour / 3600), SECOND)
+                : new Rate(Math.max(1, perHour), 3600 * SECOND);
+    }
+
+    @Override
+    public Options fit(Options options, Options system, long durationNanos) {
+        // A failed holder blocks the lock for a lease, and a restarted or newly elected server can start that lease
+        // again.
+        long blocked = LongStream.of(
+                        times(2, "lease", system),
+                        times(2, "ttl", system),
+                        times(1, "lock-delay", system),
+                        times(3, "expiry-interval", system),
+                        times(1, "token-timeout", system),
+                        options.get(LENGTH).max())
+                .reduce(0, Durations::plus);
+        Options fitted = options.withDefault(
+                PATIENCE, Durations.format(Math.max(PATIENCE.initialValue(), blocked / SECOND * SECOND)));
+        return permits(system) > 1
+                ? fitted.withDefault(PERMITS, Long.toString(permits(system))).withDefault(GUARDS, NOTHING)
+                : fitted;
+    }
+
+    /** Returns a multiple of a system's option in nanoseconds; 0 if it has no duration with that name. */
+    private static long times(int factor, String option, Options system) {
+        try {
+            return factor
+                    * Math.min(
+                            Long.MAX_VALUE / factor,
+                            Durations.parse(system.texts().getOrDefault(option, "0s")));
+        } catch (IllegalArgumentException noDuration) {
+            return 0;
+        }
+    }
+
+    private static long permits(Options system) {
+        String permits = system.texts().getOrDefault(PERMITS.name(), "");
+        return permits.matches("[0-9]{1,3}|1000") ? Long.parseLong(permits) : 1;
+    }
+
+    @Override
+    public @Nullable String doubt(Options options, Options system) {
+        if (options.get(PERMITS) != permits(system)) {
+            return "'permits' is " + options.get(PERMITS) + " here, but the system grants " + permits(system)
+                    + ": set it only in system.options of a lock that has it, such as raft-lock";
+        }
+        if (permits(system) > 1 && !options.get(GUARDS).equals(NOTHING)) {
+            return "the holders of a semaphore overwrite each other's updates: remove 'guards'";
+        }
+        return options.get(REENTRY) && "false".equalsIgnoreCase(system.texts().get("reentrant"))
+                ? "'reentry' needs a re-entrant lock: add 'reentrant: true' to system.options"
+                : null;
+    }
+
     /** Returns the acquisitions. The rest of the critical section follows from them. */
     @Override
     public List<Invocation> plannable() {
@@ -111,7 +177,9 @@ public final class CriticalSection implements WorkloadProvider {
                         "While clients request the lock, one of them acquires it within the workload's patience (Dijkstra 1965). A"
                                 + " violation means a deadlock, a crashed holder whose lock never expires, or peers that wait"
                                 + " for a crashed one.",
-                        () -> new DeadlockFree(options.get(PATIENCE)))));
+                        () -> new DeadlockFree(
+                                options.get(PATIENCE),
+                                options.isChosen(PATIENCE) ? Long.MAX_VALUE : PATIENCE.initialValue()))));
         if (options.get(MAX_BYPASSES) > 0) {
             checks.add(new Check.OnHistory(
                     "bounded-bypass",
@@ -151,6 +219,11 @@ public final class CriticalSection implements WorkloadProvider {
             case NOTHING -> "hold";
             default -> "use";
         };
+    }
+
+    @Override
+    public List<String> ignoredKeys() {
+        return List.of("keys");
     }
 
     @Override

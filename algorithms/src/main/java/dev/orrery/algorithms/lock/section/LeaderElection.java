@@ -71,6 +71,11 @@ public final class LeaderElection implements WorkloadProvider {
     }
 
     @Override
+    public List<String> ignoredKeys() {
+        return List.of("keys");
+    }
+
+    @Override
     public Workload workload(WorkloadConfig config) {
         return new Candidates(config.clients(), config.options().get(LENGTH));
     }

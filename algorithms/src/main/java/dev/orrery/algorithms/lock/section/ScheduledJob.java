@@ -25,14 +25,15 @@ public final class ScheduledJob implements WorkloadProvider {
     private static final Option<Long> PERIOD = Option.duration(
             "period",
             "1m",
-            "Interval of the schedule. Each client starts the job when its own wall clock shows a multiple of it.");
+            "Interval of the schedule. Each client starts the job when its own wall clock shows a multiple of it."
+                    + " In a run of at most 1m, the default is a sixth of the run.");
     private static final Option<DurationRange> LENGTH =
             Option.range("length", "100ms", "Duration of the job, from its read to its write.");
     private static final Option<Long> MIN_HOLD = Option.parsed(
             "min-hold",
             "0s",
             "Minimum time for which a client keeps the lock, even if its job is shorter, like ShedLock's"
-                    + " lockAtLeastFor.",
+                    + " lockAtLeastFor. If you set none of these options, it is 1s, at most half the period.",
             Durations::parse);
     private static final Option<Long> MAX_HOLD = Option.parsed(
             "max-hold",
@@ -41,6 +42,9 @@ public final class ScheduledJob implements WorkloadProvider {
                     + " 0s means no limit. A crashed client's lock expires after the system's lease or ttl.",
             Durations::parse);
     private static final long MIN_PERIOD_NANOS = 10_000_000;
+
+    /** The default timeout of an operation, and thus the longest wait of a try. */
+    private static final long TRY_NANOS = 1_000_000_000;
 
     @Override
     public String name() {
@@ -69,6 +73,21 @@ public final class ScheduledJob implements WorkloadProvider {
         return true;
     }
 
+    /** Shortens a default period in which the job would never run. The value counts as specified, so that shrinking the run keeps it. */
+    @Override
+    public Options fit(Options options, Options system, long durationNanos) {
+        long sixth = Math.max(1, durationNanos / 6 / MIN_PERIOD_NANOS) * MIN_PERIOD_NANOS;
+        Options fitted = options.isChosen(PERIOD)
+                ? options
+                : options.with(
+                        PERIOD.name(),
+                        durationNanos > options.get(PERIOD) ? PERIOD.initial() : Durations.format(sixth));
+        // A try can take its whole timeout, and would then find the lock free again after a short job.
+        return options().stream().anyMatch(options::isChosen)
+                ? fitted
+                : fitted.with(MIN_HOLD.name(), Durations.format(Math.min(TRY_NANOS, fitted.get(PERIOD) / 2)));
+    }
+
     @Override
     public @Nullable String objection(int clients, Options options) {
         if (options.get(PERIOD) < MIN_PERIOD_NANOS) {
@@ -92,6 +111,11 @@ public final class ScheduledJob implements WorkloadProvider {
     @Override
     public LockUsage lockUsage(Options options, History history, List<LockTerm> terms, long endedAt) {
         return new OncePerPeriod(options.get(PERIOD)).runs(history, terms, endedAt);
+    }
+
+    @Override
+    public List<String> ignoredKeys() {
+        return List.of("keys");
     }
 
     @Override

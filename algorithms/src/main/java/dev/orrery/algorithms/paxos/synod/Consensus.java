@@ -55,6 +55,11 @@ public final class Consensus implements WorkloadProvider {
     }
 
     @Override
+    public List<String> ignoredKeys() {
+        return List.of("keys");
+    }
+
+    @Override
     public Workload workload(WorkloadConfig config) {
         return new Workload() {
             @Override

@@ -92,9 +92,10 @@ public record Overrides(List<String> arguments) {
      */
     @Nullable
     YamlNode applyTo(YamlNode root, SourceText file, Problems problems) {
-        YamlNode changed = root;
+        YamlNode changed = ShortForms.expand(root);
         for (int i = 0; i < arguments.size() && changed != null; i++) {
             changed = new Change(arguments.get(i), file.lines().size() + 1 + i, problems).applyTo(changed);
+            changed = changed == null ? null : ShortForms.expand(changed);
         }
         return changed;
     }
@@ -157,7 +158,7 @@ public record Overrides(List<String> arguments) {
         /** Returns a node with the change; null to remove it. */
         private @Nullable YamlNode change(YamlNode node, int depth) {
             if (depth == path.size()) {
-                return value != null && keyBefore(depth).equals(ZonedNodes.KEY)
+                return value != null && ZonedNodes.KEYS.contains(keyBefore(depth))
                         ? ZonedNodes.resized(node, value).orElse(value)
                         : value;
             }
@@ -186,11 +187,16 @@ public record Overrides(List<String> arguments) {
             List<Entry> entries = new ArrayList<>();
             boolean found = false;
             for (Entry entry : mapping.entries()) {
-                if (entry.key().text().equals(key.text())) {
+                boolean isSame = entry.key().text().equals(key.text());
+                // The two keys for the cluster's size exclude each other, so either replaces the other.
+                if (isSame
+                        || ZonedNodes.KEYS.containsAll(List.of(
+                                keyBefore(path.size()),
+                                keyBefore(depth) + "." + entry.key().text()))) {
                     found = true;
                     YamlNode changed = change(entry.value(), depth + 1);
                     if (changed != null) {
-                        entries.add(new Entry(entry.key(), changed));
+                        entries.add(new Entry(isSame ? entry.key() : key, changed));
                     }
                 } else {
                     entries.add(entry);

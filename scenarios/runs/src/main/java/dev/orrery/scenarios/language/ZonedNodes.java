@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** Another number of servers in the same zones: for {@code system.nodes=7}, where the file has a list of servers with zones. */
 final class ZonedNodes {
-    static final String KEY = "system.nodes";
+    static final List<String> KEYS = List.of("system.nodes", "system.servers");
 
     private ZonedNodes() {}
 

@@ -75,6 +75,11 @@ public final class Controllers implements WorkloadProvider {
     }
 
     @Override
+    public List<String> ignoredKeys() {
+        return List.of("keys");
+    }
+
+    @Override
     public Workload workload(WorkloadConfig config) {
         return new ControllerWorkload(
                 config.clients(),

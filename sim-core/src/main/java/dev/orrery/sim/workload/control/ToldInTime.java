@@ -20,7 +20,11 @@ final class ToldInTime implements HistoryCheck {
 
     private final long withinNanos;
 
-    ToldInTime(long withinNanos) {
+    /** The delay beyond which a notification that is still missing at the end makes the run inconclusive. */
+    private final long suspiciousNanos;
+
+    ToldInTime(long withinNanos, long suspiciousNanos) {
+        this.suspiciousNanos = suspiciousNanos;
         this.withinNanos = withinNanos;
     }
 
@@ -82,6 +86,11 @@ final class ToldInTime implements HistoryCheck {
                 delays.stream().max(Comparator.comparingLong(Delay::nanos)).orElse(null);
         if (worst != null && worst.nanos() > withinNanos) {
             return CheckResult.fail(NAME, worst.toString(), worst.operations());
+        }
+        for (Delay unfinished : delays.subList(told, delays.size())) {
+            if (unfinished.nanos() > suspiciousNanos) {
+                return CheckResult.inconclusive(NAME, unfinished + ", when the run ended: increase 'duration'");
+            }
         }
         return told == 0
                 ? CheckResult.inconclusive(NAME, "no client was notified of a change")

@@ -23,6 +23,8 @@ public final class Watchers implements WorkloadProvider {
     /** The time after which a server also answers if nothing has changed. */
     public static final long WAIT_NANOS = 5_000_000_000L;
 
+    private static final long SUSPICIOUS_NANOS = 2_000_000_000L;
+
     private static final Option<Boolean> REQUIRE_LEADER = Option.flag(
             "require-leader",
             false,
@@ -30,7 +32,10 @@ public final class Watchers implements WorkloadProvider {
                     + " WithRequireLeader. Otherwise that server keeps reporting that nothing has changed.");
 
     private static final Option<Long> TOLD_WITHIN = Option.duration(
-            "told-within", "2s", "Maximum time until each client is notified of a change, for the told-in-time check.");
+            "told-within",
+            "7s",
+            "Maximum time until each client is notified of a change, for the told-in-time check. A client"
+                    + " needs more than 5s to detect that its server has crashed.");
 
     @Override
     public String name() {
@@ -62,12 +67,18 @@ public final class Watchers implements WorkloadProvider {
                 "told-in-time",
                 "Every client that watches a key is notified of each change in time. A violation means"
                         + " that a client used stale values without knowing it.",
-                () -> new ToldInTime(options.get(TOLD_WITHIN))));
+                () -> new ToldInTime(
+                        options.get(TOLD_WITHIN), options.isChosen(TOLD_WITHIN) ? Long.MAX_VALUE : SUSPICIOUS_NANOS)));
     }
 
     @Override
     public @Nullable String objection(int clients, Options options) {
         return clients > 1 ? null : "'watchers' needs 2 clients: one writes, and one watches";
+    }
+
+    @Override
+    public List<String> ignoredKeys() {
+        return List.of("mix");
     }
 
     @Override

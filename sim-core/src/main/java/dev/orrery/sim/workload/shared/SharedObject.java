@@ -93,6 +93,11 @@ abstract class SharedObject implements WorkloadProvider {
     }
 
     @Override
+    public List<String> ignoredKeys() {
+        return List.of("keys");
+    }
+
+    @Override
     public final Workload workload(WorkloadConfig config) {
         FinalReads last =
                 reads() ? FinalReads.of(config.durationNanos(), config.options().get(QUIET)) : null;

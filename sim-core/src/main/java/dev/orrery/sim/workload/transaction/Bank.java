@@ -61,6 +61,11 @@ public final class Bank extends TransactionWorkload {
     }
 
     @Override
+    public List<String> ignoredKeys() {
+        return List.of("keys");
+    }
+
+    @Override
     public Workload workload(WorkloadConfig config) {
         long accounts = config.options().get(ACCOUNTS);
         List<Long> all = LongStream.range(0, accounts).boxed().toList();

@@ -33,6 +33,11 @@ public final class LongFork extends TransactionWorkload {
 
     /** Writes one key in each pair of operations, and reads the group of a key that is written at about the same time. */
     @Override
+    public List<String> ignoredKeys() {
+        return List.of("keys");
+    }
+
+    @Override
     public Workload workload(WorkloadConfig config) {
         long group = config.options().get(GROUP);
         return (client, ordinal, random) -> {

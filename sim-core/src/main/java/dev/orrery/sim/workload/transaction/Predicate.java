@@ -42,6 +42,11 @@ public final class Predicate extends TransactionWorkload {
     }
 
     @Override
+    public List<String> ignoredKeys() {
+        return List.of("keys");
+    }
+
+    @Override
     public Workload workload(WorkloadConfig config) {
         return (client, ordinal, random) -> {
             Long id = 1 + client + ordinal * config.clients();

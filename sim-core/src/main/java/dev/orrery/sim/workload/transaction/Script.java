@@ -57,6 +57,11 @@ public final class Script extends TransactionWorkload {
     }
 
     @Override
+    public List<String> ignoredKeys() {
+        return List.of("keys", "rate", "think", "stages", "arrival");
+    }
+
+    @Override
     public Workload workload(WorkloadConfig config) {
         ScriptLines script = config.options().get(STEPS);
         long start = config.options().get(START);

@@ -48,6 +48,11 @@ public final class WriteSkew extends TransactionWorkload {
     }
 
     @Override
+    public List<String> ignoredKeys() {
+        return List.of("keys");
+    }
+
+    @Override
     public Workload workload(WorkloadConfig config) {
         return (client, ordinal, random) -> {
             Long amount = MIN_AMOUNT + random.below(AMOUNTS);

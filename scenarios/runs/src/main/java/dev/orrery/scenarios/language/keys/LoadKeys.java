@@ -24,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 /** Keys of {@code workload} for the number of clients and their request rate, in the terms of k6. */
 final class LoadKeys {
 
-    /** The default request rate. */
-    private static final Rate DEFAULT_RATE = new Rate(100, 1_000_000_000);
-
     /** The duration of a stage that lasts to the end. */
     private static final long WITHOUT_END = Long.MAX_VALUE;
 
@@ -74,12 +71,10 @@ final class LoadKeys {
     static final Key<WorkloadSpec, Rate> RATE = Key.<WorkloadSpec, Rate>of(
                     "rate",
                     Scalars.RATE,
-                    workload -> isPlain(workload.load())
-                            ? ((Load.Open) workload.load()).stages().get(0).rate()
-                            : null,
+                    LoadKeys::rate,
                     "The total request rate of all clients, in an open loop. If a client is still busy, its next"
                             + " request is sent late, and the latency is measured from the intended time.")
-            .defaultDescription("100/s, unless `think` or `stages` is given")
+            .defaultDescription("100/s (at most 10/s for critical-section), unless `think` or `stages` is given")
             .examples("20/s", "200/s")
             .exampleSiblings("name: register");
 
@@ -150,7 +145,7 @@ final class LoadKeys {
                 .rule(LoadKeys::checkStages);
     }
 
-    static Load load(Values values) {
+    static Load load(Values values, Rate defaultRate) {
         int clients = ClientKeys.clients(values);
         Distribution think = values.find(THINK);
         if (think != null) {
@@ -161,7 +156,9 @@ final class LoadKeys {
         return new Load.Open(
                 clients,
                 arrival == null ? Arrival.CONSTANT : arrival,
-                stages == null ? List.of(new Stage(orDefault(values.find(RATE)), WITHOUT_END)) : stages);
+                stages == null
+                        ? List.of(new Stage(values.has(RATE) ? values.get(RATE) : defaultRate, WITHOUT_END))
+                        : stages);
     }
 
     static List<OperationId> only(Values values) {
@@ -204,8 +201,15 @@ final class LoadKeys {
         }
     }
 
-    private static Rate orDefault(@Nullable Rate rate) {
-        return rate == null ? DEFAULT_RATE : rate;
+    /** Returns the rate to write. An ignored default is omitted, because it would cause a warning. */
+    private static @Nullable Rate rate(WorkloadSpec workload) {
+        Rate rate = isPlain(workload.load())
+                ? ((Load.Open) workload.load()).stages().get(0).rate()
+                : null;
+        return WorkloadKeys.ignores(workload.provider(), "rate")
+                        && workload.provider().defaultRate(workload.options()).equals(rate)
+                ? null
+                : rate;
     }
 
     private static boolean isPlain(Load load) {

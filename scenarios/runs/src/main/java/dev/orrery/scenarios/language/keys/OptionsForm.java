@@ -9,6 +9,7 @@ import dev.orrery.scenarios.language.form.ListForm;
 import dev.orrery.scenarios.language.form.Scope;
 import dev.orrery.scenarios.language.form.Vocabulary;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Options;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,7 +48,28 @@ record OptionsForm(String of, Function<Scope, Optional<List<Option<?>>>> known) 
                 }
             }
         }
+        if (good) {
+            warnOfIgnored(table.get(), Options.of(table.get(), texts), mapping, scope);
+        }
         return good ? texts : null;
+    }
+
+    private static void warnOfIgnored(List<Option<?>> table, Options options, YamlNode.Mapping mapping, Scope scope) {
+        for (YamlNode.Entry entry : mapping.entries()) {
+            YamlNode.Scalar key = entry.key();
+            // The key and the value of a profile's option both have the position of the profile's name.
+            boolean isWritten = key.line() != entry.value().line()
+                    || key.column() != entry.value().column();
+            table.stream()
+                    .filter(option -> isWritten && option.name().equals(key.text()))
+                    .findFirst()
+                    .flatMap(option -> option.ignoredBecauseOf(options))
+                    .ifPresent(setting -> scope.problem(
+                            ProblemCode.IGNORED_KEY,
+                            key,
+                            "'" + key.text() + "' has no effect with '" + setting + "': change that option, or remove '"
+                                    + key.text() + "'"));
+        }
     }
 
     private Entries<String> entries(Optional<List<Option<?>>> table) {

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.language.keys;
 
 import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.language.ShortForms;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlNode.Entry;
 import dev.orrery.scenarios.language.YamlNode.Mapping;
@@ -13,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,8 @@ public enum Profile {
 
     /** The key with the description, which is no part of a scenario. */
     static final String ABOUT = "about";
+
+    private static final Pattern SHORT_SYSTEM = Pattern.compile("system\\W?: +[^\\s{]");
 
     private final String example;
     private final String file;
@@ -91,10 +95,12 @@ public enum Profile {
 
     /** Returns the names of the profiles that the text of a scenario takes. */
     public static List<String> namedIn(String scenario) {
-        if (!scenario.contains(SystemKeys.LIKE.name()) && !scenario.contains(ScenarioKeys.PROFILE.name())) {
+        if (!scenario.contains(SystemKeys.LIKE.name())
+                && !SHORT_SYSTEM.matcher(scenario).find()
+                && !scenario.contains(ScenarioKeys.PROFILE.name())) {
             return List.of();
         }
-        Mapping root = (Mapping) YamlReader.parse(scenario);
+        Mapping root = (Mapping) ShortForms.expand(YamlReader.parse(scenario));
         Stream<@Nullable YamlNode> product = root.find("system") instanceof Mapping system
                 ? Stream.of(system.find(SystemKeys.LIKE.name()))
                 : Stream.empty();

@@ -8,6 +8,7 @@ import dev.orrery.scenarios.language.YamlNode.Scalar;
 import dev.orrery.scenarios.language.YamlNode.Sequence;
 import dev.orrery.scenarios.language.form.Scope;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class ProfileMerge {
     private static final String SYSTEM = "system";
     private static final String NODES = "nodes";
+    private static final String SERVERS = "servers";
     private static final String OPTIONS = "options";
     private static final String ZONE = "zone";
     private static final String ZONES = "zones";
@@ -74,7 +76,8 @@ final class ProfileMerge {
         Mapping part = (Mapping) at(named, found);
         List<String> places = texts(part, "workload", ZONES);
         if (!places.isEmpty() && system != null) {
-            List<String> own = zones(system.find(NODES));
+
+            List<String> own = zones(system.find(nodesKey(system)));
             if (own.size() > places.size()) {
                 scope.problem(
                         ProblemCode.UNKNOWN_ZONE,
@@ -86,6 +89,16 @@ final class ProfileMerge {
             part = own.isEmpty() ? part : (Mapping) Objects.requireNonNull(renamed(part, places, own));
         }
         return merge(scenario, withKnownOptions(part, system));
+    }
+
+    private static String nodesKey(Mapping system) {
+        return system.find(SERVERS) == null ? NODES : SERVERS;
+    }
+
+    private Optional<SystemProvider> provider(@Nullable Mapping system) {
+        return system != null && system.find("name") instanceof Scalar name
+                ? Optional.ofNullable(Catalog.in(scope).systems().get(name.text()))
+                : Optional.empty();
     }
 
     /** Returns the names of the zones of servers, in their order. */
@@ -147,14 +160,7 @@ final class ProfileMerge {
         if (!(part.find(SYSTEM) instanceof Mapping own) || !(own.find(OPTIONS) instanceof Mapping options)) {
             return part;
         }
-        List<String> known = Optional.ofNullable(system)
-                .map(mapping -> mapping.find("name"))
-                .map(name -> name instanceof Scalar text
-                        ? Catalog.in(scope).systems().get(text.text())
-                        : null)
-                .map(SystemProvider::options)
-                .orElse(List.of())
-                .stream()
+        List<String> known = provider(system).map(SystemProvider::options).orElse(List.of()).stream()
                 .map(Option::name)
                 .toList();
         List<Entry> left = options.entries().stream()
@@ -165,13 +171,13 @@ final class ProfileMerge {
     }
 
     /** Returns a mapping with the keys of another one that it does not have. */
-    private static Mapping merge(Mapping own, Mapping other) {
+    private Mapping merge(Mapping own, Mapping other) {
         Mapping merged = own;
         for (Entry entry : other.entries()) {
             String key = entry.key().text();
             YamlNode value = own.find(key);
             if (key.equals(NODES)) {
-                merged = with(merged, key, inZones(value, (Mapping) entry.value()));
+                merged = with(merged, nodesKey(own), inZones(own, (Mapping) entry.value()));
             } else if (value == null && !key.equals(Profile.ABOUT) && !isTooLong(key, entry.value(), own)) {
                 merged = with(merged, key, entry.value());
             } else if (value instanceof Mapping inner
@@ -196,9 +202,13 @@ final class ProfileMerge {
     }
 
     /** Returns servers that take turns in the zones of a profile, unless the scenario has zones. */
-    private static YamlNode inZones(@Nullable YamlNode nodes, Mapping profile) {
+    private YamlNode inZones(Mapping system, Mapping profile) {
+        YamlNode nodes = system.find(nodesKey(system));
         if (nodes == null || nodes instanceof Scalar) {
-            YamlNode count = nodes == null ? text("5", profile) : nodes;
+            int usual = provider(system)
+                    .map(known -> known.defaultNodes(Options.initial(known.options())))
+                    .orElse(5);
+            YamlNode count = nodes == null ? text(Integer.toString(usual), profile) : nodes;
             return with(profile, "count", count);
         }
         if (!(nodes instanceof Sequence list) || !zones(nodes).isEmpty()) {

@@ -15,6 +15,7 @@ import dev.orrery.scenarios.language.form.Shape;
 import dev.orrery.scenarios.language.form.TextForm;
 import dev.orrery.scenarios.language.form.Values;
 import dev.orrery.scenarios.language.form.Vocabulary;
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.cpu.CpuConfig;
 import dev.orrery.sim.system.NativeSystem;
 import dev.orrery.sim.system.Option;
@@ -24,10 +25,12 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Keys of the system under test: {@code system: {name: raft-kv, nodes: 5, options: {heartbeat: 50ms}}}. */
 final class SystemKeys {
@@ -208,17 +211,30 @@ final class SystemKeys {
                             COUNT,
                             new ByKind<>(NAMED.expected(), YamlNode.Mapping.class, IN_ZONES, NAMED, nodes -> NAMED),
                             nodes -> nodes.equals(numbered(nodes.size())) ? COUNT : NAMED),
-                    SystemSpec::nodes,
-                    "The initial servers. Give a count (for n1, n2 and so on), a count with zones, or a list of"
-                            + " names with optional zones and weights.")
-            .defaultValue("5")
+                    system -> hasCountedServers(system)
+                                    || system.nodes()
+                                            .equals(numbered(system.provider().defaultNodes(system.options())))
+                            ? null
+                            : system.nodes(),
+                    "The initial nodes. Give a count (for n1, n2 and so on), a count with zones, or a list of"
+                            + " names with optional zones and weights. For a lock, the last node is the protected resource.")
+            .defaultDescription("5, but 2 for central-lock and 7 for ring-fs")
             .examples(
                     "3",
                     "5",
                     "{count: 4, zones: [a, b]}",
                     "[{name: n1, zone: a}, {name: n2, zone: b}, {name: n3, zone: c}]")
-            .exampleSiblings("name: raft-kv")
-            .provides(SystemKeys::provideNames);
+            .exampleSiblings("name: raft-kv");
+
+    private static final Key<SystemSpec, List<Node>> SERVERS = Key.<SystemSpec, List<Node>>of(
+                    "servers",
+                    NODES.form(),
+                    system -> hasCountedServers(system) ? numbered(system.serverCount()) : null,
+                    "The initial servers, as an alternative to 'nodes'. A lock gets one more node, the protected"
+                            + " resource: with 3 servers, it is n4. For other systems, both keys mean the same.")
+            .defaultDescription("the value of `nodes`")
+            .examples("3", "5")
+            .exampleSiblings("name: raft-kv");
 
     private static final Key<SystemSpec, Map<String, String>> OPTIONS = Key.<SystemSpec, Map<String, String>>of(
                     "options",
@@ -231,18 +247,28 @@ final class SystemKeys {
             .exampleSiblings("name: raft-kv");
 
     /** The form of {@code system}. */
-    static final Shape<SystemSpec> SHAPE = Shape.<SystemSpec>of("system", "The system under test.", "system: {…}")
+    static final Shape<SystemSpec> SHAPE = Shape.<SystemSpec>of(
+                    "system",
+                    "The system under test. You can write its name alone, such as `system: redlock`.",
+                    "system: {…}")
             .key(NAME)
             .key(LIKE)
             .key(NODES)
+            .key(SERVERS)
             .key(OPTIONS)
             .exactlyOne(List.of(NAME, LIKE))
+            .atMostOne(List.of(NODES, SERVERS))
+            .shortForm(List.of(NAME, LIKE))
+            .rule(SystemKeys::provideNames)
             .rule(SystemKeys::checkNames)
             .rule(SystemKeys::checkOptions)
             .condition(() -> OptionsForm.conditions("name", optionsByName()))
             .make((values, scope) -> {
                 SystemProvider provider = Catalog.in(scope).system(values.get(NAME));
-                return new SystemSpec(provider, values.get(NODES), Options.of(provider.options(), values.get(OPTIONS)));
+                return new SystemSpec(
+                        provider,
+                        Objects.requireNonNull(nodes(values, scope)),
+                        Options.of(provider.options(), values.get(OPTIONS)));
             });
 
     private SystemKeys() {}
@@ -276,7 +302,39 @@ final class SystemKeys {
                 .toList();
     }
 
-    private static void provideNames(List<Node> nodes, Scope scope) {
+    private static boolean hasCountedServers(SystemSpec system) {
+        return system.provider().hasResource()
+                && system.nodes().equals(numbered(system.nodes().size()));
+    }
+
+    /** Returns all nodes, including a lock's resource; null if an invalid value leaves them unknown. */
+    private static @Nullable List<Node> nodes(Values values, Scope scope) {
+        SystemProvider system = scope.known(Facts.SYSTEM).orElse(null);
+        if (values.has(NODES) || system == null) {
+            return values.find(NODES);
+        }
+        if (!values.has(SERVERS)) {
+            Map<String, String> chosen = values.find(OPTIONS);
+            return chosen == null ? null : numbered(system.defaultNodes(Options.of(system.options(), chosen)));
+        }
+        List<Node> servers = values.find(SERVERS);
+        if (servers == null || !system.hasResource()) {
+            return servers;
+        }
+        List<String> taken = servers.stream().map(Node::name).toList();
+        int number = servers.size() + 1;
+        while (taken.contains("n" + number)) {
+            number++;
+        }
+        return Stream.concat(servers.stream(), Stream.of(new Node("n" + number, null)))
+                .toList();
+    }
+
+    private static void provideNames(Values values, Scope scope) {
+        List<Node> nodes = nodes(values, scope);
+        if (nodes == null) {
+            return;
+        }
         Set<String> names = new LinkedHashSet<>();
         Set<String> zones = new LinkedHashSet<>();
         for (Node node : nodes) {
@@ -323,8 +381,9 @@ final class SystemKeys {
     }
 
     private static void checkNames(Values values, Scope scope) {
-        List<Node> nodes = values.find(NODES);
-        if (nodes == null || !(values.at(NODES) instanceof YamlNode.Sequence places)) {
+        Key<SystemSpec, List<Node>> key = values.has(SERVERS) ? SERVERS : NODES;
+        List<Node> nodes = values.find(key);
+        if (nodes == null || !(values.at(key) instanceof YamlNode.Sequence places)) {
             return;
         }
         if (nodes.size() > SystemSpec.MAX_NODES) {
@@ -346,7 +405,7 @@ final class SystemKeys {
 
     private static void checkOptions(Values values, Scope scope) {
         String name = values.find(NAME);
-        List<Node> nodes = values.find(NODES);
+        List<Node> nodes = nodes(values, scope);
         Map<String, String> chosen = values.find(OPTIONS);
         if (name == null || nodes == null || chosen == null) {
             return;
@@ -357,6 +416,16 @@ final class SystemKeys {
                 new SystemSpec(provider, nodes, options).providerForNodes().objection(nodes.size(), options);
         if (objection != null) {
             scope.problem(ProblemCode.WRONG_OPTION, OptionsForm.place(values.at(OPTIONS), objection), objection);
+        }
+        int servers = nodes.size() - 1;
+        if (objection == null && values.has(NODES) && provider.grantsByMajority(options) && servers % 2 == 0) {
+            scope.problem(
+                    ProblemCode.SMALLER_QUORUM,
+                    values.at(NODES),
+                    nodes.size() + " nodes are " + servers
+                            + " servers and the protected resource, so the lock tolerates "
+                            + Counted.of(servers / 2 - 1, "failed server") + ", not " + servers / 2
+                            + ": to count only servers, write 'servers' instead of 'nodes'");
         }
         List<String> services = provider.fallibleServices(nodes.size(), options);
         scope.provide(Facts.SERVICES, services);

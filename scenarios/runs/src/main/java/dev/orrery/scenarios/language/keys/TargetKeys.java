@@ -88,7 +88,8 @@ final class TargetKeys {
                     "target",
                     "The nodes that a fault affects, chosen when the fault starts. If you omit nodes, zone, role and"
                             + " reporter, all servers are selected. The mode determines how many of the selected"
-                            + " nodes are chosen at random.",
+                            + " nodes are chosen at random. A random choice excludes a lock's resource. You can write a"
+                            + " node, a list of nodes, a zone, a role or a mode alone, such as `target: n1`.",
                     "faults: [{pause: {target: {…}}, at: 1s, for: 1s}]")
             .key(NODES)
             .key(ZONE)
@@ -97,6 +98,7 @@ final class TargetKeys {
             .key(MODE)
             .key(VALUE)
             .atMostOne(List.of(NODES, ZONE, ROLE, REPORTER))
+            .shortForm(List.of(NODES, ZONE, ROLE, MODE))
             .rule(TargetKeys::checkValue)
             .rule(TargetKeys::checkNodeCount)
             .make(TargetKeys::target);

@@ -5,8 +5,10 @@ import dev.orrery.scenarios.WorkloadSpec.Keys;
 import dev.orrery.scenarios.WorkloadSpec.Keys.Kind;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
+import dev.orrery.scenarios.language.form.Alias;
 import dev.orrery.scenarios.language.form.Choice;
 import dev.orrery.scenarios.language.form.Entries;
+import dev.orrery.scenarios.language.form.Flow;
 import dev.orrery.scenarios.language.form.Key;
 import dev.orrery.scenarios.language.form.ListForm;
 import dev.orrery.scenarios.language.form.Scope;
@@ -93,7 +95,9 @@ final class WorkloadKeys {
             .exampleSiblings("names: [cart, stock]");
 
     private static final Shape<Keys> KEYS = Shape.<Keys>of(
-                    "keys", "The keys that the operations access.", "workload: {name: register, keys: {…}}")
+                    "keys",
+                    "The keys that the operations access. You can write a count alone, such as `keys: 1000`.",
+                    "workload: {name: register, keys: {…}}")
             .key(COUNT)
             .key(DISTRIBUTION)
             .key(HOT)
@@ -102,6 +106,7 @@ final class WorkloadKeys {
             .key(REQUESTS)
             .atMostOne(List.of(NAMES, COUNT))
             .atMostOne(List.of(NAMES, DISTRIBUTION))
+            .shortForm(List.of(COUNT, DISTRIBUTION))
             .rule(WorkloadKeys::checkHotspot)
             .rule(WorkloadKeys::checkRequests)
             .make(WorkloadKeys::keys);
@@ -126,7 +131,10 @@ final class WorkloadKeys {
             .exampleSiblings("name: register");
 
     private static final Key<WorkloadSpec, Keys> KEYS_KEY = Key.<WorkloadSpec, Keys>of(
-                    "keys", KeyFileKeys.orKeyFile(KEYS), WorkloadSpec::keys, "The keys that the operations access.")
+                    "keys",
+                    KeyFileKeys.orKeyFile(KEYS),
+                    workload -> ignores(workload.provider(), "keys") ? null : workload.keys(),
+                    "The keys that the operations access.")
             .defaultValue("{}")
             .examples("{count: 1}", "{count: 100, distribution: zipfian}", "{file: access.log}")
             .exampleSiblings("name: register");
@@ -146,7 +154,7 @@ final class WorkloadKeys {
                     "options",
                     new OptionsForm(
                             "workload", scope -> scope.known(Facts.WORKLOAD).map(WorkloadProvider::options)),
-                    workload -> SystemKeys.chosen(workload.provider().options(), workload.options()),
+                    WorkloadKeys::specifiedOptions,
                     "The options of the workload. `orrery list workloads` shows them with their defaults.")
             .allowEmpty()
             .defaultValue("{}")
@@ -158,8 +166,13 @@ final class WorkloadKeys {
     /** Returns the form of {@code workload}. */
     static Shape<WorkloadSpec> shape() {
         Shape<WorkloadSpec> shape = Shape.<WorkloadSpec>of(
-                        "workload", "The operations that clients send, and their rate.", "workload: {…}")
-                .key(NAME);
+                        "workload",
+                        "The operations that clients send, and their rate. You can write the name alone, such as"
+                                + " `workload: register`.",
+                        "workload: {…}")
+                .key(NAME)
+                .shortForm(List.of(NAME))
+                .alias(Alias.of("distribution", "keys", "distribution"));
         LoadKeys.addTo(shape);
         ClientKeys.addTo(shape);
         return shape.key(TIMEOUT)
@@ -171,24 +184,52 @@ final class WorkloadKeys {
                 .rule(DriverKeys::checkTimes)
                 .rule(WorkloadKeys::checkMix)
                 .rule(WorkloadKeys::checkOptions)
-                .rule(WorkloadKeys::checkPace)
+                .rule((values, scope) -> checkEffects(shape.keys(), values, scope))
                 .condition(() -> OptionsForm.conditions("name", optionsByName()))
                 .make((values, scope) -> {
                     WorkloadProvider provider = Catalog.in(scope).workload(values.get(NAME));
                     Map<String, Long> mix = values.find(MIX);
                     List<PlannedOperation> planned = values.find(PlannedOperationKeys.OPERATIONS);
+                    Options options = options(provider, values.get(OPTIONS), scope);
                     return new WorkloadSpec(
                             provider,
-                            LoadKeys.load(values),
+                            LoadKeys.load(values, provider.defaultRate(options)),
                             LoadKeys.only(values),
                             values.get(TIMEOUT),
-                            values.get(KEYS_KEY),
+                            ignores(provider, "keys") ? Flow.read(KEYS, "{}") : values.get(KEYS_KEY),
                             mix == null ? provider.mix() : new OperationMix(mix),
-                            Options.of(provider.options(), values.get(OPTIONS)),
+                            options,
                             ClientKeys.zones(values),
                             DriverKeys.driver(values),
                             planned == null ? List.of() : planned);
                 });
+    }
+
+    private static Options options(WorkloadProvider workload, Map<String, String> chosen, Scope scope) {
+        Options options = Options.of(workload.options(), chosen);
+        return scope.known(Facts.SYSTEM_OPTIONS)
+                .map(system ->
+                        workload.fit(options, system, scope.known(Facts.END).orElse(Long.MAX_VALUE)))
+                .orElse(options);
+    }
+
+    /** Returns the options to write. A value that equals the usual default is kept, because this system may imply another default. */
+    private static Map<String, String> specifiedOptions(WorkloadSpec workload) {
+        Map<String, String> texts = workload.options().texts();
+        workload.provider().options().stream()
+                .filter(option -> !workload.options().isChosen(option))
+                .forEach(option -> texts.remove(option.name()));
+        return texts;
+    }
+
+    /** Returns whether a key under {@code workload} has no effect on a workload. */
+    static boolean ignores(WorkloadProvider workload, String key) {
+        return workload.ignoredKeys().contains(key)
+                || switch (key) {
+                    case "rate", "think", "stages", "arrival" -> workload.setsOwnPace();
+                    case "mix" -> workload.mix().parts().size() == 1;
+                    default -> false;
+                };
     }
 
     private static Keys keys(Values values) {
@@ -247,7 +288,11 @@ final class WorkloadKeys {
         if (workload == null || clients == null || chosen == null) {
             return;
         }
-        Options options = Options.of(workload.options(), chosen);
+        Options options = options(workload, chosen, scope);
+        scope.known(Facts.SYSTEM_OPTIONS)
+                .map(system -> workload.doubt(options, system))
+                .ifPresent(doubt ->
+                        scope.problem(ProblemCode.ODD_OPTIONS, OptionsForm.place(values.at(OPTIONS), doubt), doubt));
         String objection = workload.objection(clients, options);
         if (objection != null) {
             scope.problem(ProblemCode.WRONG_OPTION, OptionsForm.place(values.at(OPTIONS), objection), objection);
@@ -264,15 +309,19 @@ final class WorkloadKeys {
         }
     }
 
-    private static void checkPace(Values values, Scope scope) {
+    private static void checkEffects(List<Key<WorkloadSpec, ?>> keys, Values values, Scope scope) {
         WorkloadProvider workload = scope.known(Facts.WORKLOAD).orElse(null);
-        for (Key<WorkloadSpec, ?> key : List.of(LoadKeys.RATE, LoadKeys.THINK, LoadKeys.STAGES, LoadKeys.ARRIVAL)) {
-            if (workload != null && workload.setsOwnPace() && values.has(key)) {
+        for (Key<WorkloadSpec, ?> key : keys) {
+            if (workload != null && values.has(key) && ignores(workload, key.name())) {
+                boolean isPace = List.of(LoadKeys.RATE, LoadKeys.THINK, LoadKeys.STAGES, LoadKeys.ARRIVAL)
+                        .contains(key);
+                String reason = isPace
+                        ? "the options of " + workload.name() + " decide when its clients act"
+                        : "the workload " + workload.name() + " does not use it";
                 scope.problem(
-                        ProblemCode.ODD_OPTIONS,
+                        isPace ? ProblemCode.ODD_OPTIONS : ProblemCode.IGNORED_KEY,
                         values.keyAt(key),
-                        "'" + key + "' has no effect, because the options of " + workload.name()
-                                + " decide when its clients act: remove '" + key + "'");
+                        "'" + key + "' has no effect, because " + reason + ": remove '" + key + "'");
             }
         }
     }

@@ -40,6 +40,14 @@ final class FirstGuessTest {
                         "partition: {«|shape: groups, »groups: [[n1, n2], [n3, n4, n5]]}, at: 5s, «duration|for»: 5s",
                         "«crash: {node: n3}|kill: {target: {nodes: [n3]}}», at: 15s",
                         "kill: {target: {nodes: [n2]}«}, for: 3s|, restart-after: 3s}», at: 20s"),
+                "name: a\nsystem: «redlock|{name: redlock}»\nworkload: «critical-section|{name: critical-section}»\nprofile: aws-three-zones\n",
+                "name: a\nsystem: «redis-sentinel|{like: redis-sentinel}»\nworkload: {name: register, keys: «1000, distribution: zipfian|{count: 1000, distribution: zipfian}»}\n",
+                faults(
+                        "kill: «n3|{target: {nodes: [n3]}}», at: 1s",
+                        "pause: {target: «n1|{nodes: [n1]}»}, at: 1s, for: 1s",
+                        "stop: «minority|{target: {mode: minority}}», at: 2s",
+                        "kill: {target: «[n1, n2], mode: one|{nodes: [n1, n2], mode: one}»}, at: 3s",
+                        "partition: {target: «leader|{role: leader}»}, at: 4s, for: 1s"),
                 // Chaos Mesh
                 faults(
                         "delay: {«latency|by»: 10ms, jitter: 2ms, «mode: all|target: {mode: all}»}, at: 5s, «duration|for»: 30s"),
@@ -65,7 +73,7 @@ final class FirstGuessTest {
                 name: delay
                 «apiVersion: chaos-mesh.org/v1alpha1||not a Kubernetes resource»
                 «kind: NetworkChaos||not a Kubernetes resource»
-                system: «etcd|{like: etcd-3.5}»
+                system: «etcd|{like: etcd-3.5}|write like instead of name»
                 workload: {name: register}
                 «spec: {action: delay}|faults: [{delay: {by: 100ms}, at: 5s, for: 10s}]»
                 """,
@@ -84,7 +92,7 @@ final class FirstGuessTest {
                 """
                 name: etcd
                 «db|system»: {like: etcd-3.5}
-                workload: «cas-register|{name: register}»
+                workload: «cas-register|register»
                 nemesis: «[partition, kill]|all|nemesis: all»
                 «time-limit|duration»: 60s
                 «concurrency: 10||write 'clients' in 'workload'»
@@ -92,8 +100,8 @@ final class FirstGuessTest {
                 """,
                 """
                 name: register
-                system: «raft|{name: raft-kv}»
-                workload: {«type|name»: register, «concurrency|clients»: 10, rate: «10|10/s», keys: «100|{count: 100}»}
+                system: «raft|raft-kv»
+                workload: {«type|name»: register, «concurrency|clients»: 10, rate: «10|10/s», keys: 100}
                 nemesis: «partition-random-halves|partitions»
                 duration: «60|60s»
                 """,
@@ -152,7 +160,6 @@ final class FirstGuessTest {
                 """,
                 // No particular tool
                 faults(
-                        "kill: «n3|{target: {nodes: [n3]}}», at: 1s",
                         "«restart: n3|kill: {restart-after: 5s}», at: 5s",
                         "delay: «100ms|{by: 100ms}», at: 1s, for: 1s",
                         "pause: {target: {role: «primary|leader»}}, at: 9s, for: 1s"),

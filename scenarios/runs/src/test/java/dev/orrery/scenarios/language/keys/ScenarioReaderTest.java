@@ -355,13 +355,11 @@ final class ScenarioReaderTest {
     }
 
     @Test
-    void targetAsSingleWordGetsASuggestion() {
+    void mistypedTargetGetsASuggestion() {
         assertEquals(
                 List.of("S017 expected a mapping, found a string: write {role: leader}"),
-                codes(fault("{kill: {target: leader}, at: 1s}")));
-        assertEquals(
-                List.of("S017 expected a mapping, found a string: write {nodes: [n1]}"),
-                codes(fault("{kill: {target: n1}, at: 1s}")));
+                codes(fault("{kill: {target: leadr}, at: 1s}")));
+        assertEquals("S031", codes(fault("{kill: {target: n9}, at: 1s}")).get(0).substring(0, 4));
     }
 
     @Test

@@ -50,7 +50,7 @@ final class ScenarioSchemaTest {
             "name: least\nsystem: {name: raft-kv}\nworkload: {name: register, clients: many}\n",
             "name: least\nsystem: {name: raft-kv}\nworkload: {name: register, mix: {read: -1}}\n",
             "name: least\nsystem: {name: raft-kv}\nworkload: {name: register, keys: {distribution: gauss}}\n",
-            "name: least\nsystem: raft-kv\nworkload: {name: register}\n",
+            "name: least\nsystem: [raft-kv]\nworkload: {name: register}\n",
             MINIMAL + "seed: -1\n",
             MINIMAL + "seed: 18446744073709551616\n",
             MINIMAL + "duration: 5\n",

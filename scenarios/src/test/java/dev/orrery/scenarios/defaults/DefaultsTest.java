@@ -1,0 +1,146 @@
+package dev.orrery.scenarios.defaults;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.language.keys.Catalog;
+import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.language.keys.ScenarioWriter;
+import dev.orrery.scenarios.result.RunOutcome;
+import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.RunOptions;
+import dev.orrery.scenarios.run.Runs;
+import dev.orrery.scenarios.run.Subject;
+import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.system.SystemProvider;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Every system passes with each of its workloads on defaults. */
+final class DefaultsTest {
+    static List<String> all() {
+        List<String> scenarios = new ArrayList<>();
+        for (SystemProvider system : BuiltInSystems.all()) {
+            for (String workload : BuiltInSystems.workloads(system)) {
+                String plain = "system: " + system.name() + "\nworkload: " + workload + "\n";
+                scenarios.add(plain);
+                // Only leases and watches need long runs to recover.
+                String duration = system.hasResource() || workload.equals("watchers") ? "30s" : "8s";
+                BuiltInSystems.toleratedFaults(system)
+                        .forEach(fault -> scenarios.add(
+                                plain + "duration: " + duration + "\nfaults: [{" + fault + ", at: 4s}]\n"));
+            }
+        }
+        return scenarios;
+    }
+
+    static Stream<String> sample() {
+        List<String> all = all();
+        return IntStream.range(0, all.size()).filter(index -> index % 131 == 0).mapToObj(all::get);
+    }
+
+    static ScenarioReader.Reading read(String text, String... overrides) {
+        return ScenarioReader.read(
+                "defaults", "name: defaults\n" + text, new Overrides(List.of(overrides)), Catalog.onClassPath());
+    }
+
+    static Scenario valid(String text, String... overrides) {
+        ScenarioReader.Reading reading = read(text, overrides);
+        return Objects.requireNonNull(reading.scenario(), () -> text + reading.errors());
+    }
+
+    static RunResult run(String text, long seed) {
+        return Runs.run(Subject.of(valid(text), text), new Seed(seed), RunOptions.DEFAULT.maxEvents(2_000_000))
+                .result();
+    }
+
+    static void assertVerdict(Verdict expected, String text) {
+        RunOutcome outcome = run(text, 1).outcome();
+        assertEquals(expected, outcome.verdict(), "seed 1: " + outcome.reason() + "\n" + text);
+    }
+
+    @Test
+    void defaultsGiveNoWarningsAndSurviveWriting() {
+        for (String text : all()) {
+            if (!text.contains("faults")) {
+                assertEquals(List.of(), read(text).problems(), text);
+                ScenarioReader.Reading written = ScenarioReader.read("plan", ScenarioWriter.write(valid(text)));
+                assertEquals(List.of(), written.problems(), text);
+                assertEquals(valid(text), written.scenario(), text);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("sample")
+    void samplePasses(String text) {
+        assertVerdict(Verdict.PASS, text);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("all")
+    void allPass(String text) {
+        assertVerdict(Verdict.PASS, text);
+    }
+
+    @Test
+    void watcherMayTakeOneWatchToDetectACrash() {
+        String crash = "system: raft-kv\nfaults: [{kill: n1, at: 1s}]\n";
+        assertVerdict(Verdict.PASS, crash + "workload: watchers\nduration: 10s");
+        assertVerdict(Verdict.INCONCLUSIVE, crash + "workload: watchers\nduration: 4s");
+        assertVerdict(Verdict.FAIL, crash + "workload: {name: watchers, options: {told-within: 2s}}\nduration: 10s");
+        assertVerdict(
+                Verdict.FAIL,
+                crash.replace("kill: n1", "partition: {target: n1}") + "workload: watchers\nduration: 10s");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "raft-lock | {name: critical-section, keys: 1000} | W017",
+                "raft-kv | {name: register, keys: 1000} | ''",
+                "raft-kv | {name: watchers, mix: {write: 1}} | W017",
+                "raft-kv | {name: script, rate: 5/s} | W007",
+                "{name: raft-kv, options: {lease: 50ms}} | register | W017",
+                "{name: raft-kv, options: {snapshot-keep: 5, snapshot-after: 9}} | register | ''",
+                "{like: etcd-3.5, options: {async-storage: true}} | register | ''",
+                "raft-lock | {name: critical-section, options: {permits: 2}} | W007",
+                "{name: raft-lock, nodes: 3} | critical-section | W016",
+                "{name: raft-lock, nodes: 4} | critical-section | ''",
+                "{name: lamport-lock, nodes: 3} | critical-section | ''"
+            })
+    void warnsOnlyOfSettingsThatMislead(String system, String workload, String codes) {
+        assertEquals(
+                codes,
+                read("system: " + system + "\nworkload: " + workload).problems().stream()
+                        .map(problem -> problem.code().id())
+                        .collect(Collectors.joining(" ")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "central-lock | leader-election",
+                "lock-db | bank, think: 0s",
+                "redlock | critical-section, think: 0s, mix: {try: 1}"
+            })
+    void rejectedClientLetsTimeAdvance(String system, String workload) {
+        String text = "system: " + system + "\nworkload: {clients: 1, name: " + workload + "}\nduration: 2s\n"
+                + "faults: [{partition: {node: c1, block: reject}, at: 500ms, for: 1s}]";
+        assertEquals(2_000_000_000L, run(text, 1).extent().virtualNanos(), "seed 1");
+    }
+}
