@@ -2,10 +2,10 @@
 name: lock-maekawa
 description: >
   Part of the bug-finding campaign: seven peers with quorums of three, under partitions and loss.
-system: {name: maekawa-lock, nodes: 8, options: {retransmit: 100ms, client-retry: 50ms}}
+system: {name: maekawa-lock, servers: 7, options: {retransmit: 100ms, client-retry: 50ms}}
 duration: 12s
 network: {latency: 1ms..20ms, loss: 2%, duplicate: 2%}
 disk: {sync: {distribution: lognormal, median: 2ms, p99: 30ms}}
-workload: {name: critical-section, clients: 7, think: 20ms, timeout: 20s}
+workload: {name: critical-section, clients: 7, think: 20ms, timeout: 20s, options: {patience: 10s}}
 nemesis: {profile: partitions, swarm: true, intensity: 40%}
 heal: {at: 6s, core: [n1, n2, n3, n4, n5, n6, n7, n8], converge-within: 4s}

@@ -9,7 +9,7 @@ description: >
 # the standbys poll in a queue.
 system:
   name: raft-lock
-  nodes: 4
+  servers: 3
   options: {lease: 30s, renewal-interval: 7500ms, lock-delay: 15s, poll: 5s, expiry-interval: 100ms}
 seed: 1
 duration: 100s

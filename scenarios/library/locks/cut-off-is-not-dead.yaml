@@ -3,7 +3,7 @@ name: cut-off-is-not-dead
 description: >
   Peers exclude an unresponsive peer after two seconds plus one lease, and a partition lasts longer than that. Each side
   considers the other crashed, and two clients hold the lock simultaneously.
-system: {name: lamport-lock, nodes: 6, options: {lease: 1s, leave-out-after: 2s}}
+system: {name: lamport-lock, servers: 5, options: {lease: 1s, leave-out-after: 2s}}
 seed: 1
 duration: 20s
 network: {latency: 1ms..3ms}

@@ -2,7 +2,7 @@
 name: holder-killed
 description: >
   Clients crash permanently while they hold the lock. A crashed client blocks the lock for at most one lease.
-system: {name: central-lock, nodes: 2, options: {lease: 2s}}
+system: {name: central-lock, servers: 1, options: {lease: 2s}}
 seed: 1
 duration: 30s
 network: {latency: 1ms..3ms}

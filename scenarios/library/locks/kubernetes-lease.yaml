@@ -9,7 +9,7 @@ description: >
 # up usually exits and lets the lease run out. Here the servers time the lease, and the leader releases it and waits again.
 system:
   name: raft-lock
-  nodes: 4
+  servers: 3
   options: {lease: 15s, renewal-timeout: 10s, renewal-interval: 2s, poll: 2s, expiry-interval: 100ms}
 seed: 1
 duration: 150s

@@ -2,7 +2,7 @@
 name: one-dead-node-left-out
 description: >
   One of five peers crashes, and the others exclude it after two seconds without a response plus one lease.
-system: {name: ricart-agrawala-lock, nodes: 6, options: {lease: 1s, leave-out-after: 2s}}
+system: {name: ricart-agrawala-lock, servers: 5, options: {lease: 1s, leave-out-after: 2s}}
 seed: 1
 duration: 20s
 network: {latency: 1ms..3ms}

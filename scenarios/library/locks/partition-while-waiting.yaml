@@ -3,7 +3,7 @@ name: partition-while-waiting
 description: >
   A partition separates peers while they wait for each other's replies. Mutual exclusion holds, and after the
   partition all waiting clients get the lock.
-system: {name: lamport-lock, nodes: 6}
+system: {name: lamport-lock, servers: 5}
 seed: 1
 duration: 40s
 network: {latency: 1ms..8ms}

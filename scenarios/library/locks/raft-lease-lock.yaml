@@ -4,7 +4,7 @@ description: >
   An etcd-style lock built from leases and keys, replicated by Raft, survives all faults that break the other locks:
   holders that pause past the end of their lease, crashed holders, delayed writes, crashed servers, partitions, and
   clock drift.
-system: {name: raft-lease-lock, nodes: 6, options: {lease: 1s, fencing: true}}
+system: {name: raft-lease-lock, servers: 5, options: {lease: 1s, fencing: true}}
 seed: 1
 duration: 60s
 network: {latency: 1ms..5ms}

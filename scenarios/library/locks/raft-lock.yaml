@@ -3,7 +3,7 @@ name: raft-lock
 description: >
   A fenced lock on Raft survives all faults that break the other locks: holders that pause past the end of their
   lease, crashed holders, delayed writes, crashes of leaders and minorities, partitions, and clock drift.
-system: {name: raft-lock, nodes: 6, options: {lease: 1s, fencing: true}}
+system: {name: raft-lock, servers: 5, options: {lease: 1s, fencing: true}}
 seed: 1
 duration: 60s
 network: {latency: 1ms..5ms}

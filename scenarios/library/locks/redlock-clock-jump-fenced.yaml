@@ -3,7 +3,7 @@ name: redlock-clock-jump-fenced
 description: >
   The same clock jump, and both clients hold the lock. But the resource issues fencing tokens and rejects the lower one,
   so no update is lost.
-system: {name: redlock, nodes: 6, options: {ttl: 10s, fencing: true}}
+system: {name: redlock, servers: 5, options: {ttl: 10s, fencing: true}}
 seed: 1
 duration: 20s
 network: {latency: 1ms..3ms}

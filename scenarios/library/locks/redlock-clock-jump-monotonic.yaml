@@ -3,7 +3,7 @@ name: redlock-clock-jump-monotonic
 description: >
   The same clock jump, but the stores let keys expire by a monotonic clock, so mutual exclusion holds. The run warns
   that the jump had no effect, which is the purpose of that setting.
-system: {name: redlock, nodes: 6, options: {ttl: 10s, expiry-clock: monotonic}}
+system: {name: redlock, servers: 5, options: {ttl: 10s, expiry-clock: monotonic}}
 seed: 1
 duration: 20s
 network: {latency: 1ms..3ms}

@@ -4,7 +4,7 @@ description: >
   Kleppmann's first schedule: the clock of a Redlock store jumps, and two clients hold the lock. c1 acquires the
   stores A, B, C; the clock of C jumps, and its key expires; c2 acquires C, D, E. Both have a majority. This happens
   because Redis expires keys by the wall clock.
-system: {name: redlock, nodes: 6, options: {ttl: 10s}}
+system: {name: redlock, servers: 5, options: {ttl: 10s}}
 seed: 1
 duration: 20s
 network: {latency: 1ms..3ms}

@@ -2,7 +2,7 @@
 name: redlock-durable-keys
 description: >
   Stores with durable keys still have them after a crash, and respond immediately.
-system: {name: redlock, nodes: 6, options: {ttl: 5s, durable: true}}
+system: {name: redlock, servers: 5, options: {ttl: 5s, durable: true}}
 seed: 1
 duration: 30s
 network: {latency: 1ms..3ms}

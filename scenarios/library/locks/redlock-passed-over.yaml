@@ -3,7 +3,7 @@ name: redlock-passed-over
 description: >
   Redlock has no queue. A client that tries at the right moment gets the lock, while a client that has waited a long
   time is repeatedly overtaken.
-system: {name: redlock, nodes: 6}
+system: {name: redlock, servers: 5}
 seed: 1
 duration: 10s
 network: {latency: 1ms..5ms}

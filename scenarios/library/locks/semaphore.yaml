@@ -3,7 +3,7 @@ name: semaphore
 description: >
   Three of seven clients may work simultaneously. Some of them crash while working, and their permits are returned when
   their sessions expire.
-system: {name: raft-lock, nodes: 4, options: {lease: 1s, permits: 3}}
+system: {name: raft-lock, servers: 3, options: {lease: 1s, permits: 3}}
 seed: 1
 duration: 20s
 network: {latency: 1ms..5ms}
@@ -12,7 +12,7 @@ workload:
   clients: 7
   timeout: 5s
   think: 50ms
-  options: {length: 100ms..300ms, guards: nothing, permits: 3}
+  options: {length: 100ms..300ms}
 faults:
   - kill: {target: {reporter: true}, restart-after: 2s}
     when: {event: lock-acquired, after: 50ms, times: 4}

@@ -3,7 +3,7 @@ name: textbook
 description: >
   The textbook lock (Ricart and Agrawala): ask all other nodes, wait for every reply, work, release. The network grows
   from a LAN to a continent and then to the whole world, and every acquisition waits for the farthest node.
-system: {name: ricart-agrawala-lock, nodes: 6}
+system: {name: ricart-agrawala-lock, servers: 5}
 seed: 1
 duration: 40s
 network: {latency: 250us..500us}

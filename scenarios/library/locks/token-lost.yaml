@@ -3,7 +3,7 @@ name: token-lost
 description: >
   The peer that has Suzuki and Kasami's token crashes. The token is regenerated once every peer, including the crashed
   peer after its restart, has promised to reject the old token.
-system: {name: suzuki-kasami-lock, nodes: 6, options: {lease: 2s, token-timeout: 2s}}
+system: {name: suzuki-kasami-lock, servers: 5, options: {lease: 2s, token-timeout: 2s}}
 seed: 1
 duration: 60s
 network: {latency: 1ms..8ms}

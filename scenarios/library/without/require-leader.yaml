@@ -7,7 +7,7 @@ system: {name: raft-kv, nodes: 3}
 seed: 0x1
 duration: 30s
 warm-up: 1s
-workload: {name: watchers, clients: 6, rate: 12/s, keys: {count: 1}}
+workload: {name: watchers, clients: 6, rate: 12/s, keys: {count: 1}, options: {told-within: 2s}}
 faults:
   - {partition: {shape: groups, groups: [[n1], [n2, n3]]}, at: 5s, for: 20s}
 expect: told-in-time

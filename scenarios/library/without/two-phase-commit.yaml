@@ -6,7 +6,7 @@ description: >
   and the total is preserved.
 system: {name: lock-db, nodes: 3, options: {commit: one-phase, lock-timeout: 200ms}}
 duration: 12s
-workload: {name: bank, clients: 16, rate: 300/s, keys: {count: 1}, options: {accounts: 64}}
+workload: {name: bank, clients: 16, rate: 300/s, options: {accounts: 64}}
 faults:
   - {partition: {shape: halves}, every: 2s, for: 1s}
 heal: {at: 10s, core: all, converge-within: 2s}

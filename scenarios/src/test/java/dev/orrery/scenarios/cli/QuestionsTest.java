@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 @Tag("manual")
 final class QuestionsTest {
-    private static final Pattern SUGGESTED = Pattern.compile("With\\s+--set\\s+(\\S*[^\\s,])");
+    private static final Pattern SUGGESTED = Pattern.compile("With((\\s+--set\\s+\\S*[^\\s,])+)");
 
     @TempDir
     private Path folder = Path.of("");
@@ -43,7 +44,9 @@ final class QuestionsTest {
         }
         Matcher suggested = SUGGESTED.matcher(text);
         if (suggested.find()) {
-            Outcome tried = orrery("run", name, "--seed", "1", "--out", folder.toString(), "--set", suggested.group(1));
+            List<String> words = new ArrayList<>(List.of("run", name, "--seed", "1", "--out", folder.toString()));
+            words.addAll(List.of(suggested.group(1).strip().split("\\s+", -1)));
+            Outcome tried = orrery(words.toArray(String[]::new));
             assertEquals(1, tried.exitCode(), tried::out);
         }
     }

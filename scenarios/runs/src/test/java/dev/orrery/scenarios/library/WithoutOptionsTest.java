@@ -79,11 +79,7 @@ final class WithoutOptionsTest {
         String name = "without/require-leader";
         String without = text(name);
         assertEquals(Set.of("told-in-time"), failures(read(name, without)));
-        assertEquals(
-                Set.of(),
-                failures(read(
-                        name,
-                        without.replace("keys: {count: 1}", "keys: {count: 1}, options: {require-leader: true}"))));
+        assertEquals(Set.of(), failures(read(name, without.replace("options: {", "options: {require-leader: true, "))));
     }
 
     @ParameterizedTest
