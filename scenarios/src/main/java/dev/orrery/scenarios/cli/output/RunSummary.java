@@ -89,7 +89,7 @@ final class RunSummary {
                 + (overrides.isEmpty() ? "" : " with " + String.join(", ", overrides.arguments())) + "  "
                 + scenario.system().provider().name()
                 + (profiles.isEmpty() ? "" : " like " + String.join(", ", profiles)) + ", "
-                + Numbers.count(scenario.system().nodes().size(), "node") + ", "
+                + scenario.system().describeNodes() + ", "
                 + Numbers.count(scenario.workload().load().clients(), "client") + ", "
                 + Durations.format(scenario.duration()) + " virtual, " + seeds;
     }
