@@ -107,7 +107,7 @@ public final class Simulation {
      */
     public NodeId add(String name, ProcessFactory factory, long skewNanos, long driftPpm, @Nullable String zone) {
         world.thread.check();
-        NodeId id = world.nodes.nextId(name);
+        NodeId id = world.nodes.joiningId(name);
         if (zone != null) {
             world.network.place(id, zone);
         }
@@ -127,13 +127,31 @@ public final class Simulation {
      */
     public List<NodeId> add(List<String> names, BiFunction<Host, List<NodeId>, Process> factory) {
         world.thread.check();
+        // Rejects a duplicate name before any node is announced.
         List<NodeId> ids = new ArrayList<>();
         for (String name : names) {
             ids.add(new NodeId(world.nodes.nextId(name).index() + ids.size(), name));
         }
         List<NodeId> all = List.copyOf(ids);
+        all.forEach(world.lifecycle::announce);
         all.forEach(id -> boot(id, host -> factory.apply(host, all), 0, 0));
         return all;
+    }
+
+    /**
+     * Announces a node, so that nodes that boot earlier can contact it in {@link Process#start}. Add all announced nodes, in the same
+     * order, before you run the simulation.
+     *
+     * @param zone the zone in which the node will be added; null for none
+     */
+    @API(status = API.Status.INTERNAL)
+    public void announce(String name, @Nullable String zone) {
+        world.thread.check();
+        NodeId id = world.nodes.nextId(name);
+        if (zone != null) {
+            world.network.place(id, zone);
+        }
+        world.lifecycle.announce(id);
     }
 
     private void boot(NodeId id, ProcessFactory factory, long skewNanos, long driftPpm) {

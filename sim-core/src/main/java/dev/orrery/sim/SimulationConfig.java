@@ -12,7 +12,8 @@ import org.apiguardian.api.API;
  * @param network behaviour of the links
  * @param disk behaviour of each node's disk
  * @param stepBudget maximum number of events at one instant of virtual time, at least 1. Twice as many may be pending, 50 times as
- *     many may happen in a virtual second, and 10,000 times as many in a run. A run that exceeds a limit ends with an exception
+ *     many may happen in a virtual second, and 10,000 times as many in a run. So many consecutive events of one node must be
+ *     100 ns apart on average. A run that exceeds a limit ends with an exception
  */
 @API(status = STABLE, since = "0.1.0")
 public record SimulationConfig(NetworkConfig network, DiskConfig disk, int stepBudget) {

@@ -312,6 +312,56 @@ class SimulationTest {
         assertTrue(message.endsWith("n1: timer spin"), message);
     }
 
+    private static Simulation spinning(long delayNanos) {
+        Simulation simulation =
+                new Simulation(new Seed(1), new SimulationConfig(NetworkConfig.DEFAULT, DiskConfig.DEFAULT, 1_000));
+        simulation.add("idle", scripted(process -> {}));
+        simulation.add("n2", scripted(process -> {
+            Timer[] spin = new Timer[1];
+            spin[0] = process.host.timer("spin", () -> spin[0].set(delayNanos));
+            spin[0].set(MS);
+        }));
+        return simulation;
+    }
+
+    @Test
+    void creepingTimeEndsTheRunButABusyNodeDoesNot() {
+        for (long delay : List.of(1L, 99L)) {
+            Simulation creeping = spinning(delay);
+            String what = assertThrows(SimulationException.class, () -> creeping.runUntil(SECOND))
+                    .what();
+            assertTrue(what.startsWith("n2 ") && what.endsWith("timer spin"), what);
+            assertTrue(creeping.digest().events() < 2_010, "seed 1");
+        }
+        assertEquals(RunEnd.REACHED, spinning(100).runUntil(2 * MS), "seed 1");
+    }
+
+    @Test
+    void endlessRestartsAtOneInstantEndTheRun() {
+        Simulation simulation = spinning(MS);
+        simulation.add("n3", scripted(process -> process.host.exit(0)));
+        String what = assertThrows(SimulationException.class, () -> simulation.runUntil(SECOND))
+                .what();
+        assertTrue(what.startsWith("n3 ") && what.endsWith("startup"), what);
+    }
+
+    @Test
+    void nodeCanContactALaterPeerWhileItStarts() {
+        Simulation together = simulation(1);
+        together.add(
+                List.of("n1", "n2"),
+                (host, all) -> echo(all.get(1 - host.self().index()), 1, 0).create(host));
+        Simulation announced = simulation(1);
+        announced.announce("n1", null);
+        announced.announce("n2", null);
+        announced.add("n2", echo(announced.add("n1", echo(new NodeId(1, "n2"), 1, 0)), 1, 0));
+        for (Simulation simulation : List.of(together, announced)) {
+            simulation.runUntil(SECOND);
+            assertEquals(2, simulation.traffic().get(0).delivered(), "seed 1");
+            assertThrows(SimulationException.class, () -> simulation.add("n3", echo(new NodeId(3, "n4"), 1, 0)));
+        }
+    }
+
     private record Echo() implements Message {}
 
     /** Sends some messages to another node, if there is one, and answers each with several more. */

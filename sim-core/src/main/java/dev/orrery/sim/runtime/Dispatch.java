@@ -14,7 +14,7 @@ public final class Dispatch implements EventLoop.Handler {
     private final MessageRouter router;
     private final Digest digest;
     private final InvariantChecker invariants;
-    private final EventLimits limits;
+    final EventLimits limits;
     private final RunFailure.Factory failures;
     /** A sum that nothing uses, so that the compiler does not remove the reads of {@link #prefetch}. */
     long prefetched;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The limits that end a runaway run: one in which virtual time stands still, or in which events cause ever more events.
+ * The limits that end a runaway run: one in which virtual time stands still or creeps, or in which events cause ever more events.
  *
  * <p>All limits are multiples of the step budget, which grows with the number of nodes. They are far above the needs of a run that
  * makes progress.
@@ -24,6 +24,9 @@ public final class EventLimits {
     private static final int BUDGETS_A_SECOND = 50;
     private static final int BUDGETS_A_RUN = 10_000;
     private static final long SECOND = 1_000_000_000;
+    /** The mean time between a node's events below which virtual time only creeps. No real server handles events so fast. */
+    private static final long CREEP_NANOS = 100;
+
     private static final int NAMED_LINKS = 3;
     private static final int NAMED_EVENTS = 10;
 
@@ -74,10 +77,33 @@ public final class EventLimits {
         if (++eventsAtInstant > budget - NAMED_EVENTS) {
             checkInstant(node, kind, payload);
         }
+        if (++node.counted > budget) {
+            checkProgress(node, kind.describe(payload));
+        }
         long events = digest.events();
         if ((events & (INTERVAL - 1)) == 0) {
             checkRun(events, node, kind, payload);
         }
+    }
+
+    /** Counts a boot, because a process that exits in {@code start()} restarts without any event. */
+    void countBoot(Node node) {
+        if (++node.counted > budget) {
+            checkProgress(node, "startup");
+        }
+    }
+
+    private void checkProgress(Node node, String event) {
+        long elapsed = loop.now() - node.countedFrom;
+        // The limit for one instant has the better message, so it takes precedence.
+        if (elapsed < CREEP_NANOS * budget && lastEvents.isEmpty()) {
+            throw failures.create(
+                    node.id + " handled more than " + budget + " events while virtual time advanced by only "
+                            + Durations.brief(elapsed) + ", most recently " + event,
+                    null);
+        }
+        node.counted = 0;
+        node.countedFrom = loop.now();
     }
 
     /** Events are described only when the budget is nearly used up, so that an ordinary run pays nothing for it. */

@@ -52,6 +52,11 @@ public final class Node {
     /** A hash of all lines that its processes have printed; 0 if there are none. */
     long output;
 
+    /** The number of events and boots since {@link #countedFrom}, a virtual time in nanoseconds. See {@link EventLimits}. */
+    int counted;
+
+    long countedFrom;
+
     boolean removed;
     /** Whether its process is shutting down, and takes time for it. */
     boolean isStopping;

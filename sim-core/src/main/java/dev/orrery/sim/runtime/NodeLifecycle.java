@@ -54,6 +54,14 @@ public final class NodeLifecycle {
         this.recorder = services.recorder();
     }
 
+    /** Lets other nodes send messages to a node that joins before the next event. */
+    public void announce(NodeId id) {
+        nodes.announce(id);
+        if (recorder != null) {
+            recorder.joined(id);
+        }
+    }
+
     /**
      * Adds a new node and boots it.
      *
@@ -61,14 +69,15 @@ public final class NodeLifecycle {
      * @param factory creates the process of each incarnation
      */
     public void join(NodeId id, Seed seed, Function<Host, Process> factory, DriftingClock clock) {
+        if (!nodes.isAnnounced(id)) {
+            announce(id);
+        }
         Node node = new Node(services, seed, id, factory, clock);
         nodes.add(node);
         if (node.index == PREFETCH_FROM) {
             loop.startPrefetching();
         }
-        if (recorder != null) {
-            recorder.joined(node.id);
-        }
+
         if (loop.now() > 0) {
             note(node, "joined");
         }
@@ -89,6 +98,7 @@ public final class NodeLifecycle {
         node.handled();
         touch("boot", node);
         dispatch.touched(node);
+        dispatch.limits.countBoot(node);
     }
 
     /** Crashes a node; the policy decides which unsynced changes its disk keeps. Does nothing to a node that is down. */

@@ -18,26 +18,47 @@ public final class NodeTable {
     private NodeId[] ids = {};
     private int[] incarnations = {};
     private int size;
+    /** The number of nodes, including those that are about to join. */
+    private int announced;
+
     private final TreeSet<String> names = new TreeSet<>();
 
     /** Returns the id for a new node; an {@link IllegalArgumentException} if its name is taken. */
     public NodeId nextId(String name) {
-        if (size == MAX_NODES) {
+        if (announced == MAX_NODES) {
             throw new IllegalStateException("a simulation has at most " + MAX_NODES + " nodes");
         }
         if (!names.add(name)) {
             throw new IllegalArgumentException("node " + name + " already exists");
         }
-        return new NodeId(size, name);
+        return new NodeId(announced, name);
     }
 
-    void add(Node node) {
-        if (size == nodes.length) {
-            nodes = Arrays.copyOf(nodes, Math.max(8, 2 * size));
+    /** Returns the id for a node that joins now, which may have been announced. */
+    public NodeId joiningId(String name) {
+        if (size < announced && !ids[size].name().equals(name)) {
+            throw new IllegalStateException(ids[size] + " must join before " + name);
+        }
+        return size < announced ? ids[size] : nextId(name);
+    }
+
+    boolean isAnnounced(NodeId id) {
+        return id.index() < announced;
+    }
+
+    void announce(NodeId id) {
+        if (announced == nodes.length) {
+            nodes = Arrays.copyOf(nodes, Math.max(8, 2 * announced));
             ids = Arrays.copyOf(ids, nodes.length);
             incarnations = Arrays.copyOf(incarnations, nodes.length);
         }
-        ids[size] = node.id;
+        // Messages that are sent before the boot are for the first incarnation.
+        incarnations[announced] = 1;
+        ids[announced++] = id;
+    }
+
+    void add(Node node) {
+        incarnations[size] = 0;
         nodes[size++] = node;
     }
 
@@ -78,7 +99,7 @@ public final class NodeTable {
     // Comparing names reads both objects from memory; nearly always they are the same object.
     @SuppressWarnings("ReferenceEquality")
     NodeId requireKnown(NodeId id) {
-        NodeId known = id.index() < size ? ids[id.index()] : null;
+        NodeId known = id.index() < announced ? ids[id.index()] : null;
         if (known != id) {
             if (known == null || !known.equals(id)) {
                 throw new IllegalArgumentException("this simulation has no node " + id);
