@@ -11,6 +11,7 @@ import dev.orrery.scenarios.run.Recording;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.sim.SimulationException;
 import dev.orrery.sim.random.Seed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,6 +27,9 @@ public final class TracedRun {
 
     /** The number of last events that are traced in longer runs. */
     private static final int LAST = 1_000_000;
+
+    /** The number of last events that are traced in a run that exceeded an event limit. They only repeat each other. */
+    private static final int LAST_OF_RUNAWAY = 1_000;
 
     private final Subject subject;
     private final Seed seed;
@@ -69,7 +73,10 @@ public final class TracedRun {
         if (result.outcome().verdict() != Verdict.FAIL || result.outcome().interrupted()) {
             return first;
         }
-        FinishedRun second = result.extent().events() > MAX_TRACED_BY_DEFAULT ? lastOnly() : always();
+        SimulationException broken = first.broken();
+        FinishedRun second = broken != null && broken.getCause() == null
+                ? lastOnly(LAST_OF_RUNAWAY)
+                : result.extent().events() > MAX_TRACED_BY_DEFAULT ? lastOnly(LAST) : always();
         if (!second.result().outcome().interrupted()) {
             requireSame(first, second);
         }
@@ -86,10 +93,10 @@ public final class TracedRun {
         }
     }
 
-    private FinishedRun lastOnly() throws FolderException {
-        FinishedRun run = Runs.run(subject, seed, options.recording(new Recording.Last(LAST)));
+    private FinishedRun lastOnly(int events) throws FolderException {
+        FinishedRun run = Runs.run(subject, seed, options.recording(new Recording.Last(events)));
         folder.writeBytes(RunFolder.TRACE, run::writeTrace);
-        folder.note("the trace contains only the last " + LAST + " events; --trace records all of them");
+        folder.note("the trace contains only the last " + events + " events; --trace records all of them");
         return run;
     }
 

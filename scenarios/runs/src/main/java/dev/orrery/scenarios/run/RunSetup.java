@@ -122,6 +122,8 @@ final class RunSetup {
                 }
             }
         }
+        scenario.system().nodes().forEach(server -> simulation.announce(server.name(), server.zone()));
+        cluster.services().keySet().forEach(service -> simulation.announce(service, null));
         for (SystemSpec.Node server : scenario.system().nodes()) {
             faults.server(addServer(server.name(), server.zone(), server.cores()));
         }
