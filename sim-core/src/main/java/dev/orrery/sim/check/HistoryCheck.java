@@ -3,6 +3,7 @@ package dev.orrery.sim.check;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.orrery.sim.history.History;
+import java.util.Set;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,17 @@ public interface HistoryCheck {
      * @throws IllegalArgumentException if the check does not support an operation
      */
     CheckResult check(History history);
+
+    /**
+     * Returns the kind of workload that this check needs, if it can never pass on the given operations. Validation then warns. The default,
+     * null, means that the check applies.
+     *
+     * @param operations the names of the operations in the workload's mix
+     * @return a noun phrase, such as {@code the bank workload}, or null
+     */
+    default @Nullable String unmetNeed(Set<String> operations) {
+        return null;
+    }
 
     /** Creates a watch that detects violations during one run, or returns null if this check has no watch. */
     default @Nullable HistoryWatch watch() {

@@ -166,7 +166,7 @@ final class CausalOrder {
     }
 
     private boolean isKnownRead(int micro) {
-        return log.kind(micro) == Kind.READ && versions.of(micro) != Versions.NONE;
+        return log.kind(micro) == Kind.READ && versions.isKnown(micro);
     }
 
     /** The transactions whose writes a read saw, without its own. */
@@ -225,16 +225,19 @@ final class CausalOrder {
 
     private @Nullable Integer missedBy(int read) {
         int reader = log.transactionOf(read);
-        int seen = versions.writeOf(versions.of(read));
-        int source = seen == Versions.NONE ? NONE : log.transactionOf(seen);
+        int[] returned = versions.returned(read).toArray();
         for (Map.Entry<Integer, List<Integer>> writes :
                 writesOf.get(log.keyOf(read)).entrySet()) {
             int session = writes.getKey();
             int past = known(reader, session) - (session == sessionOf[reader] ? 1 : 0);
             Integer write = newestWrite(writes.getValue(), past);
             if (write != null && versions.written(write) != versions.of(read)) {
-                boolean overwritten =
-                        source == NONE || known(log.transactionOf(write), sessionOf[source]) >= placeOf[source];
+                boolean overwritten = versions.of(read) == versions.initial(log.keyOf(read));
+                for (int seen : returned) {
+                    int source = log.transactionOf(seen);
+                    overwritten |=
+                            seen != write && known(log.transactionOf(write), sessionOf[source]) >= placeOf[source];
+                }
                 if (versions.misses(read, write, overwritten)) {
                     return write;
                 }

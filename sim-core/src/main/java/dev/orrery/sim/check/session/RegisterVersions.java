@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The versions of registers, each identified by its value. Their order is known from the {@link Witness}. Without it, only the
  * initial version is known to come first, and the versions that a compare-and-set replaced to precede the new ones.
  */
-final class RegisterVersions extends Versions {
+class RegisterVersions extends Versions {
     private final List<Map<@Nullable Object, Integer>> writeOf;
     private final BitSet ambiguous = new BitSet();
     private final WitnessedOrder witnessed;
@@ -27,7 +27,7 @@ final class RegisterVersions extends Versions {
         for (int micro = 0; micro < log.micros(); micro++) {
             if (log.kind(micro) != Kind.READ && !log.hasFailed(log.transactionOf(micro))) {
                 Integer other = writeOf.get(log.keyOf(micro)).put(log.value(micro), micro);
-                if (other != null || log.value(micro) == null) {
+                if (other != null && log.value(micro) != null) {
                     ambiguous.set(log.keyOf(micro));
                     doubt = doubt == null ? doubt(micro, other) : doubt;
                 }
@@ -36,11 +36,9 @@ final class RegisterVersions extends Versions {
         witnessed = new WitnessedOrder(this, witness);
     }
 
-    private String doubt(int write, @Nullable Integer other) {
-        String who = other == null
-                ? log().name(log().transactionOf(write)) + " wrote"
-                : log().name(log().transactionOf(other)) + " and " + log().name(log().transactionOf(write))
-                        + " both wrote";
+    private String doubt(int write, int other) {
+        String who = log().name(log().transactionOf(other)) + " and " + log().name(log().transactionOf(write))
+                + " both wrote";
         return log().keyPrefix(log().keyOf(write)) + who + " " + ValueText.of(log().value(write))
                 + ", so a read does not show which write it saw";
     }
@@ -52,16 +50,25 @@ final class RegisterVersions extends Versions {
     }
 
     @Override
-    int read(int micro) {
+    final int read(int micro) {
         int key = log().keyOf(micro);
         if (ambiguous.get(key)) {
             return NONE;
         }
         if (log().value(micro) == null) {
-            return initial(key);
+            return writeOf.get(key).containsKey(null) ? NONE : initial(key);
         }
-        int write = writeOf.get(key).getOrDefault(log().value(micro), NONE);
+        int write = source(key, log().value(micro));
         return write == NONE ? NONE : written(write);
+    }
+
+    /** Returns the only write of a value to a key, or {@link #NONE}. */
+    final int source(int key, @Nullable Object value) {
+        return value == null || ambiguous.get(key) ? NONE : writeOf.get(key).getOrDefault(value, NONE);
+    }
+
+    final boolean isAmbiguous(int key) {
+        return ambiguous.get(key);
     }
 
     @Override

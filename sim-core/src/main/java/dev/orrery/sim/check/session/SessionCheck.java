@@ -6,23 +6,28 @@ import dev.orrery.sim.check.CheckResult;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.HistoryCheck;
 import dev.orrery.sim.check.Witness;
+import dev.orrery.sim.check.transaction.Deletes;
 import dev.orrery.sim.check.transaction.log.MalformedTransaction;
+import dev.orrery.sim.check.transaction.log.MicroOperation;
 import dev.orrery.sim.check.transaction.log.MicroOperation.Kind;
 import dev.orrery.sim.check.transaction.log.TransactionLog;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation.Outcome;
+import dev.orrery.sim.history.Provenance;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A check of a session guarantee. A session corresponds to a process in the history, and ends when an operation has an unknown outcome. The
  * package documentation lists the assumptions that apply when the version order is unknown.
  *
- * <p>The check supports register histories, with single operations or transactions, and histories of transactions on lists. A key is
- * ignored if the same value was written to it twice, if nil was written, or if two reads of a list contradict each other. The result is
+ * <p>The check supports register histories, with single operations or transactions, multi-value registers, and
+ * histories of transactions on lists. A key is
+ * ignored if the same value was written to it twice, or if two reads of a list contradict each other. The result is
  * then inconclusive, unless another key shows a violation.
  */
 @API(status = STABLE, since = "0.1.0")
@@ -44,6 +49,11 @@ public final class SessionCheck implements HistoryCheck {
     }
 
     @Override
+    public @Nullable String unmetNeed(Set<String> operations) {
+        return MicroOperation.unmetNeed(operations);
+    }
+
+    @Override
     public CheckResult check(History history) {
         return check(history, history::placeOf);
     }
@@ -51,6 +61,22 @@ public final class SessionCheck implements HistoryCheck {
     /** Checks a history, using the version order that the system reports for a register if that order explains the reads. */
     @Override
     public CheckResult check(History history, Witness witness) {
+        return isMultiValue(history)
+                ? checkKnownReads(history, witness, true)
+                : Deletes.decide(history, /* isStrict= */ false, matched -> checkKnownReads(matched, witness, false));
+    }
+
+    private static boolean isMultiValue(History history) {
+        Provenance run = history.provenance();
+        try {
+            return (run != null && run.workload().equals("mv-register"))
+                    || TransactionLog.of(history).hasSiblings();
+        } catch (MalformedTransaction reportedLater) {
+            return false;
+        }
+    }
+
+    private CheckResult checkKnownReads(History history, Witness witness, boolean isMultiValue) {
         int answered = history.count(Outcome.OK);
         if (answered == 0) {
             return CheckResult.inconclusive(
@@ -59,9 +85,12 @@ public final class SessionCheck implements HistoryCheck {
         }
         try {
             TransactionLog log = TransactionLog.of(history);
-            Versions versions = versions(log, witness);
+            Versions versions = isMultiValue ? new SiblingVersions(log) : versions(log, witness);
             Optional<SessionOrderCheck.Violation> violation = new ThinAirReads(log).violation();
             String doubt = versions.doubt();
+            if (violation.isEmpty() && versions instanceof SiblingVersions siblings) {
+                violation = siblings.violation(guarantee);
+            }
             if (violation.isEmpty() && guarantee == SessionGuarantee.CAUSAL) {
                 CausalOrder causality = new CausalOrder(versions);
                 violation = causality.violation();
@@ -83,9 +112,7 @@ public final class SessionCheck implements HistoryCheck {
                             .notExercisedIf(!hasPair(log), withoutPair());
         } catch (MalformedTransaction malformed) {
             return CheckResult.inconclusive(
-                    name(),
-                    "this check supports only lists and registers with a single value (no siblings): "
-                            + malformed.getMessage());
+                    name(), "this check supports only lists and registers: " + malformed.getMessage());
         }
     }
 

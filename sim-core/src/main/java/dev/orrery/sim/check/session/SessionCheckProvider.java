@@ -19,7 +19,7 @@ public final class SessionCheckProvider implements CheckProvider {
                 guarantee.text(),
                 guarantee.description()
                         + " A session consists of a client's operations up to the first one with an unknown"
-                        + " outcome. Checks register histories and list transactions.",
+                        + " outcome. Checks registers, multi-value registers and list transactions.",
                 () -> SessionCheck.of(guarantee));
     }
 }

@@ -69,8 +69,18 @@ abstract class Versions {
     /** The version that a read of a committed transaction saw, or {@link #NONE}. */
     abstract int read(int micro);
 
-    /** The writes that a read has seen: by default the one that created the version. */
+    /** Returns whether the writes that a read returned are known. */
+    boolean isKnown(int read) {
+        return of(read) != NONE;
+    }
+
+    /** The writes that a read has seen: by default those that it returned. */
     IntStream seen(int read) {
+        return returned(read);
+    }
+
+    /** Returns the writes that created the versions that a read returned. */
+    IntStream returned(int read) {
         int write = writeOf(of(read));
         return write == NONE ? IntStream.empty() : IntStream.of(write);
     }

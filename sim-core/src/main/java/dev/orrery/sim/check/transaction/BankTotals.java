@@ -9,6 +9,8 @@ import dev.orrery.sim.check.transaction.log.MalformedTransaction;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation.Outcome;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Checks that all reads of a bank found the same total, without looking at single transfers: takes one pass over the history. */
 public final class BankTotals implements HistoryCheck {
@@ -23,6 +25,11 @@ public final class BankTotals implements HistoryCheck {
     @Override
     public String name() {
         return NAME;
+    }
+
+    @Override
+    public @Nullable String unmetNeed(Set<String> operations) {
+        return operations.contains("transfer") && operations.contains("read") ? null : "the bank workload";
     }
 
     @Override

@@ -51,7 +51,9 @@ final class ReadAtomicOrder {
                 continue;
             }
             int session = log.sessionOf(transaction);
-            Integer before = lastOfSession.put(session, transaction);
+            // A transaction with an unknown outcome may take effect after later transactions of its session, or never.
+            Integer before =
+                    log.isCommitted(transaction) ? lastOfSession.put(session, transaction) : lastOfSession.get(session);
             if (before != null) {
                 edge(before, transaction, log.name(before) + " came first in its session");
             }
@@ -63,7 +65,7 @@ final class ReadAtomicOrder {
                 }
             }
             for (int micro = log.firstMicro(transaction); micro < log.firstMicro(transaction + 1); micro++) {
-                if (log.kind(micro) != Kind.READ) {
+                if (log.kind(micro) != Kind.READ && log.isCommitted(transaction)) {
                     own.put(log.keyOf(micro), transaction);
                 }
             }
@@ -99,7 +101,9 @@ final class ReadAtomicOrder {
             }
         }
         for (int micro = log.firstMicro(reader); micro < log.firstMicro(reader + 1); micro++) {
-            if (log.kind(micro) != Kind.READ) {
+            boolean maySeeDelete =
+                    log.value(micro) == null && writeOf.get(log.keyOf(micro)).containsKey(null);
+            if (log.kind(micro) != Kind.READ || maySeeDelete) {
                 continue;
             }
             List<?> values = values(micro);

@@ -60,7 +60,7 @@ final class SplitTransactions {
 
     CheckResult check(String name, SearchBudget budget) {
         CheckResult result =
-                TransactionCheck.of(model, SERIALIZABLE).within(budget).check(split);
+                TransactionCheck.of(model, SERIALIZABLE).within(budget).checkKnownReads(split);
         String message = result.message().lines().findFirst().orElse("");
         if (result.outcome() == CheckResult.Outcome.FAIL) {
             String evidence = result.message()

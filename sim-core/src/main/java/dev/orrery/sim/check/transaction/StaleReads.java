@@ -3,8 +3,10 @@ package dev.orrery.sim.check.transaction;
 import dev.orrery.sim.check.CheckResult;
 import dev.orrery.sim.check.HistoryCheck;
 import dev.orrery.sim.check.transaction.log.MalformedTransaction;
+import dev.orrery.sim.check.transaction.log.MicroOperation;
 import dev.orrery.sim.check.transaction.log.MicroOperation.Kind;
 import dev.orrery.sim.check.transaction.log.TransactionLog;
+import dev.orrery.sim.check.transaction.log.WriteTimes;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation.Outcome;
 import java.util.ArrayList;
@@ -13,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +40,11 @@ final class StaleReads implements HistoryCheck {
     }
 
     @Override
+    public @Nullable String unmetNeed(Set<String> operations) {
+        return MicroOperation.unmetNeed(operations);
+    }
+
+    @Override
     public CheckResult check(History history) {
         if (!history.isTimed()) {
             return CheckResult.inconclusive(NAME, "this history does not show which transactions were concurrent");
@@ -47,6 +55,10 @@ final class StaleReads implements HistoryCheck {
         } catch (MalformedTransaction malformed) {
             return CheckResult.inconclusive(NAME, "this is not a list or register history: " + malformed.getMessage());
         }
+        if (log.hasSiblings()) {
+            return CheckResult.inconclusive(NAME, "a read returned siblings, which this check does not support");
+        }
+        WriteTimes times = null;
         int reads = 0;
         boolean followsWrite = false;
         List<List<Integer>> byKey = new ArrayList<>();
@@ -66,7 +78,11 @@ final class StaleReads implements HistoryCheck {
                     followsWrite |= versions.confirmedBefore(log.invokedAt(log.transactionOf(micro))) > 0;
                     int missed = versions.missedBy(micro);
                     if (missed != NONE) {
-                        return violation(log, micro, missed);
+                        // A delete, or another write of the same value, may still explain the read.
+                        times = times == null ? new WriteTimes(log) : times;
+                        if (!times.fitsBetween(log.value(micro), missed, micro)) {
+                            return violation(log, micro, missed);
+                        }
                     }
                 }
             }

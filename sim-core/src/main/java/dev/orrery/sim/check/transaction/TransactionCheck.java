@@ -12,12 +12,15 @@ import dev.orrery.sim.check.transaction.dependency.SearchLimits;
 import dev.orrery.sim.check.transaction.inference.Finding;
 import dev.orrery.sim.check.transaction.isolation.Anomaly;
 import dev.orrery.sim.check.transaction.isolation.IsolationLevel;
+import dev.orrery.sim.check.transaction.isolation.Ordering;
 import dev.orrery.sim.check.transaction.log.MalformedTransaction;
+import dev.orrery.sim.check.transaction.log.MicroOperation;
 import dev.orrery.sim.check.transaction.log.TransactionLog;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +70,20 @@ public final class TransactionCheck implements HistoryCheck {
     }
 
     @Override
+    public @Nullable String unmetNeed(Set<String> operations) {
+        // Banks and pairs show isolation, but not the order of transactions.
+        boolean isBankOrPairs =
+                List.of("read", "transfer", "insert", "withdraw").containsAll(operations);
+        return isBankOrPairs && level.ordering() == Ordering.NONE ? null : MicroOperation.unmetNeed(operations);
+    }
+
+    @Override
     public CheckResult check(History history) {
+        return Deletes.decide(history, level.name().equals("strict-serializable"), this::checkKnownReads);
+    }
+
+    /** Checks a history, except for the reads that {@link Deletes} resolves. */
+    CheckResult checkKnownReads(History history) {
         TransactionModel checkedModel = model == null ? TransactionModel.of(history) : model;
         try {
             CheckResult result = check(

@@ -9,6 +9,7 @@ import dev.orrery.sim.check.transaction.inference.Finding;
 import dev.orrery.sim.check.transaction.isolation.Anomaly;
 import dev.orrery.sim.check.transaction.isolation.IsolationLevel;
 import dev.orrery.sim.check.transaction.log.MalformedTransaction;
+import dev.orrery.sim.check.transaction.log.MicroOperation;
 import dev.orrery.sim.check.transaction.log.TransactionLog;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation.Outcome;
@@ -17,6 +18,7 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks which writes transactions see, at levels below snapshot isolation. The transactions of each session keep their order, as in the
@@ -95,7 +97,16 @@ public final class VisibilityCheck implements HistoryCheck {
     }
 
     @Override
+    public @Nullable String unmetNeed(Set<String> operations) {
+        return MicroOperation.unmetNeed(operations);
+    }
+
+    @Override
     public CheckResult check(History history) {
+        return Deletes.decide(history, /* isStrict= */ false, this::checkKnownReads);
+    }
+
+    private CheckResult checkKnownReads(History history) {
         TransactionModel model = TransactionModel.of(history);
         if (model != TransactionModel.LIST_APPEND && model != TransactionModel.RW_REGISTER) {
             return CheckResult.inconclusive(

@@ -324,7 +324,7 @@ final class SessionCheckTest extends Sessions {
 
         assertEquals(Outcome.INCONCLUSIVE, result.outcome());
         assertEquals(
-                "this check supports only lists and registers with a single value (no siblings): operation 0 is enqueue, which is not a"
+                "this check supports only lists and registers: operation 0 is enqueue, which is not a"
                         + " transaction on lists or registers",
                 result.message());
     }

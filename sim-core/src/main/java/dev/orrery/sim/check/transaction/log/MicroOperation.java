@@ -86,6 +86,14 @@ public record MicroOperation(
         }
     }
 
+    /** Returns the workload that checks of micro-operations need; null if operations with these names consist of micro-operations. */
+    public static @Nullable String unmetNeed(Set<String> operations) {
+        return List.of("txn", "read", "get", "write", "put", "set", "delete", "cas")
+                        .containsAll(operations)
+                ? null
+                : "a workload on registers or lists, such as register or list-append";
+    }
+
     private static void transaction(Operation operation, NavigableSet<Object> keys, Sink sink)
             throws MalformedTransaction {
         Object value = operation.outcome() == Outcome.OK && operation.output() != null

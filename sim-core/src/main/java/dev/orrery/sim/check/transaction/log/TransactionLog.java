@@ -211,6 +211,20 @@ public final class TransactionLog {
         return values[micro];
     }
 
+    /** Returns whether single values were written, and a read returned a list of them, as a multi-value register does. */
+    public boolean hasSiblings() {
+        boolean writes = false;
+        boolean readsList = false;
+        for (int micro = 0; micro < count; micro++) {
+            if (kinds[micro] == Kind.APPEND || (kinds[micro] == Kind.WRITE && values[micro] instanceof List)) {
+                return false;
+            }
+            writes |= kinds[micro] == Kind.WRITE;
+            readsList |= values[micro] instanceof List;
+        }
+        return writes && readsList;
+    }
+
     /** Returns the number of keys. */
     public int keys() {
         return keys.size();

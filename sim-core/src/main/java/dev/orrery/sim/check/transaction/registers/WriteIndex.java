@@ -126,12 +126,9 @@ final class WriteIndex {
         return lastWrites.get(micro);
     }
 
-    /** Returns whether this write created a version whose readers can be identified. */
+    /** Returns whether this write created a version. A delete does too, but its readers are unknown. */
     boolean isVersion(int micro) {
-        return log.kind(micro) == Kind.WRITE
-                && isLastWrite(micro)
-                && log.value(micro) != null
-                && !isAmbiguous(log.keyOf(micro));
+        return log.kind(micro) == Kind.WRITE && isLastWrite(micro) && !isAmbiguous(log.keyOf(micro));
     }
 
     /** Returns the first read of the same key in the same transaction, if it precedes all writes to it; otherwise {@link #NONE}. */
