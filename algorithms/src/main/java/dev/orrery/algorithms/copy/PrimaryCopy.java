@@ -194,6 +194,11 @@ public final class PrimaryCopy implements SystemProvider {
     }
 
     @Override
+    public boolean reports(String metric, Options options) {
+        return List.of("writes-lost", "several-leaders").contains(metric);
+    }
+
+    @Override
     public List<Check> checks() {
         return List.of(new Check.OnNodes(
                 "no-confirmed-write-lost",

@@ -198,6 +198,16 @@ public interface SystemProvider {
     }
 
     /**
+     * Returns whether the system may provide the data for a kind of metric. If not, validation warns about thresholds on that metric. The
+     * default is true.
+     *
+     * @param metric {@code writes-lost}, {@code replica-lag}, {@code several-leaders}, or {@code balance} for all metrics of a hash ring
+     */
+    default boolean reports(String metric, Options options) {
+        return true;
+    }
+
+    /**
      * Returns the reason why a single server's slow disk has no client impact, and the options that change this. The default returns null,
      * which means that clients are affected.
      *

@@ -6,6 +6,7 @@ import dev.orrery.algorithms.dynamo.DynamoOptions.Conflicts;
 import dev.orrery.algorithms.dynamo.check.DynamoChecks;
 import dev.orrery.algorithms.dynamo.client.DynamoClient;
 import dev.orrery.sim.check.Check;
+import dev.orrery.sim.check.transaction.isolation.IsolationLevel;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.Option;
@@ -204,6 +205,11 @@ public final class DynamoKv implements SystemProvider {
     }
 
     @Override
+    public boolean reports(String metric, Options options) {
+        return metric.equals("balance");
+    }
+
+    @Override
     public List<Check> checks() {
         return DynamoChecks.all();
     }
@@ -260,6 +266,11 @@ public final class DynamoKv implements SystemProvider {
 
     @Override
     public @Nullable String contradiction(String check) {
+        if (IsolationLevel.named(check).isPresent()
+                || List.of("no-stale-reads", "read-atomic", "prefix").contains(check)) {
+            return "dynamo-kv returns all concurrent values of a key, which '" + check
+                    + "' cannot check: use no-lost-writes or a session check such as read-your-writes";
+        }
         return check.equals("linearizable")
                 ? "dynamo-kv returns all concurrent values of a key, which 'linearizable' treats as an error even"
                         + " without faults: use the workload mv-register"

@@ -171,6 +171,11 @@ public final class RingFs implements SystemProvider {
     }
 
     @Override
+    public boolean reports(String metric, Options options) {
+        return List.of("replica-lag", "several-leaders", "balance").contains(metric);
+    }
+
+    @Override
     public List<Check> checks() {
         return FileChecks.all();
     }

@@ -51,6 +51,11 @@ public abstract class ReplicatedLock extends LockProvider {
     }
 
     @Override
+    public boolean reports(String metric, Options options) {
+        return List.of("replica-lag", "several-leaders").contains(metric);
+    }
+
+    @Override
     public final List<Check> checks() {
         List<Check> all = new ArrayList<>(super.checks());
         all.add(new Check.OnNodes(

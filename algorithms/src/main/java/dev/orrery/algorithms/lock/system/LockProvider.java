@@ -130,6 +130,11 @@ public abstract class LockProvider implements SystemProvider {
     }
 
     @Override
+    public boolean reports(String metric, Options options) {
+        return metric.equals("several-leaders");
+    }
+
+    @Override
     public List<Check> checks() {
         return LockChecks.all();
     }

@@ -202,6 +202,11 @@ public final class MultiPaxosKv implements SystemProvider {
     }
 
     @Override
+    public boolean reports(String metric, Options options) {
+        return List.of("replica-lag", "several-leaders").contains(metric);
+    }
+
+    @Override
     public List<Check> checks() {
         return MultiPaxosChecks.all();
     }

@@ -67,6 +67,11 @@ public final class PaxosSynod implements SystemProvider {
     }
 
     @Override
+    public boolean reports(String metric, Options options) {
+        return false;
+    }
+
+    @Override
     public List<Check> checks() {
         return PaxosChecks.all();
     }

@@ -171,6 +171,11 @@ public final class RaftKv implements SystemProvider {
     }
 
     @Override
+    public boolean reports(String metric, Options options) {
+        return List.of("replica-lag", "several-leaders").contains(metric);
+    }
+
+    @Override
     public List<Check> checks() {
         return RaftChecks.all();
     }

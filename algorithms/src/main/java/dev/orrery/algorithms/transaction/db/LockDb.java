@@ -132,6 +132,12 @@ public final class LockDb implements SystemProvider {
     }
 
     @Override
+    public boolean reports(String metric, Options options) {
+        return List.of("replica-lag", "several-leaders").contains(metric)
+                && options.get(LOCKS).equals(SERVICE);
+    }
+
+    @Override
     public List<Check> checks() {
         return List.of(
                 new Check.OnNodes(

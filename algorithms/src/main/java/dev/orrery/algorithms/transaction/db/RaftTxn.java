@@ -215,6 +215,11 @@ public final class RaftTxn implements SystemProvider {
     }
 
     @Override
+    public boolean reports(String metric, Options options) {
+        return List.of("replica-lag", "several-leaders").contains(metric);
+    }
+
+    @Override
     public List<Check> checks() {
         List<Check> checks = new ArrayList<>(new LockDb().checks());
         checks.addAll(GroupInvariant.checks());
