@@ -67,4 +67,16 @@ public record DynamoOptions(
     public boolean quorumsOverlap() {
         return !sloppy && readQuorum + writeQuorum > replicas;
     }
+
+    /**
+     * Returns the number of former owners that must send a partition to a new owner.
+     *
+     * @param sources the number of former owners, excluding the new owner if it has lost its disk
+     */
+    public int sourcesNeeded(int owners, int sources) {
+        int toOverlapWithWrites = owners - writeQuorum + 1;
+        int toPreventOldReads = sources - readQuorum + 1;
+        int enough = quorumsOverlap() ? Math.max(toOverlapWithWrites, toPreventOldReads) : 1;
+        return Math.min(sources, Math.max(1, enough));
+    }
 }

@@ -153,7 +153,12 @@ public final class DynamoServer implements Process {
         return replica.storage;
     }
 
-    /** The number of requests from clients and servers in this incarnation. */
+    /** Continues the request count of the server's previous incarnation. */
+    public void continueCounting(DynamoServer previous) {
+        replica.requests = previous.requests();
+    }
+
+    /** Returns the number of requests from clients and servers, including those before a restart. */
     public long requests() {
         return replica.requests;
     }

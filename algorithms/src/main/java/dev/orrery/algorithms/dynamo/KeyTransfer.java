@@ -143,15 +143,8 @@ final class KeyTransfer {
             this.done = done;
             PartitionOwnership ownership = replica.ownership();
             sources = ownership.sources(partition, since - 1);
-            needed = needed(ownership.table(since - 1).owners(partition).size());
-        }
-
-        /** Returns the number of sources needed. This server is none of them if it was an owner with a disk that is lost. */
-        private int needed(int owners) {
-            int toOverlapWithWrites = owners - replica.options.writeQuorum() + 1;
-            int toPreventOldReads = sources.size() - replica.options.readQuorum() + 1;
-            int enough = replica.options.quorumsOverlap() ? Math.max(toOverlapWithWrites, toPreventOldReads) : 1;
-            return Math.min(sources.size(), Math.max(1, enough));
+            needed = replica.options.sourcesNeeded(
+                    ownership.table(since - 1).owners(partition).size(), sources.size());
         }
 
         void begin() {

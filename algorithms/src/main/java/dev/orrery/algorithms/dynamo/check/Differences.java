@@ -5,6 +5,7 @@ import dev.orrery.algorithms.dynamo.ring.PartitionOwnership;
 import dev.orrery.algorithms.dynamo.store.Keyspace;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.Disagreement;
+import dev.orrery.sim.check.certificate.OperationText;
 import dev.orrery.sim.node.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,15 +20,17 @@ import java.util.TreeSet;
  */
 public final class Differences {
     private final Map<NodeId, DynamoServer> servers;
+    private final Set<NodeId> up;
     private final List<Disagreement> found = new ArrayList<>();
 
-    private Differences(Map<NodeId, DynamoServer> servers) {
+    private Differences(Map<NodeId, DynamoServer> servers, Set<NodeId> up) {
         this.servers = servers;
+        this.up = up;
     }
 
-    /** Returns all differences between some servers. */
-    public static List<Disagreement> between(Map<NodeId, DynamoServer> servers) {
-        Differences differences = new Differences(servers);
+    /** Returns all differences between some servers, given all servers that are up. */
+    public static List<Disagreement> between(Map<NodeId, DynamoServer> servers, Set<NodeId> up) {
+        Differences differences = new Differences(servers, up);
         differences.search();
         return differences.found;
     }
@@ -44,12 +47,32 @@ public final class Differences {
                         + latest);
             } else if (!ownership.missing().isEmpty()) {
                 add(each.getKey() + " has not yet fetched the keys of "
-                        + Counted.of(ownership.missing().size(), "partition"));
+                        + Counted.of(ownership.missing().size(), "partition") + missingSources(each.getValue()));
             }
         }
         if (found.isEmpty() && latest > 0) {
             compareOwners();
         }
+    }
+
+    /** Returns the reason why a server cannot fetch a partition; empty if enough former owners are up. */
+    private String missingSources(DynamoServer server) {
+        PartitionOwnership ownership = ownership(server);
+        for (int partition : ownership.missing()) {
+            long epoch = ownership.since(partition) - 1;
+            List<NodeId> sources = ownership.sources(partition, epoch);
+            List<NodeId> down =
+                    sources.stream().filter(node -> !up.contains(node)).toList();
+            int needed = server.options()
+                    .sourcesNeeded(ownership.table(epoch).owners(partition).size(), sources.size());
+            if (server.options().bootstrap() && sources.size() - down.size() < needed) {
+                return " (with read-quorum " + server.options().readQuorum() + " and write-quorum "
+                        + server.options().writeQuorum() + ", a new owner needs " + needed + " of " + sources.size()
+                        + " former owners, but " + OperationText.list(down) + (down.size() == 1 ? " is" : " are")
+                        + " down)";
+            }
+        }
+        return "";
     }
 
     private void add(String what) {

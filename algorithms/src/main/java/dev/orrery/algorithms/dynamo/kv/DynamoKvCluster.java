@@ -136,6 +136,6 @@ final class DynamoKvCluster implements Cluster {
         Map<NodeId, DynamoServer> compared = recorder.up();
         compared.keySet().retainAll(healed);
         compared.keySet().retainAll(administrator.members());
-        return Differences.between(compared);
+        return Differences.between(compared, recorder.up().keySet());
     }
 }

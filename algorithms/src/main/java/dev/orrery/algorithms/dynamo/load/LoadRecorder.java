@@ -31,8 +31,6 @@ public final class LoadRecorder implements Observer {
     private final Map<NodeId, DynamoServer> up = new TreeMap<>();
     /** The latest incarnation of each server, running or not. */
     private final Map<NodeId, DynamoServer> incarnations = new TreeMap<>();
-    /** By server, the requests to its earlier incarnations. */
-    private final Map<NodeId, Long> earlier = new TreeMap<>();
 
     private final List<Sample> samples = new ArrayList<>();
     private final List<MembershipChange> changes = new ArrayList<>();
@@ -54,8 +52,10 @@ public final class LoadRecorder implements Observer {
     /** Called when a server boots. */
     public void booted(NodeId node, DynamoServer server) {
         up.put(node, server);
-        incarnations.put(node, server);
-        earlier.putIfAbsent(node, 0L);
+        DynamoServer previous = incarnations.put(node, server);
+        if (previous != null) {
+            server.continueCounting(previous);
+        }
     }
 
     /** The servers that are up. */
@@ -67,7 +67,7 @@ public final class LoadRecorder implements Observer {
     public void down(NodeId node, long at) {
         DynamoServer gone = up.remove(node);
         if (gone != null) {
-            earlier.merge(node, gone.requests(), Long::sum);
+
             staleBefore += gone.staleRequests();
             if (!tables.isEmpty()) {
                 takeover.crashed(node, at, latest(), up.keySet());
@@ -148,7 +148,7 @@ public final class LoadRecorder implements Observer {
 
     private Map<NodeId, Long> requests() {
         Map<NodeId, Long> requests = new TreeMap<>();
-        up.forEach((node, server) -> requests.put(node, earlier.getOrDefault(node, 0L) + server.requests()));
+        up.forEach((node, server) -> requests.put(node, server.requests()));
         return requests;
     }
 
@@ -252,7 +252,7 @@ public final class LoadRecorder implements Observer {
 
     /** All servers that have ever booted. */
     List<NodeId> allServers() {
-        return List.copyOf(earlier.keySet());
+        return List.copyOf(incarnations.keySet());
     }
 
     /** Returns the sum of a measure over the partitions that a server owns. */

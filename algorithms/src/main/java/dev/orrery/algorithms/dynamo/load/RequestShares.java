@@ -44,7 +44,7 @@ public final class RequestShares implements Observer {
     /**
      * Starts to count for a server that boots.
      *
-     * @param requests returns the number of requests to this incarnation
+     * @param requests returns the server's request count, which need not start at 0
      */
     public void booted(NodeId node, int weight, LongSupplier requests) {
         long now = simulation == null ? 0 : simulation.now();
@@ -56,7 +56,7 @@ public final class RequestShares implements Observer {
         Share share = shares.computeIfAbsent(node, first -> new Share());
         share.weight = weight;
         share.running = requests;
-        share.counted = 0;
+        share.counted = requests.getAsLong();
     }
 
     @Override

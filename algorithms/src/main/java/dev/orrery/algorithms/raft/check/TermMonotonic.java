@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * that the server had announced in a message.
  */
 final class TermMonotonic extends RaftInvariant<TermMonotonic.Memory> {
+    private static final String EMPTY_DISK =
+            ". It recovered nothing from its disk, but Raft assumes stable storage: to model a new disk, use replace-node instead of a wipe";
+
     private long changes;
     private long restarts;
 
@@ -28,9 +31,7 @@ final class TermMonotonic extends RaftInvariant<TermMonotonic.Memory> {
 
     @Override
     public void crashed(NodeId node) {
-        Memory memory = memory(node);
-        memory.currentTerm = 0;
-        memory.recovered = false;
+        memory(node).recovered = false;
     }
 
     @Override
@@ -45,8 +46,10 @@ final class TermMonotonic extends RaftInvariant<TermMonotonic.Memory> {
             restarts += memory.announcedTerm > 0 ? 1 : 0;
             if (term < memory.announcedTerm) {
                 return node + " restarted in term " + term + ", although it had sent messages in term "
-                        + memory.announcedTerm;
+                        + memory.announcedTerm + (term == 0 && server.lastIndex() == 0 ? EMPTY_DISK : "");
             }
+            // Recovering a term from the disk does not increase it.
+            memory.currentTerm = Math.min(memory.currentTerm, term);
         }
         if (term < memory.currentTerm) {
             return node + " went back from term " + memory.currentTerm + " to term " + term;

@@ -94,10 +94,22 @@ public final class LeaderStallReason implements StallReason {
                     + stopped.substring(period.leader.name().length()) + halted(to);
         }
         boolean isCutOff = leadership.conditions().isCutOff(period.leader, voters, quorum, from, to);
+        LeaderLog log = leadership.logAfterPause(period.leader, Math.max(from, period.from));
+        if (noQuorum == null
+                && !isCutOff
+                && log != null
+                && log.busyNanos() <= (to - from) / 2
+                && leadership.isProgressing(log.at(), log.at())) {
+            // The log was sampled at the next commit. Its pending entries may have just arrived, so they do not show a
+            // stall.
+            String others = leadership.conditions().stopped(voters, from, to);
+            return leader + " and was not partitioned from the majority" + (others.isEmpty() ? "" : "; " + others)
+                    + halted(to);
+        }
         String cause = noQuorum != null
                 ? ", because " + noQuorum
                 : isCutOff ? ", because it was partitioned from the majority" : "";
-        return leader + " but committed nothing" + cause + log(period, from, to)
+        return leader + " but committed nothing" + cause + log(log, from, to)
                 + (noQuorum == null && isCutOff ? checkQuorum(period.leader, from, to) : "") + halted(to);
     }
 
@@ -174,8 +186,7 @@ public final class LeaderStallReason implements StallReason {
     }
 
     /** Describes the log and the disk of a leader that committed nothing, at the end of that time. */
-    private String log(LeaderPeriod period, long from, long to) {
-        LeaderLog log = leadership.logAfterPause(period.leader, Math.max(from, period.from));
+    private static String log(@Nullable LeaderLog log, long from, long to) {
         if (log == null) {
             return "";
         }

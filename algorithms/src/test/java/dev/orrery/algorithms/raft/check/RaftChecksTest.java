@@ -432,7 +432,7 @@ final class RaftChecksTest {
             n1.follows(5).announced(4).check();
             assertNull(n1.crashes().recovering().check());
             assertNull(n1.recovered(4).check());
-            assertEquals("terms increased 2 times; 1 restart", invariant.evidence());
+            assertEquals("terms increased once; 1 restart", invariant.evidence());
         }
 
         @Test
