@@ -464,7 +464,25 @@ public enum ProblemCode {
     IGNORED_KEY(17, "a key that has no effect", """
             The system or the workload does not use this key, or uses it only with other options.
 
-            What happens: the run is the same as without the key. Remove the key, or follow the message.""", true);
+            What happens: the run is the same as without the key. Remove the key, or follow the message.""", true),
+
+    NEVER_APPLIES(18, "a check or a metric that can never apply", """
+            A check or a threshold needs data that this system or workload does not produce.
+
+            What happens: with any seed, it is inconclusive or not exercised instead of passing. Remove it, or use the
+            system or workload that the message specifies.""", true),
+
+    FAULT_IN_WARM_UP(19, "a fault that starts during the warm-up", """
+            A fault starts before the warm-up ends. 'like' and 'profile' can set a warm-up even if the scenario has none.
+
+            What happens: latencies, outages and thresholds exclude the warm-up, so they miss some or all of the fault's
+            impact. Start the fault later, or set a shorter 'warm-up'.""", true),
+
+    NEEDS_STABLE_STORAGE(20, "a wiped disk in a system that assumes stable storage", """
+            A server restarts with an empty disk, but Raft assumes that it remembers its votes and its log.
+
+            What happens: safety checks can fail although the system has no bug. To model a new disk, use replace-node if
+            the system supports it. To demonstrate the failure, specify the failing check in 'expect'.""", true);
 
     private final int number;
     private final String title;

@@ -103,6 +103,25 @@ final class ForeignWords {
             p99 latency                                         | op-latency.p99
             error-rate errors                                   | failed
             availability success-rate                           | answered
+            downtime outage failover-time recovery-time         | unavailable
+            imbalance balance skew load-balance max-load        | balance.requests
+            key-imbalance key-balance                           | balance.keys
+            keys-moved key-movement rebalance                   | moved-keys
+            elections leader-elections                          | leader-elected
+            split-brain two-leaders                             | several-leaders
+            split-brain single-leader one-leader                | election-safety
+            split-brain mutex exclusion                         | mutual-exclusion
+            hash-ring ring consistent-hashing consistent-hash   | dynamo-kv
+            hashing dht sharding riak dynamodb                  | dynamo-kv
+            consensus kv key-value                              | raft-kv
+            paxos                                               | multi-paxos-kv
+            primary-replica primary-backup replication          | primary-copy
+            redis-lock                                          | redlock
+            lease lease-lock                                    | raft-lease-lock
+            locks locking semaphore                             | critical-section
+            downtime down-for restart-after                     | down
+            join scale-up scale-out add-server                  | add-node
+            leave decommission scale-down remove-server         | remove-node
             """;
 
     /** Rows of a mapping or the noun of a choice ({@code *} for any), foreign words, and advice where no single word replaces them. */
@@ -115,6 +134,11 @@ final class ForeignWords {
             nemesis  | interval | random faults have no interval: write intensity: 30% for the fraction of time with faults
             system   | etcd consul zookeeper kafka redis mongodb cassandra patroni | a product is a profile: write like instead of name, \
             and see orrery list profiles for the versions
+            system   | lock locks mutex distributed-lock lock-service | choose a lock: central-lock (one server), redlock (a Redis \
+            quorum), raft-lock or raft-lease-lock (consensus)
+            rolling  | interval delay wait gap stagger | write the time between two nodes as pause: 2s, and each node's downtime as down: 1s
+            disk-slow | latency delay by | this fault multiplies the latencies under 'disk': write a factor, such as factor: 100
+            slow     | latency delay by | this fault multiplies the processing time: write a factor, such as factor: 100
             fault    | '' | write each fault with a time, such as {kill: {}, at: 5s}, or use nemesis: all for random faults
             fault    | mode | write it in the fault, such as kill: {mode: one}
             fault    | restart recover reboot | a restart is part of the crash: write kill: {restart-after: 5s}

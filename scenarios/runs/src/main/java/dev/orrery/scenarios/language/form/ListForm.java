@@ -46,6 +46,21 @@ public record ListForm<T>(String expected, Form<T> item, int least, boolean dist
         return values.size() == sequence.items().size() ? List.copyOf(values) : null;
     }
 
+    /** Returns whether a key of this form also accepts one known name without brackets. Free text could mean something else. */
+    boolean acceptsOneItem() {
+        return least <= 1 && item.shapes().isEmpty() && !(item instanceof ListForm<?> || item instanceof TextForm<?>);
+    }
+
+    /** Returns the entry with a list instead of one item without brackets. */
+    YamlNode.Entry expand(YamlNode.Entry entry) {
+        return acceptsOneItem()
+                        && entry.value() instanceof YamlNode.Scalar one
+                        && !List.of("", "~", "null").contains(one.text())
+                ? new YamlNode.Entry(
+                        entry.key(), new YamlNode.Sequence(List.of(one), one.line(), one.column(), one.length()))
+                : entry;
+    }
+
     @Override
     public String write(List<T> value) {
         return value.stream().map(item::write).collect(Collectors.joining(", ", "[", "]"));

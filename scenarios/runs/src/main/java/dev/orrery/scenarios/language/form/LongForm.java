@@ -39,7 +39,7 @@ final class LongForm {
         return meanings.size() == 1 || (meanings.size() > 1 && scope.errors() > 0) ? meanings.get(0) : value;
     }
 
-    /** Returns a mapping in one line of YAML that has the value at the first key that accepts it; empty if no key does. */
+    /** Returns a mapping in one line of YAML for each key that accepts the value, joined by "or"; empty if no key does. */
     static Optional<String> of(Shape<?> shape, YamlNode value, Scope scope) {
         List<? extends Key<?, ?>> required =
                 shape.keys().stream().filter(Key::isRequired).toList();
@@ -51,15 +51,14 @@ final class LongForm {
         if (required.size() > 1) {
             return Optional.empty();
         }
+        List<String> meanings = new ArrayList<>();
         for (Key<?, ?> key : required.isEmpty() ? shape.keys() : required) {
             Optional<String> written = key.form() instanceof Shape<?> inner
                     ? of(inner, value, scope)
                     : asValueOf(key.form(), value, scope);
-            if (written.isPresent()) {
-                return Optional.of("{" + key.name() + ": " + written.get() + "}");
-            }
+            written.ifPresent(text -> meanings.add("{" + key.name() + ": " + text + "}"));
         }
-        return Optional.empty();
+        return meanings.stream().reduce((first, second) -> first + " or " + second);
     }
 
     private static Optional<String> asValueOf(Form<?> form, YamlNode value, Scope scope) {

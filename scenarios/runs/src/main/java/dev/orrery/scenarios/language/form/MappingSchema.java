@@ -67,6 +67,9 @@ final class MappingSchema {
 
     private static Map<String, Object> property(Key<?, ?> key, Definitions definitions) {
         Map<String, Object> form = key.form().schema(definitions);
+        if (key.form() instanceof ListForm<?> list && list.acceptsOneItem()) {
+            form = Definitions.object("anyOf", List.of(form, list.item().schema(definitions)));
+        }
         Map<String, Object> property = Definitions.object("description", documentation(key));
         if (key.allowsEmpty()) {
             property.put("anyOf", List.of(form, Definitions.object("type", "null")));
@@ -85,9 +88,8 @@ final class MappingSchema {
             form = formOf(form.shapes().get(0), alias.inner());
         }
         Map<String, Object> value = form.schema(definitions);
-        List<Object> allowed = alias.isItem() && form instanceof ListForm<?> list
-                ? List.of(list.item().schema(definitions), value)
-                : List.of(value);
+        List<Object> allowed =
+                form instanceof ListForm<?> list ? List.of(list.item().schema(definitions), value) : List.of(value);
         return Definitions.object("description", "Alias: the same as " + alias.spelledOut("…") + ".", "anyOf", allowed);
     }
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,11 +30,11 @@ public final class Scope {
     /**
      * A mapping that encloses the one being read.
      *
-     * @param keys the names of its keys
+     * @param shape its form
      * @param values the values read so far
      * @param key the key whose value is being read
      */
-    private record Enclosing(Set<String> keys, Values values, YamlNode.Scalar key) {}
+    private record Enclosing(Shape<?> shape, Values values, YamlNode.Scalar key) {}
 
     /** Creates a scope without context. */
     public Scope(Problems problems) {
@@ -81,7 +82,7 @@ public final class Scope {
             return;
         }
         Optional<String> near = meant(word, known);
-        problem(code, at, near.isPresent() ? message : message + "; " + listed(known), near);
+        problem(code, at, near.isPresent() ? message : message + "; " + listed(what, known), near);
     }
 
     /** Returns the allowed word that a foreign or mistyped word probably stands for. */
@@ -106,8 +107,8 @@ public final class Scope {
     }
 
     /** Begins to read the value of a key. */
-    void enter(Set<String> keys, Values values, YamlNode.Scalar key) {
-        enclosing.push(new Enclosing(keys, values, key));
+    void enter(Shape<?> shape, Values values, YamlNode.Scalar key) {
+        enclosing.push(new Enclosing(shape, values, key));
     }
 
     /** Ends reading the value of a key. */
@@ -122,11 +123,13 @@ public final class Scope {
      */
     List<YamlNode.Entry> reportMisplaced(List<YamlNode.Entry> unknown) {
         List<YamlNode.Entry> left = new ArrayList<>(unknown);
+        // Only the nearest mapping that knows a key counts. Further out, the same word means something else.
+        Set<String> seen = new HashSet<>();
         for (Enclosing outer : enclosing) {
             List<YamlNode.Scalar> misplaced = new ArrayList<>();
             for (YamlNode.Entry entry : List.copyOf(left)) {
                 String name = entry.key().text();
-                if (outer.keys().contains(name) && !outer.values().contains(name)) {
+                if (outer.shape().knows(name) && seen.add(name) && outer.shape().hasRoomFor(name, outer.values())) {
                     misplaced.add(entry.key());
                     outer.values().addUnknownKey(Optional.of(name));
                     left.remove(entry);
@@ -183,12 +186,18 @@ public final class Scope {
         return Optional.ofNullable((T) facts.get(fact));
     }
 
-    private static String listed(Collection<String> known) {
+    private static String listed(String what, Collection<String> known) {
         if (known.isEmpty()) {
             return "there are none";
         }
         String first = String.join(", ", known.stream().limit(MAX_LISTED).toList());
         int more = known.size() - MAX_LISTED;
-        return "known: " + first + (more > 0 ? " and " + more + " more" : "");
+        String command = switch (what) {
+            case "system", "workload", "check", "metric", "profile" -> " (run 'orrery list " + what + "s')";
+            case "expectation" -> " (run 'orrery list checks')";
+            case "role", "event" -> " (run 'orrery explain' with the system's name)";
+            default -> "";
+        };
+        return "known: " + first + (more > 0 ? " and " + more + " more" + command : "");
     }
 }

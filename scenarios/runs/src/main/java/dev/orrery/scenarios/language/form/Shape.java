@@ -240,7 +240,7 @@ public final class Shape<R> implements Form<R> {
             Key<R, ?> owner = key == null ? owner(name, mapping) : null;
             if (key != null) {
                 if (!key.allowsEmpty() || !isEmpty(entry.value())) {
-                    values.wrote(key, entry);
+                    values.wrote(key, key.form() instanceof ListForm<?> list ? list.expand(entry) : entry);
                 }
             } else if (rest != null) {
                 others.add(entry);
@@ -344,6 +344,24 @@ public final class Shape<R> implements Form<R> {
         return scope.unknownKey(unknownKeyCode, unknownKeyNoun, key, keys.keySet());
     }
 
+    boolean knows(String spelling) {
+        return spellings.contains(spelling);
+    }
+
+    /** Returns whether a key can be added to a mapping without displacing a key that it already has. */
+    boolean hasRoomFor(String spelling, Values values) {
+        String standard = aliases.stream()
+                .filter(alias -> alias.name().equals(spelling) && alias.inner() == null)
+                .map(Alias::key)
+                .findFirst()
+                .orElse(spelling);
+        return !values.contains(standard)
+                && exclusions.stream()
+                        .filter(exclusion -> exclusion.keys().stream()
+                                .anyMatch(key -> key.name().equals(standard)))
+                        .noneMatch(exclusion -> exclusion.keys().stream().anyMatch(values::has));
+    }
+
     private static boolean isEmpty(YamlNode value) {
         return value instanceof YamlNode.Scalar scalar
                 && scalar.plain()
@@ -376,7 +394,7 @@ public final class Shape<R> implements Form<R> {
             return false;
         }
         if (values.has(key)) {
-            scope.enter(spellings, values, values.keyNode(key));
+            scope.enter(this, values, values.keyNode(key));
             value = key.form().read(values.at(key), scope);
             scope.leave();
             if (value == null) {

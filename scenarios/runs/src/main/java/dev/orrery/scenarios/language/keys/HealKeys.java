@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.language.keys;
 
 import dev.orrery.scenarios.language.ProblemCode;
+import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.form.ByKind;
 import dev.orrery.scenarios.language.form.Choice;
 import dev.orrery.scenarios.language.form.Form;
@@ -9,9 +10,11 @@ import dev.orrery.scenarios.language.form.ListForm;
 import dev.orrery.scenarios.language.form.Scope;
 import dev.orrery.scenarios.language.form.Shape;
 import dev.orrery.scenarios.language.form.Values;
+import dev.orrery.scenarios.language.form.Vocabulary;
 import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.time.Durations;
 import java.util.List;
+import java.util.Optional;
 
 /** Keys of the end of the faults: {@code heal: {at: 50s, core: random-quorum, converge-within: 5s}}. */
 final class HealKeys {
@@ -22,8 +25,11 @@ final class HealKeys {
             .word("random-quorum", List.of(), "A randomly chosen minimal majority of the servers.")
             .word("all", Heal.ALL, "All servers, including servers that joined during the run.");
 
-    private static final Form<List<String>> NAMED_CORE =
-            new ListForm<>("a list of servers", Vocabularies.SERVER, 1, true);
+    private static final Form<List<String>> NAMED_CORE = new ListForm<>(
+            "a list of servers",
+            new Vocabulary("server", ProblemCode.UNKNOWN_NODE, scope -> Optional.empty()),
+            1,
+            true);
 
     private static final Key<Heal, Long> AT = Key.<Heal, Long>of(
                     "at", Scalars.TIME, Heal::at, "The time at which the faults end.")
@@ -68,6 +74,15 @@ final class HealKeys {
             .make(values -> new Heal(values.get(AT), values.get(CORE), values.get(CONVERGE_WITHIN)));
 
     private HealKeys() {}
+
+    /** Checks the names in the core. The heal is read before the faults, which can add servers, so this is a separate step. */
+    static void checkServers(YamlNode heal, Scope scope) {
+        if (heal instanceof YamlNode.Mapping keys && keys.find(CORE.name()) instanceof YamlNode.Sequence core) {
+            core.items().stream()
+                    .filter(YamlNode.Scalar.class::isInstance)
+                    .forEach(name -> Vocabularies.SERVER.read(name, scope));
+        }
+    }
 
     private static void checkTimeLeft(Values values, Scope scope) {
         Long at = values.find(AT);

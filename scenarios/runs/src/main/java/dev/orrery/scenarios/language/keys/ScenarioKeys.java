@@ -30,6 +30,7 @@ import dev.orrery.sim.network.NetworkConfig;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.system.Options;
+import dev.orrery.sim.time.DurationRange;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.FinalReads;
 import java.util.LinkedHashMap;
@@ -303,6 +304,9 @@ public final class ScenarioKeys {
             .rule(ScenarioKeys::checkFinalReads)
             .rule(ScenarioKeys::checkClocks)
             .rule(ScenarioKeys::checkThatSystemFits)
+            .rule(ScenarioKeys::checkNeeds)
+            .rule(ScenarioKeys::checkWarmUp)
+            .rule((values, scope) -> HealKeys.checkServers(values.at(HEAL), scope))
             .make(ScenarioKeys::scenario);
 
     private ScenarioKeys() {}
@@ -504,6 +508,54 @@ public final class ScenarioKeys {
         List<PlannedFault> faults = values.find(FAULTS);
         if (faults != null && values.at(FAULTS) instanceof YamlNode.Sequence places) {
             unfit.checkDisks(faults, places);
+            if (PASS.equals(values.find(EXPECT))) {
+                unfit.checkWipes(faults, places);
+            }
+        }
+    }
+
+    private static void checkNeeds(Values values, Scope scope) {
+        SystemSpec system = values.find(SYSTEM);
+        WorkloadSpec workload = values.find(WORKLOAD);
+        if (system == null || workload == null) {
+            return;
+        }
+        Needs needs = new Needs(system, workload, scope);
+        List<String> chosen = values.find(CHECKS);
+        if (chosen != null && values.at(CHECKS) instanceof YamlNode.Sequence places) {
+            needs.checkChecks(checks(system, workload, chosen, Catalog.in(scope)), places);
+        }
+        if (values.has(THRESHOLDS) && values.at(THRESHOLDS) instanceof YamlNode.Mapping thresholds) {
+            needs.checkThresholds(thresholds);
+        }
+    }
+
+    /** Warns about the first listed fault that starts before the measurements do. */
+    private static void checkWarmUp(Values values, Scope scope) {
+        Long warmUp = values.find(WARM_UP);
+        List<PlannedFault> faults = values.find(FAULTS);
+        if (warmUp == null || faults == null || !(values.at(FAULTS) instanceof YamlNode.Sequence places)) {
+            return;
+        }
+        // A profile's key and value both have the position of the profile's name.
+        boolean isImplied = values.keyAt(WARM_UP).column() == values.at(WARM_UP).column();
+        for (int i = 0; i < faults.size(); i++) {
+            Timing timing = faults.get(i).timing();
+            long start = timing instanceof Timing.At at
+                    ? at.time()
+                    : timing instanceof Timing.Every every ? every.first() : warmUp;
+            DurationRange length = faults.get(i).length();
+            boolean isInitialCondition =
+                    start == 0 && faults.get(i).fault().lasts() && (length == null || length.min() > warmUp);
+            if (start < warmUp && !isInitialCondition) {
+                scope.problem(
+                        ProblemCode.FAULT_IN_WARM_UP,
+                        places.items().get(i),
+                        "this fault starts at " + Durations.format(start) + ", but measurements exclude the warm-up of "
+                                + Durations.format(warmUp) + (isImplied ? " that 'like' or 'profile' implies" : "")
+                                + ": start it later, or set a shorter 'warm-up'");
+                return;
+            }
         }
     }
 

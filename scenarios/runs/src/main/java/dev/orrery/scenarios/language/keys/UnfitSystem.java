@@ -4,9 +4,11 @@ import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.form.Scope;
+import dev.orrery.sim.disk.CrashPolicy;
 import dev.orrery.sim.fault.DiskFault;
 import dev.orrery.sim.fault.Fault;
 import dev.orrery.sim.fault.PlannedFault;
+import dev.orrery.sim.fault.ProcessFault;
 import dev.orrery.sim.fault.Target;
 import java.util.Collection;
 import java.util.List;
@@ -39,6 +41,27 @@ final class UnfitSystem {
         for (int i = 0; reason != null && i < faults.size(); i++) {
             if (slowsOneDisk(faults.get(i).fault())) {
                 scope.problem(ProblemCode.HIDDEN_FAULT, places.items().get(i), reason);
+                return;
+            }
+        }
+    }
+
+    /** Warns about a server that returns with an empty disk, if the system's checks require it to remember its votes. */
+    void checkWipes(List<PlannedFault> faults, YamlNode.Sequence places) {
+        boolean remembersVotes = system.provider().checks().stream()
+                .anyMatch(check -> check.name().equals("term-monotonic"));
+        for (int i = 0; remembersVotes && i < faults.size(); i++) {
+            if (faults.get(i).fault().action() instanceof ProcessFault.Kill kill
+                    && kill.disk() == CrashPolicy.WIPE
+                    && (kill.restartAfter() != null || scope.known(Facts.HEAL).isPresent())) {
+                scope.problem(
+                        ProblemCode.NEEDS_STABLE_STORAGE,
+                        places.items().get(i),
+                        system.provider().name()
+                                + " assumes stable storage, so a wiped server can violate its safety checks"
+                                + (system.provider().tolerates("replace-node", system.options())
+                                        ? ": to model a new disk, use replace-node"
+                                        : ""));
                 return;
             }
         }

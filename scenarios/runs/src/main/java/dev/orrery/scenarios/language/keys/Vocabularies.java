@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The names that a scenario may use, defined by its own nodes or by the class path. */
 final class Vocabularies {
@@ -38,9 +39,14 @@ final class Vocabularies {
             scope -> Optional.of(Catalog.onClassPath().studies().keySet()),
             () -> described(studies()));
 
-    /** Servers. */
-    static final Vocabulary SERVER =
-            new Vocabulary("server", ProblemCode.UNKNOWN_NODE, scope -> scope.known(Facts.SERVERS));
+    /** Servers, including those that the faults read so far add. */
+    static final Vocabulary SERVER = new Vocabulary(
+            "server",
+            ProblemCode.UNKNOWN_NODE,
+            scope -> scope.known(Facts.SERVERS)
+                    .map(initial -> Stream.concat(
+                                    initial.stream(), scope.known(Facts.ADDED_SERVERS).orElse(List.of()).stream())
+                            .toList()));
 
     /** Servers and clients. */
     static final Vocabulary NODE = new Vocabulary("node", ProblemCode.UNKNOWN_NODE, Vocabularies::nodes);

@@ -158,6 +158,17 @@ final class FirstGuessTest {
                 checks: [«no-data-loss|no-lost-writes»]
                 thresholds: {«p99|op-latency.p99»: "< 500ms", «error-rate|failed»: "< 1%", «availability|answered»: "> 99%"}
                 """,
+                """
+                name: ring
+                system: {name: «hash-ring|dynamo-kv»}
+                workload: {name: mv-register}
+                thresholds: {«imbalance|balance.requests»: "< 1.5", «happiness|failed|orrery list metrics»: "< 1%"}
+                """,
+                "name: lock\nsystem: {name: «lock|redlock»}\nworkload: {name: «lock|critical-section»}",
+                faults(
+                        "rolling: {«interval|pause»: 2s}, at: 2s",
+                        "rolling: «2s|{pause: 2s}», at: 20s",
+                        "disk-slow: {«latency: 50ms|factor: 100»}, at: 1s, for: 1s"),
                 // No particular tool
                 faults(
                         "«restart: n3|kill: {restart-after: 5s}», at: 5s",
@@ -208,7 +219,27 @@ final class FirstGuessTest {
     /** A list of all allowed words does not count as an offer. */
     private static boolean offers(Problem error, String fix) {
         return fix.equals(error.suggestion())
-                || error.message().replaceFirst("(allowed here|known):.*", "").contains(fix);
+                || error.message()
+                        .replaceFirst("(allowed here|known):[^(]*", "")
+                        .contains(fix);
+    }
+
+    @Test
+    void noHintMovesAKeyToWhereItDisplacesAnother() {
+        for (String fault : List.of(
+                "pause: {interval: 2s}, at: 1s, for: 1s",
+                "pause: {delay: 2s}, at: 1s, for: 1s",
+                "pause: {duration: 2s}, at: 1s, for: 1s",
+                "pause: {interval: 2s}, for: 1s")) {
+            assertEquals(
+                    !fault.contains("at:"),
+                    ScenarioReader.read("x", faults(fault))
+                            .errors()
+                            .get(0)
+                            .message()
+                            .contains("same level"),
+                    fault);
+        }
     }
 
     @Test
