@@ -9,7 +9,7 @@ import java.util.List;
 public final class ShortForms {
     private ShortForms() {}
 
-    /** Returns a scenario's tree with mappings for a system name, a workload name and a key count. */
+    /** Returns a scenario's tree with mappings for a system name, a workload name, a heal time and a key count. */
     public static YamlNode expand(YamlNode root) {
         return expand("", root);
     }
@@ -27,6 +27,7 @@ public final class ShortForms {
         }
         return switch (path) {
             case ".system" -> under(isProduct(word.text()) ? "like" : "name", word);
+            case ".heal" -> under("at", word);
             case ".workload" -> under("name", word);
             case ".workload.keys" -> word.text().matches("[0-9]+") ? under("count", word) : word;
             default -> word;

@@ -79,9 +79,7 @@ final class FaultForm {
         for (Key<Fault, ?> key : keys) {
             shape.key(key.exampleSiblings().isEmpty() ? key.exampleSiblings(neighbours(key)) : key);
         }
-        if (List.of("kill", "stop", "pause").contains(kind)) {
-            shape.shortForm(List.of(keys.get(0)));
-        }
+        shape.shortForm(keys.stream().filter(this::canStandAlone).toList());
         rules.forEach(shape::rule);
         aliases.forEach(shape::alias);
         List<String> names = keys.stream().map(Key::name).toList();
@@ -95,6 +93,18 @@ final class FaultForm {
                         description)
                 .examples(examples)
                 .exampleSiblings(timing);
+    }
+
+    /** Returns whether a key's value can stand for the whole fault, as in {@code delay: 50ms}, without a second plausible meaning. */
+    private boolean canStandAlone(Key<Fault, ?> key) {
+        return switch (kind) {
+            case "kill", "stop", "pause", "remove-node", "replace-node" ->
+                key.name().equals("target");
+            case "partition" -> List.of("shape", "groups").contains(key.name());
+            // Any string is a timer name, including the 5s of Toxiproxy's timeout.
+            case "timeout" -> false;
+            default -> key.isRequired() && keys.stream().filter(Key::isRequired).count() == 1;
+        };
     }
 
     /** Returns an example of the target and of each required key, except one, in one line of YAML. */

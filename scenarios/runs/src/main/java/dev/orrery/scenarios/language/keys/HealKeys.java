@@ -68,6 +68,7 @@ final class HealKeys {
             .key(AT)
             .key(CORE)
             .key(CONVERGE_WITHIN)
+            .shortForm(List.of(AT))
             .rule((values, scope) -> Limits.beforeTheEnd(values, scope, AT))
             .rule(HealKeys::checkTimeLeft)
             .rule(HealKeys::checkCore)

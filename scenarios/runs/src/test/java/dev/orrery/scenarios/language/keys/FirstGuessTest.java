@@ -48,6 +48,15 @@ final class FirstGuessTest {
                         "stop: «minority|{target: {mode: minority}}», at: 2s",
                         "kill: {target: «[n1, n2], mode: one|{nodes: [n1, n2], mode: one}»}, at: 3s",
                         "partition: {target: «leader|{role: leader}»}, at: 4s, for: 1s"),
+                faults(
+                        "partition: «majorities-ring|{shape: majorities-ring}», at: 5s, for: 5s",
+                        "partition: «[[n1], [n2, n3]]|{groups: [[n1], [n2, n3]]}», at: 25s, for: 5s",
+                        "delay: «100ms|{by: 100ms}», at: 1s, for: 1s",
+                        "loss: «5%|{percent: 5%}», at: 1s, for: 1s",
+                        "pause: {nodes: «n1|[n1]»}, at: 1s, for: 1s",
+                        "remove-node: «n2|{node: n2}», at: 40s"),
+                CLUSTER
+                        + "heal: «45s|{at: 45s}»\nchecks: «linearizable|[linearizable]»\ngoals: «leader-elected|[leader-elected]»",
                 // Chaos Mesh
                 faults(
                         "delay: {«latency|by»: 10ms, jitter: 2ms, «mode: all|target: {mode: all}»}, at: 5s, «duration|for»: 30s"),
@@ -110,12 +119,12 @@ final class FirstGuessTest {
                 system: {name: raft-kv, «replicas|nodes»: 3}
                 workload: {name: «lin-kv|register», rate: «100rps|100/s»}
                 nemesis: {«faults: [kill]|profile: partitions», «interval: 10|intensity: 30%»}
-                heal: «45s|{at: 45s}»
+                heal: 45s
                 """,
                 faults(
-                        "partition: «majorities-ring|{shape: majorities-ring}», at: 5s, for: 5s",
+                        "partition: majorities-ring, at: 5s, for: 5s",
                         "partition: {shape: «random-halves|halves»}, «start|at»: 15s, «until: 20s|for: 5s»",
-                        "partition: «[[n1], [n2, n3]]|{groups: [[n1], [n2, n3]]}», at: 25s, for: 5s"),
+                        "partition: [[n1], [n2, n3]], at: 25s, for: 5s"),
                 faults(
                         "kill: {target: «primaries|{role: leader}», «restartAfter|restart-after»: 1s}, at: 5s",
                         "«hammer-time|pause»: {}, interval: 10s, for: 2s",
@@ -172,7 +181,7 @@ final class FirstGuessTest {
                 // No particular tool
                 faults(
                         "«restart: n3|kill: {restart-after: 5s}», at: 5s",
-                        "delay: «100ms|{by: 100ms}», at: 1s, for: 1s",
+                        "delay: 100ms, at: 1s, for: 1s",
                         "pause: {target: {role: «primary|leader»}}, at: 9s, for: 1s"),
                 CLUSTER + "network: {latency: «1-5ms|1ms..5ms», loss: «0.01|1%»}\ndisk: {capacity: «1Gi|1GiB»}\n");
     }
