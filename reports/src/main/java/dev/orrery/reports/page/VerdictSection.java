@@ -215,8 +215,7 @@ final class VerdictSection {
                 page,
                 "events",
                 Format.count(result.extent().events()),
-                result.system().name() + ", "
-                        + Format.count(result.system().nodes().size(), "node"));
+                result.system().name() + ", " + nodes(result));
         tile(
                 page,
                 requests.isComplete() ? "requests due" : "requests sent",
@@ -243,6 +242,14 @@ final class VerdictSection {
                 .close()
                 .close();
         page.close().line();
+    }
+
+    private static String nodes(RunResult result) {
+        int nodes = result.system().nodes().size();
+        return result.reports().roles().stream()
+                        .anyMatch(change -> change.role().equals("resource"))
+                ? Format.count(nodes - 1, "server") + " and the resource"
+                : Format.count(nodes, "node");
     }
 
     private static String wall(RunResult result) {

@@ -32,9 +32,17 @@ final class SummaryLinesTest {
 
     @Test
     void onlyNamedChecksHaveTheirOwnLines() throws IOException {
-        assertEquals(2, run(writes()).stream().filter(line -> line.contains("not exercised:")).count());
-assertEquals(0, run(writes(), "--set", "checks=null").stream().filter(line -> line.contains("not exercised:")).count());
-}
+        assertEquals(
+                2,
+                run(writes()).stream()
+                        .filter(line -> line.contains("not exercised:"))
+                        .count());
+        assertEquals(
+                0,
+                run(writes(), "--set", "checks=null").stream()
+                        .filter(line -> line.contains("not exercised:"))
+                        .count());
+    }
 
     @Test
     void verboseSummaryGivesTheReasons() throws IOException {

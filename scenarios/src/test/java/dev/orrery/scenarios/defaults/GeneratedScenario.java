@@ -15,13 +15,34 @@ import java.util.List;
 record GeneratedScenario(long seed, String text) {
 
     private static final List<String> HARSH = List.of(
-            "kill: {}", "pause: {}", "partition: {block: reject}", "kill: {disk: wipe}, for: 1s", "kill: {moment: unsynced-write}, for: 1s",
-            "partition: {direction: to}, for: 3s", "loss: {percent: 60%}, for: 3s", "clock-jump: {by: 30s}", "clock-drift: {by: -300000ppm}, for: 3s",
-            "disk-bit-rot: {}", "disk-torn: {}, for: 3s", "disk-ignored-sync: {}, for: 3s", "disk-misdirected: {}, for: 1s",
-            "rolling: {down: 500ms, pause: 500ms}", "transfer-leadership: {}", "add-node: {}", "remove-node: {}", "replace-node: {}");
+            "kill: {}",
+            "pause: {}",
+            "partition: {block: reject}",
+            "kill: {disk: wipe}, for: 1s",
+            "kill: {moment: unsynced-write}, for: 1s",
+            "partition: {direction: to}, for: 3s",
+            "loss: {percent: 60%}, for: 3s",
+            "clock-jump: {by: 30s}",
+            "clock-drift: {by: -300000ppm}, for: 3s",
+            "disk-bit-rot: {}",
+            "disk-torn: {}, for: 3s",
+            "disk-ignored-sync: {}, for: 3s",
+            "disk-misdirected: {}, for: 1s",
+            "rolling: {down: 500ms, pause: 500ms}",
+            "transfer-leadership: {}",
+            "add-node: {}",
+            "remove-node: {}",
+            "replace-node: {}");
     private static final List<String> DRIVERS = List.of(
-            "load-balancing: round-robin", "load-balancing: sticky", "attempt-timeout: 200ms", "max-pool-size: 2", "retry: {max-attempts: 1}",
-            "retry: {initial-backoff: 50ms}", "hedging: {delay: 2ms}", "circuit-breaker: {consecutive-failures: 2}", "cache: 100ms");
+            "load-balancing: round-robin",
+            "load-balancing: sticky",
+            "attempt-timeout: 200ms",
+            "max-pool-size: 2",
+            "retry: {max-attempts: 1}",
+            "retry: {initial-backoff: 50ms}",
+            "hedging: {delay: 2ms}",
+            "circuit-breaker: {consecutive-failures: 2}",
+            "cache: 100ms");
 
     boolean isTame() {
         return seed % 2 == 0;
@@ -42,10 +63,18 @@ record GeneratedScenario(long seed, String text) {
     }
 
     private static String draw(SystemProvider system, boolean isTame, RandomStream random) {
-        String workload = pick(random, BuiltInSystems.workloads(system));
+        // A script has ended before the heal, so it cannot show that the system recovers.
+        String workload = pick(
+                random,
+                BuiltInSystems.workloads(system).stream()
+                        .filter(name -> !isTame || !name.equals("script"))
+                        .toList());
         boolean keepsDefaults = random.below(4) == 0;
-        String load = Catalog.onClassPath().workloads().get(workload).setsOwnPace() ? ""
-                : pick(random, List.of(", rate: 10/s", ", rate: 10/s", ", rate: 10/s, arrival: poisson", ", think: 300ms"));
+        String load = Catalog.onClassPath().workloads().get(workload).setsOwnPace()
+                ? ""
+                : pick(
+                        random,
+                        List.of(", rate: 10/s", ", rate: 10/s", ", rate: 10/s, arrival: poisson", ", think: 300ms"));
         List<String> faults = new ArrayList<>();
         int count = 1 + random.below(3);
         for (int i = 0; i < count; i++) {
@@ -60,7 +89,8 @@ record GeneratedScenario(long seed, String text) {
                 + (isTame || random.below(2) == 0 ? "" : ", driver: {" + pick(random, DRIVERS) + "}") + "}\n"
                 + "warm-up: 1s\nfaults: " + faults + "\n"
                 + (isTame
-                        ? "duration: %ds\nheal: {at: %ds, core: all, converge-within: %ds}\n".formatted(3 * count + 3 + recovery, 3 * count + 2, recovery)
+                        ? "duration: %ds\nheal: {at: %ds, core: all, converge-within: %ds}\n"
+                                .formatted(3 * count + 3 + recovery, 3 * count + 2, recovery)
                         : "duration: 10s\nthresholds: {answered: '>= 90%', op-latency.p99: '< 500ms'}\n");
     }
 
@@ -70,7 +100,9 @@ record GeneratedScenario(long seed, String text) {
             List<String> values = new ArrayList<>(option.variations());
             if (!isTame && option.form() instanceof Option.Form.Flag) {
                 values.addAll(List.of("true", "false"));
-            } else if (!isTame && option.form() instanceof Option.Form.Choice choice && !option.name().equals("mutant")) {
+            } else if (!isTame
+                    && option.form() instanceof Option.Form.Choice choice
+                    && !option.name().equals("mutant")) {
                 values.addAll(choice.words());
             }
             if (!values.isEmpty() && random.below(4) == 0) {
@@ -82,16 +114,38 @@ record GeneratedScenario(long seed, String text) {
 
     /** Only the last fault may be permanent, so that no two faults overlap. */
     private static String tameFault(SystemProvider system, int index, int count, RandomStream random) {
-        List<String> faults = BuiltInSystems.toleratedFaults(system).stream().filter(fault -> index == count - 1 || fault.contains("for:")).toList();
+        List<String> faults = BuiltInSystems.toleratedFaults(system).stream()
+                .filter(fault -> index == count - 1 || fault.contains("for:"))
+                .toList();
         return pick(random, faults) + ", at: " + (2_000 + 3_000 * index + random.below(900)) + "ms";
     }
 
     private static String anyFault(SystemProvider system, RandomStream random) {
         String fault = pick(random, random.below(2) == 0 ? HARSH : BuiltInSystems.toleratedFaults(system));
-        String target = pick(random, List.of("", "mode: all", "mode: minority", "mode: majority", "nodes: [n1]", "nodes: [c1]", "reporter: true", "role: " + pick(random, system.roles())));
+        String target = pick(
+                random,
+                List.of(
+                        "",
+                        "mode: all",
+                        "mode: minority",
+                        "mode: majority",
+                        "nodes: [n1]",
+                        "nodes: [c1]",
+                        "reporter: true",
+                        "role: " + pick(random, system.roles())));
         String at = "at: " + random.below(9_000) + "ms";
-        String trigger = pick(random, List.of(at, at, "every: 3s", "when: {role: " + pick(random, system.roles()) + "}", "when: {event: " + pick(random, system.events()).name() + "}"));
-        return (target.isEmpty() ? fault : fault.replaceFirst("\\{", "{target: {" + target + "}, ").replace(", }", "}")) + ", " + trigger;
+        String trigger = pick(
+                random,
+                List.of(
+                        at,
+                        at,
+                        "every: 3s",
+                        "when: {role: " + pick(random, system.roles()) + "}",
+                        "when: {event: " + pick(random, system.events()).name() + "}"));
+        return (target.isEmpty()
+                        ? fault
+                        : fault.replaceFirst("\\{", "{target: {" + target + "}, ")
+                                .replace(", }", "}")) + ", " + trigger;
     }
 
     private static <T> T pick(RandomStream random, List<T> values) {

@@ -61,7 +61,8 @@ final class GeneratedScenariosTest {
     private FinishedRun run;
 
     static LongStream seeds() {
-        SeedRange range = SeedRange.parse(CHOSEN != null ? CHOSEN : Boolean.getBoolean("orrery.allSeeds") ? "0..999" : "0..35");
+        SeedRange range =
+                SeedRange.parse(CHOSEN != null ? CHOSEN : Boolean.getBoolean("orrery.allSeeds") ? "0..999" : "0..35");
         return LongStream.rangeClosed(range.first(), range.last());
     }
 
@@ -72,8 +73,14 @@ final class GeneratedScenariosTest {
         scenario = DefaultsTest.valid(generated.text());
         String heading = "seed " + seed + "\n" + generated.text();
         assertAll(heading, () -> run = run(scenario, RunOptions.DEFAULT));
-        List<Executable> costly = List.of(this::planGivesTheSameHistory, this::idleFaultAndThresholdsChangeNothing, this::sweepEqualsTheRun,
-                this::doubledTimesDoubleTheLatency, this::changedKeyHasAnEffect, this::strongerCheckImpliesWeakerChecks, this::outageIsIndependentOfTheClients);
+        List<Executable> costly = List.of(
+                this::planGivesTheSameHistory,
+                this::idleFaultAndThresholdsChangeNothing,
+                this::sweepEqualsTheRun,
+                this::doubledTimesDoubleTheLatency,
+                this::changedKeyHasAnEffect,
+                this::strongerCheckImpliesWeakerChecks,
+                this::outageIsIndependentOfTheClients);
         assertAll(heading, this::endsWithAVerdict, this::agreesWithItsHistory, this::accountsForEveryArrival);
         assertAll(heading, CHOSEN != null ? costly : List.of(costly.get(new RandomStream(seed).below(costly.size()))));
     }
@@ -90,36 +97,70 @@ final class GeneratedScenariosTest {
         assertFalse(run.result().outcome().interrupted(), "exceeded the event budget");
         assertNull(run.broken());
         if (generated.isTame()) {
-            assertEquals(Verdict.PASS, run.result().outcome().verdict(), () -> run.result().checks().stream().filter(check -> check.verdict() != Verdict.PASS).map(check -> check.name() + ": " + check.brief()).toList().toString());
+            assertEquals(
+                    Verdict.PASS,
+                    run.result().outcome().verdict(),
+                    () -> run.result().checks().stream()
+                            .filter(check -> check.verdict() != Verdict.PASS)
+                            .map(check -> check.name() + ": " + check.brief())
+                            .toList()
+                            .toString());
         }
     }
 
     private void agreesWithItsHistory() throws Exception {
         StringBuilder edn = new StringBuilder();
         EdnWriter.write(run.history(), edn);
-        List<Operation> sent = run.history().size() == 0 ? List.of() : EdnReader.read(edn.toString()).operations().stream().filter(each -> each.intendedAt() >= SECOND).toList();
-        long[] ok = sent.stream().filter(each -> each.outcome() == Outcome.OK).mapToLong(each -> each.completedAt() - each.intendedAt()).sorted().toArray();
-        assertEquals(ok.length == 0 ? List.of() : List.of(List.of((long) ok.length, ok[(ok.length - 1) / 2], ok[(99 * ok.length - 1) / 100])),
-                run.result().latency().stream().limit(1).map(all -> List.of(all.count(), all.p50(), all.p99())).toList());
+        List<Operation> sent = run.history().size() == 0
+                ? List.of()
+                : EdnReader.read(edn.toString()).operations().stream()
+                        .filter(each -> each.intendedAt() >= SECOND)
+                        .toList();
+        long[] ok = sent.stream()
+                .filter(each -> each.outcome() == Outcome.OK)
+                .mapToLong(each -> each.completedAt() - each.intendedAt())
+                .sorted()
+                .toArray();
+        assertEquals(
+                ok.length == 0
+                        ? List.of()
+                        : List.of(List.of((long) ok.length, ok[(ok.length - 1) / 2], ok[(99 * ok.length - 1) / 100])),
+                run.result().latency().stream()
+                        .limit(1)
+                        .map(all -> List.of(all.count(), all.p50(), all.p99()))
+                        .toList());
         RequestCounts counts = run.result().requests().counts();
         if (PLAIN.contains(scenario.workload().provider().name())) {
-            assertEquals(LongStream.of(ok).filter(nanos -> nanos <= scenario.workload().timeout()).count(), counts.ok());
+            assertEquals(
+                    LongStream.of(ok)
+                            .filter(nanos -> nanos <= scenario.workload().timeout())
+                            .count(),
+                    counts.ok());
             assertEquals(ok.length, counts.ok() + counts.late());
-            assertEquals(sent.stream().filter(each -> each.outcome() == Outcome.FAIL).count(), counts.failed());
+            assertEquals(
+                    sent.stream().filter(each -> each.outcome() == Outcome.FAIL).count(), counts.failed());
         }
         for (LatencyBreakdown breakdown : run.result().breakdown()) {
-            assertEquals(breakdown.total(), breakdown.causes().values().stream().mapToLong(Math::abs).sum());
+            assertEquals(
+                    breakdown.total(),
+                    breakdown.causes().values().stream().mapToLong(Math::abs).sum());
         }
     }
 
     private boolean hasConstantRate() {
-        return generated.text().contains("rate: 10/s") && !generated.text().contains("poisson") && !generated.text().contains("watchers")
+        return generated.text().contains("rate: 10/s")
+                && !generated.text().contains("poisson")
+                && !generated.text().contains("watchers")
+                && !generated.text().contains("script")
                 && scenario.workload().workload(scenario.duration()).finalReads() == null;
     }
 
     private void accountsForEveryArrival() {
         if (hasConstantRate() && run.result().extent().virtualNanos() == scenario.duration()) {
-            assertEquals((scenario.duration() - SECOND) / GAP, run.result().requests().counts().due(), "due");
+            assertEquals(
+                    (scenario.duration() - SECOND) / GAP,
+                    run.result().requests().counts().due(),
+                    "due");
         }
     }
 
@@ -134,15 +175,43 @@ final class GeneratedScenariosTest {
     }
 
     private void idleFaultAndThresholdsChangeNothing() {
-        String text = generated.text().replaceFirst("thresholds: .*", "").replace("]\nduration", ", {kill: {}, when: {role: " + scenario.system().provider().roles().get(0) + ", after: 1h}}]\nduration");
+        String text = generated
+                .text()
+                .replaceFirst("thresholds: .*", "")
+                .replace(
+                        "]\nduration",
+                        ", {kill: {}, when: {role: "
+                                + scenario.system().provider().roles().get(0) + ", after: 1h}}]\nduration");
         assertTrue(hasSameHistory(run(DefaultsTest.valid(text), RunOptions.LEAN)), "idle fault");
     }
 
     private void sweepEqualsTheRun() throws Exception {
-        SweepPlan plan = new SweepPlan("generated", List.of(), "", "", "pass", List.of(), new SeedRange(generated.seed(), generated.seed()), 1, 1);
+        SweepPlan plan = new SweepPlan(
+                "generated",
+                List.of(),
+                "",
+                "",
+                "pass",
+                List.of(),
+                new SeedRange(generated.seed(), generated.seed()),
+                1,
+                1);
         RunResult result = run.result();
-        assertEquals(new Tally.Sums(result.outcome().verdict() == Verdict.PASS ? 1 : 0, 0, result.extent().events(), result.extent().virtualNanos(), result.operations(), result.requests().counts()),
-                Sweep.run(Subject.of(scenario, ""), plan, new Sweep.Limits(1, false, Long.MAX_VALUE), Sweep.Listener.NONE).tally().sums());
+        assertEquals(
+                new Tally.Sums(
+                        result.outcome().verdict() == Verdict.PASS ? 1 : 0,
+                        0,
+                        result.extent().events(),
+                        result.extent().virtualNanos(),
+                        result.operations(),
+                        result.requests().counts()),
+                Sweep.run(
+                                Subject.of(scenario, ""),
+                                plan,
+                                new Sweep.Limits(1, false, Long.MAX_VALUE),
+                                Sweep.Listener.NONE)
+                        .tally()
+                        .sums());
     }
 
     /** Random durations are not drawn in proportion, so this compares the fastest request of two runs without faults. */
@@ -154,29 +223,64 @@ final class GeneratedScenariosTest {
     }
 
     private long fastest(int factor) {
-        List<String> times = new ArrayList<>(List.of("duration=6s", "warm-up=3s", "workload.think=100ms", "workload.timeout=1s", "network.latency=1ms", "disk={read: 100us, write: 20us, sync: 1ms}"));
+        List<String> times = new ArrayList<>(List.of(
+                "duration=6s",
+                "warm-up=3s",
+                "workload.think=100ms",
+                "workload.timeout=1s",
+                "network.latency=1ms",
+                "disk={read: 100us, write: 20us, sync: 1ms}"));
         scenario.system().options().texts().forEach((name, value) -> times.add("system.options." + name + "=" + value));
-        scenario.workload().options().texts().forEach((name, value) -> times.add("workload.options." + name + "=" + value));
+        scenario.workload()
+                .options()
+                .texts()
+                .forEach((name, value) -> times.add("workload.options." + name + "=" + value));
         Pattern duration = Pattern.compile("\\d+(\\.\\d+)?(ns|us|ms|s|m|h)\\b");
-        String text = generated.text().lines().findFirst().orElseThrow() + "\nworkload: {clients: 2, name: " + scenario.workload().provider().name() + "}";
-String[] scaled = times.stream().filter(duration.asPredicate()).map(time -> duration.matcher(time).replaceAll(match -> Durations.format(factor * Durations.parse(match.group())))).filter(time -> DefaultsTest.read(text, time).errors().stream().noneMatch(error -> error.message().contains("' needs '"))).toArray(String[]::new);
-        return run(DefaultsTest.valid(text, scaled), RunOptions.LEAN).requests().ledger().due().stream().filter(Request::succeeded).mapToLong(Request::latency).filter(nanos -> nanos > 0).min().orElse(0);
+        String text = generated.text().lines().findFirst().orElseThrow() + "\nworkload: {clients: "
+                + scenario.workload().load().clients() + ", name: "
+                + scenario.workload().provider().name() + "}";
+        String[] scaled = times.stream()
+                .filter(duration.asPredicate())
+                .map(time -> duration.matcher(time)
+                        .replaceAll(match -> Durations.format(factor * Durations.parse(match.group()))))
+                .filter(time -> DefaultsTest.read(text, time).errors().stream()
+                        .noneMatch(error -> error.message().contains("' needs '")))
+                .toArray(String[]::new);
+        return run(DefaultsTest.valid(text, scaled), RunOptions.LEAN).requests().ledger().due().stream()
+                .filter(Request::succeeded)
+                .mapToLong(Request::latency)
+                .filter(nanos -> nanos > 0)
+                .min()
+                .orElse(0);
     }
 
     private void changedKeyHasAnEffect() {
-        List<String> changes = List.of("workload.keys.count=1000", "workload.clients=9", "workload.rate=7/s", "network.latency=3ms");
+        List<String> changes =
+                List.of("workload.keys.count=1000", "workload.clients=9", "workload.rate=7/s", "network.latency=3ms");
         String change = changes.get(new RandomStream(~generated.seed()).below(changes.size()));
         ScenarioReader.Reading changed = DefaultsTest.read(generated.text(), change);
-        if (run.result().operations().ok() > 10 && changed.scenario() != null && changed.problems().size() == DefaultsTest.read(generated.text()).problems().size()) {
+        if (run.result().operations().ok() > 10
+                && changed.scenario() != null
+                && changed.problems().size()
+                        == DefaultsTest.read(generated.text()).problems().size()) {
             assertFalse(hasSameHistory(run(changed.scenario(), RunOptions.LEAN)), change);
         }
     }
 
     private void strongerCheckImpliesWeakerChecks() {
-        if (List.of("register", "list-append", "rw-register").contains(scenario.workload().provider().name())) {
-            List<CheckVerdict> checks = variant("checks=[strict-serializable, serializable, snapshot-isolation, read-atomic, read-committed, no-stale-reads]").result().checks().stream()
-                    .filter(check -> StandingCheck.named(check.name()) == null).toList();
-            assertTrue(checks.get(0).verdict() != Verdict.PASS || checks.stream().noneMatch(check -> check.verdict() == Verdict.FAIL), checks::toString);
+        if (List.of("register", "list-append", "rw-register")
+                .contains(scenario.workload().provider().name())) {
+            List<CheckVerdict> checks = variant(
+                            "checks=[strict-serializable, serializable, snapshot-isolation, read-atomic, read-committed, no-stale-reads]")
+                    .result()
+                    .checks()
+                    .stream()
+                    .filter(check -> StandingCheck.named(check.name()) == null)
+                    .toList();
+            assertTrue(
+                    checks.get(0).verdict() != Verdict.PASS
+                            || checks.stream().noneMatch(check -> check.verdict() == Verdict.FAIL),
+                    checks::toString);
         }
     }
 
@@ -188,6 +292,15 @@ String[] scaled = times.stream().filter(duration.asPredicate()).map(time -> dura
     }
 
     private double answered(int clients) {
-        return variant("heal=null", "duration=10s", "warm-up=2s", "faults=[{kill: {mode: all}, at: 6s}]", "workload.clients=" + clients).requests().value(Measure.ANSWERED).orElseThrow().doubleValue();
+        return variant(
+                        "heal=null",
+                        "duration=10s",
+                        "warm-up=2s",
+                        "faults=[{kill: {mode: all}, at: 6s}]",
+                        "workload.clients=" + clients)
+                .requests()
+                .value(Measure.ANSWERED)
+                .orElseThrow()
+                .doubleValue();
     }
 }

@@ -10,6 +10,7 @@ import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.time.DurationRange;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The system {@code paxos-synod}: single-decree Paxos, which chooses one value. */
 public final class PaxosSynod implements SystemProvider {
@@ -83,5 +84,10 @@ public final class PaxosSynod implements SystemProvider {
                 options.get(TIMEOUT),
                 options.get(CLIENT_RETRY),
                 PaxosMutants.ALL.rules(options.get(MUTANT)));
+    }
+
+    @Override
+    public @Nullable String validate(int servers, Options options) {
+        return servers < 2 ? "paxos-synod needs at least two servers: a proposer and an acceptor" : null;
     }
 }

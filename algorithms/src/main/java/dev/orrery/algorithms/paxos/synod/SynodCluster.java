@@ -27,9 +27,6 @@ final class SynodCluster implements Cluster {
 
     /** Returns the layout: the first servers are proposers, the others acceptors, at least the last one. */
     static Layout layout(List<NodeId> servers, int proposers) {
-        if (servers.size() == 1) {
-            throw new IllegalArgumentException("paxos-synod needs at least two servers: a proposer and an acceptor");
-        }
         int proposing = Math.min(proposers, servers.size() - 1);
         return new Layout(servers.subList(0, proposing), servers.subList(proposing, servers.size()));
     }

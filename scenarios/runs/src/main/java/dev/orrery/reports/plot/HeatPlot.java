@@ -80,7 +80,7 @@ public record HeatPlot(String name, String title, Axis x, Axis value, List<Doubl
             legend.add(new LegendEntry(tick.label() + unit, shade(tick.at() / scale.high())));
         }
         if (values().anyMatch(Double::isNaN)) {
-            legend.add(new LegendEntry("down", Area.DOWN));
+            legend.add(new LegendEntry("not running", Area.DOWN));
         }
         TimeFrame time = x.time();
         if (time != null) {

@@ -84,7 +84,7 @@ public final class LaneLayout {
                 double value = values.get(i);
                 double to = next < values.size() ? plot.columns().get(next) : plot.end();
                 String words = Double.isNaN(value)
-                        ? "down"
+                        ? "not running"
                         : Format.number(value) + " " + plot.value().label();
                 layout.add(
                         row,

@@ -105,7 +105,11 @@ final class FaultReport {
     /** Returns the scenario with the executed faults in place of the planned ones, and with the seed of the run. */
     static Scenario executed(Scenario scenario, Seed seed, FaultPlan plan) {
         // A repeated fault can fire at the last instant, but a written fault must start before the end.
-boolean endsWithFault = plan.faults().stream().anyMatch(fault -> fault.timing().equals(new Timing.At(scenario.duration())));
-return scenario.withName(scenario.name() + SUFFIX).withSeed(seed).withFaults(plan).withDuration(scenario.duration() + (endsWithFault ? 1 : 0));
+        boolean endsWithFault =
+                plan.faults().stream().anyMatch(fault -> fault.timing().equals(new Timing.At(scenario.duration())));
+        return scenario.withName(scenario.name() + SUFFIX)
+                .withSeed(seed)
+                .withFaults(plan)
+                .withDuration(scenario.duration() + (endsWithFault ? 1 : 0));
     }
 }

@@ -133,7 +133,7 @@ public record AssessmentReport(
             settings.add(cluster.description());
         }
         settings.add("The system is " + cluster.system().provider().name() + ", with "
-                + Numbers.count(cluster.system().nodes().size(), "server") + ".");
+                + Numbers.count(cluster.system().serverCount(), "server") + ".");
         settings.addAll(notes);
         settings.add("Long faults last " + Durations.format(assessment.timing().fault()) + ".");
         settings.add("Each result is the mean of "

@@ -32,7 +32,7 @@ public record AssessmentSummary(Assessment assessment, Function<Finding, String>
         Scenario scenario = cluster.scenario();
         return symbols.strong(scenario.name()) + "  "
                 + (like.isEmpty() ? scenario.system().provider().name() : like) + ", "
-                + Numbers.count(scenario.system().nodes().size(), "server") + ", "
+                + Numbers.count(scenario.system().serverCount(), "server") + ", "
                 + Numbers.count(scenario.workload().load().clients(), "client") + ", seeds " + seeds;
     }
 
