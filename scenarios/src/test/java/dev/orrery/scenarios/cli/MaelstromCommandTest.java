@@ -196,11 +196,12 @@ final class MaelstromCommandTest {
         Outcome forgets = orrery(run);
         assertEquals(1, forgets.exitCode(), forgets::toString);
         assertTrue(forgets.out().contains("eventual"), forgets::toString);
-        Outcome shrunk = orrery("shrink", scenario.toString(), "--seed", "1", "--out", folder.toString());
+        Path smaller = folder.resolve("shrunk.yaml");
+        Outcome shrunk = orrery("shrink", scenario.toString(), "--seed", "1", "--out", smaller.toString());
         assertEquals(0, shrunk.exitCode(), shrunk::toString);
 
         Files.writeString(
-                scenario, Files.readString(scenario).replace("options:\n", "options:\n    arguments: store\n"));
+                scenario, Files.readString(smaller).replace("options:\n", "options:\n    arguments: store\n"));
         Outcome stores = orrery(run);
         assertEquals(0, stores.exitCode(), stores::toString);
     }
