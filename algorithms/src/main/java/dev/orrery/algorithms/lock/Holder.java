@@ -6,6 +6,9 @@ public interface Holder {
     /** Whether it holds the lock, according to its own clock, even while it is paused. */
     boolean holds();
 
+    /** Whether it has requested the lock and has no response yet. */
+    boolean isWaiting();
+
     /** The number of processes that may hold the lock at the same time. */
     int permits();
 

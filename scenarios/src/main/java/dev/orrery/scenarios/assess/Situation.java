@@ -227,6 +227,12 @@ public record Situation(String name, String faults, int load, long peak, List<St
                 .forEach(all::add);
         all.add("warm-up=" + Durations.format(timing.warmUp()));
         all.add("duration=" + Durations.format(end));
+        String patience = cluster.scenario().workload().options().texts().get("patience");
+        if (patience != null) {
+            // A lock is not deadlocked while the fault itself blocks it.
+            all.add("workload.options.patience="
+                    + Durations.format(Durations.plus(Durations.parse(patience), timing.fault())));
+        }
         all.addAll(values);
         return changed(cluster, all);
     }

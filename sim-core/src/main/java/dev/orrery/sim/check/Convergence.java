@@ -77,7 +77,7 @@ public final class Convergence implements HistoryCheck {
                 : recentKeys > 0 ? " except for " + Counted.of(recentKeys, "key") + " changed" : "";
         return CheckResult.pass(
                         NAME,
-                        "all replicas agree"
+                        "all healed replicas agree"
                                 + (differences.isEmpty()
                                         ? ""
                                         : differences + " in the last " + Durations.format(convergeWithin)))

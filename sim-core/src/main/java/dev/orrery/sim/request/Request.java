@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeout the time that it may wait, from {@code dueAt}
  * @param workNanos the time that its client spends working, which does not count as waiting
  * @param count the number of requests that this entry stands for. It is above 1 only in a very long backlog of unsent requests.
- *     A sequence, such as acquire, use and release, is one request: its first step that missed has 1, or else its first step, and the others 0
+ *     A sequence, such as acquire, use and release, is one request: its first step with the worst outcome has 1, and the others 0
  */
 public record Request(
         int index,

@@ -132,7 +132,8 @@ public final class RequestLedger {
     public long responses() {
         return all.stream()
                 .filter(request -> request.succeeded() && request.endedAt() >= from && request.endedAt() <= until)
-                .count();
+                .mapToLong(Request::count)
+                .sum();
     }
 
     /**

@@ -100,13 +100,22 @@ final class ClientLedger {
             Request earlier = counted.get(step.client());
             if (earlier == null || !followUps.get(i) || workload.isLongPoll(step.name())) {
                 counted.put(step.client(), step);
-            } else if (step.missed() && !earlier.missed()) {
+            } else if (severity(step) > severity(earlier)) {
                 requests.set(earlier.index(), earlier.uncounted());
                 counted.put(step.client(), step);
             } else {
                 requests.set(i, step.uncounted());
             }
         }
+    }
+
+    private static int severity(Request step) {
+        return switch (step.outcome()) {
+            case OK -> 0;
+            case IN_PROGRESS, CANCELLED -> 1;
+            case LATE -> 2;
+            case FAILED, UNKNOWN, OVERDUE -> 3;
+        };
     }
 
     /** Names an unsent request without calling the workload, which has state. In some workloads, the mix names only parts of an operation. */

@@ -177,10 +177,13 @@ final class ClientPace {
     /** Returns the time of the first operation after a boot. */
     long first(long now) {
         downSince = NEVER;
-        if (ordinal < 0 && load instanceof Load.Open open && open.arrival() == Load.Arrival.CONSTANT) {
+        if (ordinal < 0
+                && load instanceof Load.Open open
+                && (open.arrival() == Load.Arrival.CONSTANT || open.arrival() == Load.Arrival.PAIRS)) {
             // Spread the first operations of the clients, instead of invoking all at once.
             ordinal = 0;
-            intendedAt = open.after(now, open.at(now).rate().gap() * client);
+            int turn = open.arrival() == Load.Arrival.PAIRS ? client - client % 2 : client;
+            intendedAt = open.after(now, open.at(now).rate().gap() * turn);
             arrivedAt = intendedAt;
             isPending = true;
             return skipOthers();
@@ -242,7 +245,7 @@ final class ClientPace {
     private long gap(Load.Open open) {
         long mean = open.at(arrivedAt).rate().gap() * open.clients();
         return switch (open.arrival()) {
-            case CONSTANT -> mean;
+            case CONSTANT, PAIRS -> mean;
             case POISSON, STAGGER -> Distribution.exponential(mean).sample(drawGap());
         };
     }

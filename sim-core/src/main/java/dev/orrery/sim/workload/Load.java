@@ -128,7 +128,9 @@ public sealed interface Load {
          * As {@link #POISSON}, but like Jepsen's {@code stagger}. A busy client builds no backlog, latency is measured from the actual start
          * of an operation, and the load ends with the last stage.
          */
-        STAGGER
+        STAGGER,
+        /** As {@link #CONSTANT}, but two clients at a time, so that they contend even at a low rate. */
+        PAIRS
     }
 
     private static void requireClients(int clients) {

@@ -62,9 +62,12 @@ public interface WorkloadProvider {
         return List.of();
     }
 
-    /** Returns the request rate of a scenario that specifies no load. The default is 100 per second. */
-    default Rate defaultRate(Options options) {
-        return new Rate(100, 1_000_000_000);
+    /**
+     * Returns the longest time in nanoseconds for which one request keeps all others waiting, as a critical section does. The default load
+     * and timeout follow from it. The default is 0, for independent requests.
+     */
+    default long exclusiveNanos(Options options) {
+        return 0;
     }
 
     /**

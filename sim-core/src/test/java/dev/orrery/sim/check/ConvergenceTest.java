@@ -23,7 +23,7 @@ final class ConvergenceTest {
     @Test
     void recentlyWrittenKeyMayDiffer() {
         assertEquals(
-                "all replicas agree except for 1 key changed in the last 5s",
+                "all healed replicas agree except for 1 key changed in the last 5s",
                 check(60 * SECOND, new Disagreement("2", "n1 has [8] and n2 has []"))
                         .message());
     }
@@ -51,7 +51,7 @@ final class ConvergenceTest {
                 check(60 * SECOND, new Disagreement(null, "n3 is behind", 54 * SECOND))
                         .outcome());
         assertEquals(
-                "all replicas agree except for 1 difference that arose in the last 5s",
+                "all healed replicas agree except for 1 difference that arose in the last 5s",
                 check(60 * SECOND, new Disagreement(null, "n3 is behind", 56 * SECOND))
                         .message());
     }

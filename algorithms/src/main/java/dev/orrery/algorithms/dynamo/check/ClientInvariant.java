@@ -23,6 +23,10 @@ abstract class ClientInvariant implements Invariant {
     private final Map<String, Ledger> ledgers = new TreeMap<>();
     private final Map<NodeId, Begun> pending = new TreeMap<>();
     private final Map<NodeId, DynamoServer> servers = new TreeMap<>();
+
+    /** By server, its last earlier incarnation that had recovered its disk. */
+    private final Map<NodeId, DynamoServer> recovered = new TreeMap<>();
+
     private @Nullable DynamoOptions options;
     private long now;
 
@@ -52,7 +56,10 @@ abstract class ClientInvariant implements Invariant {
         pending.remove(node);
         if (process instanceof DynamoServer server) {
             options = server.options();
-            servers.put(node, server);
+            DynamoServer earlier = servers.put(node, server);
+            if (earlier != null && earlier.isRunning()) {
+                recovered.put(node, earlier);
+            }
         }
     }
 
@@ -118,6 +125,28 @@ abstract class ClientInvariant implements Invariant {
         return servers.values().stream()
                 .flatMap(server -> server.storage().keyspace().get(key).versions().stream())
                 .toList();
+    }
+
+    /** Describes an acknowledged write that no server has after a disk was wiped; null if there is none. */
+    final @Nullable String wipedWrite() {
+        Map<NodeId, DynamoServer> disks = new TreeMap<>(recovered);
+        servers.forEach(
+                (node, server) -> disks.compute(node, (same, earlier) -> server.isRunning() ? server : earlier));
+        if (disks.values().stream().noneMatch(server -> server.storage().disk() > 1)) {
+            return null;
+        }
+        for (Map.Entry<String, Ledger> key : ledgers.entrySet()) {
+            List<Object> values = disks.values().stream()
+                    .flatMap(server -> server.storage().everything(key.getKey()).values().stream())
+                    .toList();
+            for (Entry write : key.getValue().current()) {
+                if (!Ledger.isFound(write, values)) {
+                    return "after a disk was wiped, no server has the acknowledged write of " + write.value + " to key "
+                            + key.getKey();
+                }
+            }
+        }
+        return null;
     }
 
     final DynamoOptions options() {

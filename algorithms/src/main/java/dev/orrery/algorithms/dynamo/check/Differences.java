@@ -2,6 +2,7 @@ package dev.orrery.algorithms.dynamo.check;
 
 import dev.orrery.algorithms.dynamo.DynamoServer;
 import dev.orrery.algorithms.dynamo.ring.PartitionOwnership;
+import dev.orrery.algorithms.dynamo.ring.PartitionTable;
 import dev.orrery.algorithms.dynamo.store.Keyspace;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.Disagreement;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A search for replicas that have not converged: servers with an outdated view or missing keys, and owners with different
@@ -33,6 +35,35 @@ public final class Differences {
         Differences differences = new Differences(servers, up);
         differences.search();
         return differences.found;
+    }
+
+    /** Describes a server that cannot fetch a partition, because too many former owners have lost their disks; null if there is none. */
+    public static @Nullable String stuckAfterWipes(Map<NodeId, DynamoServer> up) {
+        for (Map.Entry<NodeId, DynamoServer> each : up.entrySet()) {
+            DynamoServer server = each.getValue();
+            PartitionOwnership ownership = ownership(server);
+            for (int partition : server.options().bootstrap() ? ownership.missing() : List.<Integer>of()) {
+                PartitionTable before = ownership.table(ownership.since(partition) - 1);
+                List<NodeId> sources =
+                        ownership.sources(partition, before.view().epoch());
+                List<NodeId> wiped = sources.stream()
+                        .filter(node -> {
+                            DynamoServer source = up.get(node);
+                            return source != null
+                                    && source.isRunning()
+                                    && source.storage().disk() != before.view().diskOf(node)
+                                    && !ownership(source).serves(partition);
+                        })
+                        .toList();
+                int needed =
+                        server.options().sourcesNeeded(before.owners(partition).size(), sources.size());
+                if (sources.size() - wiped.size() < needed) {
+                    return each.getKey() + " cannot fetch its keys: it needs " + needed + " of " + sources.size()
+                            + " former owners, but a wipe erased " + OperationText.list(wiped);
+                }
+            }
+        }
+        return null;
     }
 
     private void search() {

@@ -59,6 +59,12 @@ final class NoLostWrites extends ClientInvariant {
                 + " because an incorrect clock gave it a later timestamp";
     }
 
+    /** Finds the losses that no read has shown, for example because the store no longer responds. */
+    @Override
+    public @Nullable String ended() {
+        return wipedWrite();
+    }
+
     @Override
     public String evidence() {
         if (reads == 0) {

@@ -136,6 +136,10 @@ final class DynamoKvCluster implements Cluster {
         Map<NodeId, DynamoServer> compared = recorder.up();
         compared.keySet().retainAll(healed);
         compared.keySet().retainAll(administrator.members());
-        return Differences.between(compared, recorder.up().keySet());
+        // No heal helps such a server, so it counts even if it was not healed.
+        String stuck = Differences.stuckAfterWipes(recorder.up());
+        return stuck == null
+                ? Differences.between(compared, recorder.up().keySet())
+                : List.of(new Disagreement(null, stuck));
     }
 }

@@ -19,6 +19,7 @@ final class MutualExclusion implements Invariant {
     private final Map<NodeId, Long> entries = new TreeMap<>();
     private long seen;
     private int permits = 1;
+    private boolean wasContended;
 
     /** Returns the lock holder that runs in a process, or null. */
     static @Nullable Holder holder(Process process) {
@@ -53,6 +54,12 @@ final class MutualExclusion implements Invariant {
     public @Nullable String touched(NodeId node, Process process) {
         Holder holder = holders.get(node);
         Long known = entries.get(node);
+        if (!wasContended && holder != null && holder.isWaiting()) {
+            wasContended = holders.values().stream()
+                            .filter(each -> each.isWaiting() || each.holds())
+                            .count()
+                    > holder.permits();
+        }
         if (holder == null || known == null || holder.entries() == known) {
             return null;
         }
@@ -87,7 +94,9 @@ final class MutualExclusion implements Invariant {
             return "no client acquired the lock";
         }
         if (entries.size() > permits) {
-            return null;
+            return wasContended
+                    ? null
+                    : "clients never contended for the lock: use 'arrival: pairs', 'think' or more load";
         }
         return permits == 1 ? "there was only one client" : "there were no more clients than permits";
     }

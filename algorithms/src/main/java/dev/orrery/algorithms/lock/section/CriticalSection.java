@@ -15,7 +15,6 @@ import dev.orrery.sim.system.Options;
 import dev.orrery.sim.time.DurationRange;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.OperationMix;
-import dev.orrery.sim.workload.Rate;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
 import dev.orrery.sim.workload.WorkloadProvider;
@@ -96,13 +95,9 @@ public final class CriticalSection implements WorkloadProvider {
         return new OperationMix(parts);
     }
 
-    /** Returns at most 10 per second, and a rate at which the work holds the lock for at most a quarter of the time. */
     @Override
-    public Rate defaultRate(Options options) {
-        long perHour = 3600 * SECOND / 4 / options.get(LENGTH).max();
-        return perHour >= 3600
-                ? new Rate(Math.min(10, perHour / 3600), SECOND)
-                : new Rate(Math.max(1, perHour), 3600 * SECOND);
+    public long exclusiveNanos(Options options) {
+        return options.get(LENGTH).max();
     }
 
     @Override

@@ -52,6 +52,7 @@ public final class SectionClient implements Client, Holder {
     private final Timer deadline;
     private long entries;
     private long lastFence;
+    private boolean isWaiting;
     private @Nullable Section section;
 
     /** One use of the resource, from the first request to the last answer. */
@@ -205,6 +206,7 @@ public final class SectionClient implements Client, Holder {
 
     private void waiting() {
         if (!lock.isHeld()) {
+            isWaiting = true;
             host.role("waiting");
         }
     }
@@ -309,6 +311,11 @@ public final class SectionClient implements Client, Holder {
     }
 
     @Override
+    public boolean isWaiting() {
+        return isWaiting;
+    }
+
+    @Override
     public long revocations() {
         return lock.revocations();
     }
@@ -338,6 +345,7 @@ public final class SectionClient implements Client, Holder {
 
         @Override
         public void succeeded(long fence) {
+            isWaiting = false;
             if (!again) {
                 entries++;
                 lastFence = fence;
@@ -352,6 +360,7 @@ public final class SectionClient implements Client, Holder {
 
         @Override
         public void failed(String why) {
+            isWaiting = false;
             if (!lock.isHeld()) {
                 host.role("idle");
             }
@@ -360,6 +369,7 @@ public final class SectionClient implements Client, Holder {
 
         @Override
         public void unknown(String why) {
+            isWaiting = false;
             host.role("idle");
             completion.info(why);
         }

@@ -95,7 +95,7 @@ public record Overrides(List<String> arguments) {
         YamlNode changed = ShortForms.expand(root);
         for (int i = 0; i < arguments.size() && changed != null; i++) {
             changed = new Change(arguments.get(i), file.lines().size() + 1 + i, problems).applyTo(changed);
-            changed = changed == null ? null : ShortForms.expand(changed);
+            changed = changed == null ? null : ShortForms.expandChanged(changed);
         }
         return changed;
     }

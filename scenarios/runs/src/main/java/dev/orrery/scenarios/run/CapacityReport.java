@@ -4,6 +4,7 @@ import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.result.CapacityFigures;
 import dev.orrery.scenarios.result.CapacityFigures.HotKey;
 import dev.orrery.scenarios.result.CapacityFigures.ServerLoad;
+import dev.orrery.scenarios.result.ExecutedPlan;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.cpu.CpuUsage;
@@ -84,10 +85,10 @@ final class CapacityReport {
                 .forEach(key -> keys.put(key.getKey(), key.getValue()));
     }
 
-    CapacityFigures figures(RequestLedger ledger) {
+    CapacityFigures figures(RequestLedger ledger, ExecutedPlan plan) {
         return new CapacityFigures(
                 remark(),
-                LatencyRemarks.of(scenario, ledger, servers.stream().anyMatch(this::isOverloaded)),
+                LatencyRemarks.of(scenario, ledger, plan, servers.stream().anyMatch(this::isOverloaded)),
                 servers.stream().map(this::load).toList(),
                 hotKeys());
     }

@@ -41,13 +41,20 @@ final class FaultReport {
         return new ExecutedPlan(steps, ScenarioWriter.faults(faults.executedPlan()), never, faults.heldBack());
     }
 
+    private static String reason(IneffectiveFault fault) {
+        String role = fault.planned().fault().target().role();
+        return role != null && fault.reason().startsWith("no node matches")
+                ? fault.reason() + ". To wait for one, use 'when: {role: " + role + "}'"
+                : fault.reason();
+    }
+
     /** Returns the faults and named messages of a scenario that never occurred or had no effect. */
     static List<FaultWarning> warnings(Scenario scenario, FaultInjector faults, Simulation simulation) {
         boolean isComplete = simulation.now() >= scenario.duration();
         List<FaultWarning> warnings = new ArrayList<>();
         for (IneffectiveFault fault : faults.ineffective(isComplete)) {
             warnings.add(new FaultWarning(
-                    "faults." + fault.index(), describe(fault.planned()), fault.fired(), fault.reason()));
+                    "faults." + fault.index(), describe(fault.planned()), fault.fired(), reason(fault)));
         }
         List<Delivery> unsent = isComplete ? simulation.unsentDeliveries() : List.of();
         if (!unsent.isEmpty()) {

@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.result.CapacityFigures;
+import dev.orrery.scenarios.result.ExecutedPlan;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.sim.MessageReceiver;
 import dev.orrery.sim.MessageTraffic;
@@ -156,7 +157,7 @@ public final class FinishedRun {
 
     /** Measures the load on the servers. The result includes this load only if {@link RunOptions#reports} is enabled. */
     public CapacityFigures capacity() {
-        return new CapacityReport(scenario, simulation).figures(RequestLedger.of(List.of(), 0));
+        return new CapacityReport(scenario, simulation).figures(RequestLedger.of(List.of(), 0), ExecutedPlan.NONE);
     }
 
     /** Measures the load balance of the ring, even in a run without {@link RunOptions#reports}; null if the system has no ring. */

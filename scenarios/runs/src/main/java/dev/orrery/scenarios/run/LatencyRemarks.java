@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.run;
 
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.result.ExecutedPlan;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.request.LatencyDistribution;
@@ -14,6 +15,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /** Finds what the latencies of a run include besides the time that the servers usually take. */
 final class LatencyRemarks {
@@ -46,14 +50,15 @@ final class LatencyRemarks {
      *
      * @param isOverloaded whether a server is, for which clients have to wait in any number
      */
-    static List<String> of(Scenario scenario, RequestLedger ledger, boolean isOverloaded) {
+    static List<String> of(Scenario scenario, RequestLedger ledger, ExecutedPlan plan, boolean isOverloaded) {
         LatencyRemarks remarks = new LatencyRemarks(scenario, ledger);
         List<String> sentences = new ArrayList<>();
         if (!isOverloaded) {
             remarks.addClients(sentences);
+            remarks.addBlockedClients(sentences);
         }
         remarks.addQueueing(sentences);
-        remarks.addStart(sentences);
+        remarks.addStart(sentences, plan);
         remarks.addWarmUp(sentences);
         return sentences;
     }
@@ -99,6 +104,26 @@ final class LatencyRemarks {
         }
     }
 
+    /** Reports the requests that missed their deadline inside a busy client, although the system served other requests meanwhile. */
+    private void addBlockedClients(List<String> sentences) {
+        NavigableMap<Long, Long> responses = new TreeMap<>();
+        measured.stream()
+                .filter(Request::succeeded)
+                .forEach(request -> responses.merge(request.sentAt(), request.endedAt(), Math::min));
+        long blocked = 0;
+        for (Request request : ledger.due()) {
+            Map.Entry<Long, Long> next = request.sentAt() - request.dueAt() > request.timeout()
+                    ? responses.ceilingEntry(request.dueAt())
+                    : null;
+            blocked += next != null && next.getValue() - request.dueAt() <= request.timeout() ? request.count() : 0;
+        }
+        if (sentences.isEmpty() && 20 * blocked > ledger.counts().decided()) {
+            sentences.add(
+                    Counted.of(blocked, "request")
+                            + " missed the deadline in a blocked client while others succeeded: the result depends on workload.clients");
+        }
+    }
+
     /** Notices the lowest percentile that is mostly queueing in the clients, and gives the latency of the requests once they were sent. */
     private void addQueueing(List<String> sentences) {
         if (measured.stream().allMatch(operation -> operation.sentAt() == operation.dueAt())) {
@@ -138,7 +163,7 @@ final class LatencyRemarks {
     }
 
     /** Notices a start without answers, such as a first election, that decides the 99th percentile. */
-    private void addStart(List<String> sentences) {
+    private void addStart(List<String> sentences, ExecutedPlan plan) {
         long firstAnswer = measured.stream()
                 .filter(operation -> operation.succeeded())
                 .mapToLong(Request::endedAt)
@@ -153,7 +178,8 @@ final class LatencyRemarks {
         List<Request> later = measured.stream()
                 .filter(operation -> operation.dueAt() >= warmUp)
                 .toList();
-        if (scenario.warmUp() > 0 || later.size() < MIN_OPERATIONS) {
+        boolean hidesFault = plan.steps().stream().anyMatch(fault -> fault.at() < warmUp);
+        if (scenario.warmUp() > 0 || hidesFault || later.size() < MIN_OPERATIONS) {
             return;
         }
         List<LatencyFigures> all = LatencyFigures.of(ledger);

@@ -240,7 +240,7 @@ final class NoticeableOutages {
                 .filter(step -> step.at() <= Math.min(noticedAt(part), outage.to()) && endOf(step) >= outage.from())
                 .map(Step::id)
                 .toList();
-        Turn turn = lastTurn(outage);
+        Turn turn = outage.answered() ? lastTurn(outage) : null;
         // After the turn the system worked again, so that would be its explanation.
         String reason = stallReason.between(outage.from(), turn == null ? outage.to() : turn.at() - 1);
         String end = turn == null

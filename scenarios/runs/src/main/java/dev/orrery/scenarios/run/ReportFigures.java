@@ -94,7 +94,7 @@ record ReportFigures(
                 plan,
                 messages(simulation),
                 MetricFigures.of(simulation.metrics(), end),
-                capacity.figures(requests.ledger()),
+                capacity.figures(requests.ledger(), plan),
                 exhibits,
                 stage.cluster().ring(history),
                 notices);

@@ -354,7 +354,7 @@ final class RunSetup {
     }
 
     WaitingRequests waiting() {
-        return new WaitingRequests(cluster.lockTerms(), isLongPoll, simulation.now());
+        return new WaitingRequests(cluster.lockTerms(), faults().executed(), isLongPoll, simulation.now());
     }
 
     RetryLog retries() {

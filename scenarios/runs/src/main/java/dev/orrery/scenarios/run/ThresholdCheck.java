@@ -204,9 +204,18 @@ final class ThresholdCheck {
         @Nullable
         String doubt() {
             Measure measure = threshold.measure();
+            if (measure == Measure.UNAVAILABLE
+                    && threshold.isUpperLimit()
+                    && until > from
+                    && measured.longestOutage() >= 0.9 * (until - from)) {
+                return "the outage fills the measured period: make that period longer than the limit";
+            }
             if (measure.isShare()) {
                 RequestCounts atWorst =
                         measured.ledger().assumingOverdue(stalledAtTheEnd()).counts();
+                if (atWorst.cancelled() > atWorst.decided()) {
+                    return "most requests were cancelled, because their clients were down";
+                }
                 return measure.of(atWorst).map(threshold::holds).orElse(true) ? null : STALLED;
             }
             if (!measure.isLatency() || threshold.f().equals(Threshold.STABLE)) {

@@ -1,6 +1,8 @@
 package dev.orrery.scenarios.run;
 
 import dev.orrery.sim.exhibit.LockTerm;
+import dev.orrery.sim.fault.ExecutedFault;
+import dev.orrery.sim.fault.ProcessFault;
 import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.Request.Outcome;
 import dev.orrery.sim.request.RequestLedger;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The selection of the requests from which outages are computed. A lock is available while its holder works, even if that work never
- * completes. A long poll says nothing about availability, and a dead client does not wait.
+ * completes. A long poll says nothing about availability, and a dead or paused client does not wait for the system.
  */
 final class WaitingRequests {
 
@@ -29,12 +31,22 @@ final class WaitingRequests {
     /** The clients that held a lock and were healthy when the run ended. */
     private final Set<String> holders = new TreeSet<>();
 
+    /** By node, the faults that paused it. */
+    private final Map<String, List<ExecutedFault>> pauses = new TreeMap<>();
+
     private final Predicate<String> isLongPoll;
     private final long endedAt;
 
-    WaitingRequests(List<LockTerm> terms, Predicate<String> isLongPoll, long endedAt) {
+    WaitingRequests(List<LockTerm> terms, List<ExecutedFault> faults, Predicate<String> isLongPoll, long endedAt) {
         this.isLongPoll = isLongPoll;
         this.endedAt = endedAt;
+        for (ExecutedFault fault : faults) {
+            if (fault.planned().fault().action() instanceof ProcessFault.Pause) {
+                fault.nodes()
+                        .forEach(node -> pauses.computeIfAbsent(node.name(), name -> new ArrayList<>())
+                                .add(fault));
+            }
+        }
         for (LockTerm term : terms) {
             if (term.failed()) {
                 failedHolders
@@ -59,11 +71,21 @@ final class WaitingRequests {
                 waiting.add(request.from(request.sentAt()).ending(failedAt, Outcome.OK, failedAt - request.sentAt()));
                 rest = request.from(failedAt).ending(request.endedAt(), request.outcome(), 0);
             }
-            if (rest.isFinished() || rest.endedAt() == endedAt) {
-                waiting.add(rest);
+            if ((rest.isFinished() || rest.endedAt() == endedAt) && !wasMostlyPaused(rest)) {
+                // Until it was sent, its client either waited for an earlier request or did not run.
+                waiting.add(rest.dueAt() == rest.sentAt() ? rest : rest.from(rest.sentAt()));
             }
         }
         return waiting;
+    }
+
+    private boolean wasMostlyPaused(Request request) {
+        long paused = 0;
+        for (ExecutedFault pause : pauses.getOrDefault(request.client(), List.of())) {
+            long until = pause.until() == ExecutedFault.NEVER ? endedAt : pause.until();
+            paused += Math.max(0, Math.min(until, request.endedAt()) - Math.max(pause.at(), request.sentAt()));
+        }
+        return 2 * paused > request.endedAt() - request.sentAt();
     }
 
     /** Counts a healthy holder's last request as work, if the run ended between that work and the response to its write. */

@@ -143,4 +143,11 @@ class CapacityReportTest {
                 List.of("includes startup, with no response until 174ms: with 'warm-up: 300ms', p99 is 5.02ms"),
                 result.capacity().latencyRemarks());
     }
+
+    @Test
+    void noWarmUpIsSuggestedThatWouldHideAFault() {
+        RunResult result = run(
+                "name: bare\nsystem: raft-kv\nworkload: register\nduration: 5s\nfaults: [{pause: all, at: 100ms, for: 300ms}]");
+        assertEquals(List.of(), result.capacity().latencyRemarks());
+    }
 }

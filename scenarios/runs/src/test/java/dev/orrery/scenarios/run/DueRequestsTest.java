@@ -245,4 +245,58 @@ class DueRequestsTest {
                 p99.causes().values().stream().mapToLong(Long::longValue).sum());
         assertTrue(p99.causes().get(cause) > 0.9 * p99.total(), p99::toString);
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"5s", "5201ms"})
+    void pausedClientCausesNoOutage(String at) {
+        RunResult result =
+                raft("rate: 10/s, clients: 4", "{pause: c1, for: 3s, at: " + at + "}", "unavailable: '< 50ms'");
+
+        assertEquals(List.of(PASS), verdicts(result));
+        assertEquals(List.of(), result.outages());
+    }
+
+    @Test
+    void windowThatIsShorterThanItsLimitDoesNotPassAnOutage() {
+        assertEquals(
+                List.of(PASS, INCONCLUSIVE),
+                verdicts(raft(
+                        "rate: 100/s",
+                        DEAD,
+                        "unavailable: [{limit: '< 3s', until: 3s}, {limit: '< 3s', from: 6s, until: 8s}]")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"c1, PASS", "'[c1, c2]', INCONCLUSIVE"})
+    void availabilityNeedsClientsThatRun(String killed, Verdict expected) {
+        assertEquals(
+                List.of(expected), verdicts(raft("clients: 2", "{kill: " + killed + ", at: 3s}", "answered: '> 99%'")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10ms, 9, 1/s", "2s, 0, 0/s"})
+    void criticalSectionCountsOnceAndOnlyIfAllItsStepsSucceed(String length, long ok, String throughput) {
+        RunResult result = run(
+                        "redlock, servers: 3, options: {ttl: 1s}",
+                        "critical-section, rate: 1/s, timeout: 10s, options: {length: " + length + "}",
+                        "",
+                        "throughput: '>= 1/s'")
+                .result();
+
+        assertEquals(ok, result.requests().counts().ok());
+        assertEquals(throughput, result.thresholds().get(0).value());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 1", "200, 0"})
+    void blockedClientsAreReported(int clients, long remarks) {
+        RunResult result = run("dynamo-kv", "mv-register, clients: " + clients, "{kill: [n1, n2], at: 2s}", "")
+                .result();
+
+        assertEquals(
+                remarks,
+                result.capacity().latencyRemarks().stream()
+                        .filter(remark -> remark.contains("workload.clients"))
+                        .count());
+    }
 }

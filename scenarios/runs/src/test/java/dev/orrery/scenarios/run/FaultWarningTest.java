@@ -149,7 +149,7 @@ final class FaultWarningTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            {kill: {target: {role: leader}}, at: 1ms}                | kill at 1ms (faults.0) never fired: no node matches one of role leader
+            {kill: {target: {role: leader}}, at: 1ms}                | kill at 1ms (faults.0) never fired: no node matches one of role leader. To wait for one, use 'when: {role: leader}'
             {kill: {target: N2}, at: 1s}, {stop: {target: N2}, at: 2s} | stop at 2s (faults.1) never fired: n2 is down
             {kill: {}, when: {event: leader-elected, term: 99}}      | kill (faults.0) never fired: no node reported event leader-elected, term == 99
             {kill: {}, when: {event: leader-elected, after: 2.99s}}  | kill (faults.0) never fired: the run ended at 3s, before it was due

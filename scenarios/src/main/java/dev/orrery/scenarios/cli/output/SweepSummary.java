@@ -41,6 +41,7 @@ public final class SweepSummary {
         text.addGroups(summary.doubts(), symbols.unknown());
         text.addNotExercised(symbols);
         text.addThresholds(symbols);
+        text.addRequests();
         text.addGoals();
         text.addFaults();
         text.addOutlook();
@@ -88,13 +89,16 @@ public final class SweepSummary {
         if (summary.expectsFailure()) {
             addField("expected", summary.expect() + " failed in " + shown(summary));
         }
-        RequestCounts requests = summary.requests();
-        if (requests.ok() < requests.decided()) {
-            addField("requests", Numbers.count(requests.due()) + " due: " + RequestFigures.describe(requests));
-        }
         List<String> operations = summary.coverage().neverSucceeded();
         if (!operations.isEmpty()) {
             addField("operations", "never successful: " + String.join(", ", operations));
+        }
+    }
+
+    private void addRequests() {
+        RequestCounts requests = summary.requests();
+        if (requests.ok() < requests.decided()) {
+            addField("requests", Numbers.count(requests.due()) + " due: " + RequestFigures.describe(requests));
         }
     }
 

@@ -45,7 +45,7 @@ final class ForeignWords {
             clock skew time-chaos time-skew                     | clock-skew
             bump-clock clock-bump                               | clock-jump
             strobe-clock                                        | clock-strobe
-            io-latency io-delay slow-disk disk-latency          | disk-slow
+            io-latency io-delay disk-latency                    | disk-slow
             bitflip file-corruption disk-corruption             | disk-bit-rot
             rolling-restart                                     | rolling
             downtime down-for recover-after                     | restart-after
@@ -95,6 +95,7 @@ final class ForeignWords {
             r                                                   | read-quorum
             w                                                   | write-quorum
             sloppy-quorum hinted-handoff                        | sloppy
+            conflict-resolution resolution lww                  | conflicts
             snapshot-every snapshot-count                       | snapshot-after
             hold hold-time                                      | length
             p50 median                                          | op-latency.p50
@@ -158,7 +159,11 @@ final class ForeignWords {
             bandwidth | buffer | there is no token bucket: remove the key, and limit the waiting bytes with queue
             network  | jitter | write the latency as a range, such as latency: 1ms..3ms
             workload | read-ratio write-ratio | write the weight of each operation, such as mix: {read: 80, write: 20}
-            workload | hold hold-time | write the time in the critical section as options: {length: 1s}
+            workload | hold hold-time | write the time in the critical section as 'length' under the workload's options
+            kill     | wipe wipe-disk lose-disk | to restart with an empty disk, write disk: wipe
+            partition | between from to | list the nodes of each side, such as groups: [[n1], [n2, n3]]. To cut only one link of three \
+            servers, write shape: bridge with the third server as the target
+            metric   | leader-changes | write leader-elected to count all won elections, or leader-changed to omit re-elections
             target   | count | write mode: fixed, value: 2 for two nodes
             mode     | random-max-percent | write mode: fixed-percent, which always affects the percentage given by value
             """;

@@ -195,7 +195,7 @@ public final class Scope {
         String command = switch (what) {
             case "system", "workload", "check", "metric", "profile" -> " (run 'orrery list " + what + "s')";
             case "expectation" -> " (run 'orrery list checks')";
-            case "role", "event" -> " (run 'orrery explain' with the system's name)";
+            case "role", "event", "system option" -> " (run 'orrery explain' with the system's name)";
             default -> "";
         };
         return "known: " + first + (more > 0 ? " and " + more + " more" + command : "");

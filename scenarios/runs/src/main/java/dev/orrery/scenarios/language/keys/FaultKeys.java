@@ -206,6 +206,7 @@ public final class FaultKeys {
                 .alias(Alias.of("crash", "kill"))
                 .alias(Alias.of("latency", "delay"))
                 .alias(Alias.of("packet-loss", "loss"))
+                .alias(Alias.of("slow-disk", "disk-slow"))
                 .alias(Alias.of("network-partition", "partition"))
                 .alias(Alias.of("interval", "every"))
                 .alias(Alias.of("duration", "for"))

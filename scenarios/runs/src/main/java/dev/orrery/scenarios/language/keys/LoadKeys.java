@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 /** Keys of {@code workload} for the number of clients and their request rate, in the terms of k6. */
 final class LoadKeys {
 
+    private static final long SECOND = 1_000_000_000;
+
     /** The duration of a stage that lasts to the end. */
     private static final long WITHOUT_END = Long.MAX_VALUE;
 
@@ -56,7 +58,11 @@ final class LoadKeys {
                     "stagger",
                     Arrival.STAGGER,
                     "As in Jepsen. Gaps are exponentially distributed, a busy client builds no backlog, latency is measured from the"
-                            + " actual start of a request, and the load ends with the last stage.");
+                            + " actual start of a request, and the load ends with the last stage.")
+            .word(
+                    "pairs",
+                    Arrival.PAIRS,
+                    "Evenly, but two clients at a time, so that they contend for a lock even at a low rate.");
 
     static final Key<WorkloadSpec, Integer> CLIENTS = Key.<WorkloadSpec, Integer>of(
                     "clients",
@@ -107,7 +113,7 @@ final class LoadKeys {
                             ? open.arrival()
                             : null,
                     "The spacing of requests in an open loop.")
-            .defaultDescription("constant")
+            .defaultDescription("constant, but pairs for critical-section at its default rate")
             .examples("constant", "poisson")
             .exampleSiblings("name: register, rate: 50/s");
 
@@ -145,7 +151,22 @@ final class LoadKeys {
                 .rule(LoadKeys::checkStages);
     }
 
-    static Load load(Values values, Rate defaultRate) {
+    /** Returns 100 per second. For exclusive work, returns at most 10 per second, and a rate that fills at most a quarter of the time. */
+    private static Rate defaultRate(long exclusiveNanos) {
+        if (exclusiveNanos == 0) {
+            return new Rate(100, SECOND);
+        }
+        long perHour = 3600 * SECOND / 4 / exclusiveNanos;
+        return perHour >= 3600
+                ? new Rate(Math.min(10, perHour / 3600), SECOND)
+                : new Rate(Math.max(1, perHour), 3600 * SECOND);
+    }
+
+    static boolean isDefault(Values values) {
+        return !values.has(RATE) && !values.has(THINK) && !values.has(STAGES);
+    }
+
+    static Load load(Values values, long exclusiveNanos) {
         int clients = ClientKeys.clients(values);
         Distribution think = values.find(THINK);
         if (think != null) {
@@ -153,11 +174,13 @@ final class LoadKeys {
         }
         Arrival arrival = values.find(ARRIVAL);
         List<Stage> stages = values.find(STAGES);
+        Arrival usual = exclusiveNanos > 0 && isDefault(values) ? Arrival.PAIRS : Arrival.CONSTANT;
         return new Load.Open(
                 clients,
-                arrival == null ? Arrival.CONSTANT : arrival,
+                arrival == null ? usual : arrival,
                 stages == null
-                        ? List.of(new Stage(values.has(RATE) ? values.get(RATE) : defaultRate, WITHOUT_END))
+                        ? List.of(new Stage(
+                                values.has(RATE) ? values.get(RATE) : defaultRate(exclusiveNanos), WITHOUT_END))
                         : stages);
     }
 
@@ -207,7 +230,8 @@ final class LoadKeys {
                 ? ((Load.Open) workload.load()).stages().get(0).rate()
                 : null;
         return WorkloadKeys.ignores(workload.provider(), "rate")
-                        && workload.provider().defaultRate(workload.options()).equals(rate)
+                        && defaultRate(workload.provider().exclusiveNanos(workload.options()))
+                                .equals(rate)
                 ? null
                 : rate;
     }

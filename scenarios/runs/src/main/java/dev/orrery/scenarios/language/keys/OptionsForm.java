@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.language.keys;
 
 import dev.orrery.scenarios.language.ProblemCode;
+import dev.orrery.scenarios.language.ShortForms;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.form.Definitions;
 import dev.orrery.scenarios.language.form.Entries;
@@ -135,6 +136,9 @@ record OptionsForm(String of, Function<Scope, Optional<List<Option<?>>>> known) 
                 property.putAll(schema(option.form()));
                 properties.put(option.name(), property);
             }
+            ShortForms.optionAliases(owner)
+                    .forEach((alias, name) -> properties.put(
+                            alias, Definitions.object("description", "Alias: the same as " + name + ".")));
             Map<String, Object> allowed = Definitions.object("additionalProperties", false, "properties", properties);
             conditions.add(Definitions.object(
                     "if",

@@ -19,6 +19,7 @@ import dev.orrery.sim.random.Probability;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
+import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.PlannedOperation;
 import dev.orrery.sim.workload.WorkloadProvider;
@@ -127,6 +128,7 @@ final class WorkloadKeys {
                     WorkloadSpec::timeout,
                     "The time after which a client gives up on an operation.")
             .defaultValue("1s")
+            .defaultDescription("1s, but at least twice the length of a critical section at its default rate")
             .examples("5ms", "2s")
             .exampleSiblings("name: register");
 
@@ -193,9 +195,9 @@ final class WorkloadKeys {
                     Options options = options(provider, values.get(OPTIONS), scope);
                     return new WorkloadSpec(
                             provider,
-                            LoadKeys.load(values, provider.defaultRate(options)),
+                            LoadKeys.load(values, provider.exclusiveNanos(options)),
                             LoadKeys.only(values),
-                            values.get(TIMEOUT),
+                            timeout(values, provider.exclusiveNanos(options)),
                             ignores(provider, "keys") ? Flow.read(KEYS, "{}") : values.get(KEYS_KEY),
                             mix == null ? provider.mix() : new OperationMix(mix),
                             options,
@@ -203,6 +205,13 @@ final class WorkloadKeys {
                             DriverKeys.driver(values),
                             planned == null ? List.of() : planned);
                 });
+    }
+
+    /** Returns the timeout. Under the default load, it leaves time to wait for another client's exclusive work. */
+    private static long timeout(Values values, long exclusiveNanos) {
+        return values.has(TIMEOUT) || !LoadKeys.isDefault(values)
+                ? values.get(TIMEOUT)
+                : Math.max(values.get(TIMEOUT), Durations.plus(exclusiveNanos, exclusiveNanos));
     }
 
     private static Options options(WorkloadProvider workload, Map<String, String> chosen, Scope scope) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.Problem;
 import dev.orrery.scenarios.language.ProblemCode;
 import java.util.List;
@@ -57,6 +58,8 @@ final class FirstGuessTest {
                         "remove-node: «n2|{node: n2}», at: 40s"),
                 CLUSTER
                         + "heal: «45s|{at: 45s}»\nchecks: «linearizable|[linearizable]»\ngoals: «leader-elected|[leader-elected]»",
+                "name: a\nworkload: mv-register\nsystem: {name: dynamo-kv, options: {«n|replicas»: 5, «r|read-quorum»: 1, «w|write-quorum»: 4}}",
+                "name: a\nworkload: critical-section\nsystem: {name: raft-lock, options: {«ttl|lease»: 3s}}",
                 // Chaos Mesh
                 faults(
                         "delay: {«latency|by»: 10ms, jitter: 2ms, «mode: all|target: {mode: all}»}, at: 5s, «duration|for»: 30s"),
@@ -155,7 +158,7 @@ final class FirstGuessTest {
                 // The Dynamo paper, and service-level objectives
                 """
                 name: quorum
-                system: {name: dynamo-kv, options: {«n|replicas»: 3, «r|read-quorum»: 2, «w|write-quorum»: 2, «hinted-handoff|sloppy»: true}}
+                system: {name: dynamo-kv, options: {«conflict-resolution|conflicts»: siblings, «hinted-handoff|sloppy»: true}}
                 workload: {name: mv-register, «read-ratio: 0.8|mix: {read: 80, write: 20}»}
                 network: {«latency: 2ms, jitter: 1ms|latency: 1ms..3ms»}
                 faults: [{kill: {}, at: «3s..6s|3s|is a range»}]
@@ -264,5 +267,23 @@ final class FirstGuessTest {
                             .toList(),
                     fault);
         }
+    }
+
+    @Test
+    void overrideReplacesAnOptionUnderEitherName() {
+        String lock = "name: a\nworkload: critical-section\nsystem: {name: raft-lock, options: {%s}}";
+        for (String name : List.of("ttl", "lease")) {
+            Overrides longer = new Overrides(List.of("system.options." + name + "=4s"));
+            assertEquals(
+                    valid(lock.formatted("lease: 4s")).system(),
+                    ScenarioReader.read("x", lock.formatted("ttl: 3s"), longer, Catalog.onClassPath())
+                            .scenario()
+                            .system());
+        }
+        assertEquals(
+                1,
+                ScenarioReader.read("x", lock.formatted("ttl: 3s, lease: 4s"))
+                        .errors()
+                        .size());
     }
 }
