@@ -180,14 +180,16 @@ final class ChartData {
     private void breakdown() {
         for (JsonNode statistic : result.get("latencyBreakdown")) {
             double total = statistic.get("total").asDouble();
-            List<Double> expected = items(statistic.get("parts"))
+            List<Double> expected = items(statistic.get("causes"))
                     .map(part -> 100 * part.asDouble() / total)
                     .filter(percent -> percent > 0)
+                    .sorted()
                     .toList();
             List<Double> drawn = rows.stream()
                     .filter(row -> row.get(0).startsWith(text(statistic, "statistic") + " "))
                     .map(row -> number(row, 2))
                     .filter(percent -> percent > 0)
+                    .sorted()
                     .toList();
             assertAllClose(expected, drawn);
         }

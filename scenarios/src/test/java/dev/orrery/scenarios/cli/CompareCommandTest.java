@@ -107,7 +107,7 @@ final class CompareCommandTest {
                 """);
         Outcome outcome = compare("--set", "system.options.fencing=true");
         assertTrue(outcome.out().contains("BETTER  system.options.fencing=true"), outcome::out);
-        assertTrue(outcome.out().contains("\n  other       throughput -0.29%, "), outcome::out);
+        assertTrue(outcome.out().contains("\n  other       throughput -0.88%, "), outcome::out);
         assertTrue(outcome.out().contains("all seeds gave the same run"), outcome::out);
     }
 

@@ -33,7 +33,7 @@ final class KnownOutcomesTest {
         Path file = Files.writeString(
                 directory.resolve("known.yaml"), scenario + "name: known\nduration: 20s\nwarm-up: 2s\n");
 
-        String summary = orrery("run", file.toString(), "--seed", "1", "--out", directory.toString())
+        String summary = orrery("run", file.toString(), "--seed", "1", "-v", "--out", directory.toString())
                 .out();
 
         scenario.lines()

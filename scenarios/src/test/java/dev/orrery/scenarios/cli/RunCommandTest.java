@@ -38,7 +38,7 @@ final class RunCommandTest {
 
     @Test
     void passingRunPrintsChecksAndFolder() throws IOException {
-        Outcome outcome = run(NOTEBOOK, "--seed", "42");
+        Outcome outcome = run(NOTEBOOK, "--seed", "42", "-v");
         assertEquals(0, outcome.exitCode(), outcome::toString);
         List<String> lines = lines(outcome);
         assertEquals("notebook  notebook, 3 nodes, 4 clients, 2s virtual, seed 0x2A", lines.get(0));

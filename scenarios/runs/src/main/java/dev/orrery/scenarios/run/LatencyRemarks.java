@@ -104,7 +104,7 @@ final class LatencyRemarks {
         }
     }
 
-    /** Reports the requests that missed their deadline inside a busy client, although the system served other requests meanwhile. */
+    /** Reports the requests that missed their deadline inside a busy client, although the system served other requests when they were due. */
     private void addBlockedClients(List<String> sentences) {
         NavigableMap<Long, Long> responses = new TreeMap<>();
         measured.stream()
@@ -115,7 +115,7 @@ final class LatencyRemarks {
             Map.Entry<Long, Long> next = request.sentAt() - request.dueAt() > request.timeout()
                     ? responses.ceilingEntry(request.dueAt())
                     : null;
-            blocked += next != null && next.getValue() - request.dueAt() <= request.timeout() ? request.count() : 0;
+            blocked += next != null && next.getValue() - request.dueAt() <= request.timeout() / 4 ? request.count() : 0;
         }
         if (sentences.isEmpty() && 20 * blocked > ledger.counts().decided()) {
             sentences.add(

@@ -18,7 +18,7 @@ final class QueueCauses {
 
     private static final String QUEUE = LatencyPart.CLIENT_QUEUE.label();
 
-    /** How many times the median a request must take to count as stalled. Behind faster requests, a backlog means too few clients. */
+    /** The multiple of the median that a request must take to count as stalled. Behind faster requests, a backlog means too few clients. */
     private static final int STALL_FACTOR = 3;
 
     private final List<Outage> outages;

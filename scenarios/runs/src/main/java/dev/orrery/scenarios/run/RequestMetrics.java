@@ -22,7 +22,7 @@ public final class RequestMetrics {
     private final History history;
     private final WaitingRequests waiting;
 
-    /** Whether the clients run a scheduled job. It has missed periods instead of outages, because nobody asks for the lock between periods. */
+    /** Whether the clients run a scheduled job. It has missed periods instead of outages, because no client requests the lock between periods. */
     private final boolean isScheduled;
 
     RequestMetrics(RequestLedger ledger, History history, WaitingRequests waiting, boolean isScheduled) {

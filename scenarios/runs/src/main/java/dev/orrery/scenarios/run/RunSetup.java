@@ -30,6 +30,10 @@ import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.NativeSystem;
+import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Options;
+import dev.orrery.sim.time.DurationRange;
+import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.trace.Trace;
 import dev.orrery.sim.workload.Clients;
 import dev.orrery.sim.workload.RetryLog;
@@ -354,7 +358,25 @@ final class RunSetup {
     }
 
     WaitingRequests waiting() {
-        return new WaitingRequests(cluster.lockTerms(), faults().executed(), isLongPoll, simulation.now());
+        return new WaitingRequests(
+                cluster.lockTerms(), handOverNanos(), faults().executed(), isLongPoll, simulation.now());
+    }
+
+    /** Returns the time that the next client may take to notice a free lock: its longest retry delay, and a quarter more for messages. */
+    private long handOverNanos() {
+        if (scenario.workload().provider().exclusiveNanos(scenario.workload().options()) == 0) {
+            return 0;
+        }
+        Options options = scenario.system().options();
+        long delay = scenario.system().provider().options().stream()
+                .filter(option -> List.of("retry-delay", "poll").contains(option.name()))
+                .filter(option ->
+                        option.form() instanceof Option.Form.Duration || option.form() instanceof Option.Form.Range)
+                .<Object>map(options::get)
+                .mapToLong(value -> value instanceof DurationRange range ? range.max() : (Long) value)
+                .max()
+                .orElse(0);
+        return Durations.plus(delay, delay / 4);
     }
 
     RetryLog retries() {

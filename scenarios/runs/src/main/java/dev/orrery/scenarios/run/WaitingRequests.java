@@ -34,13 +34,27 @@ final class WaitingRequests {
     /** By node, the faults that paused it. */
     private final Map<String, List<ExecutedFault>> pauses = new TreeMap<>();
 
+    /** The times at which healthy holders released a lock, in virtual nanoseconds. */
+    private final NavigableSet<Long> releases = new TreeSet<>();
+
+    /** The times at which faults started or ended, in virtual nanoseconds. */
+    private final NavigableSet<Long> faultChanges = new TreeSet<>();
+
+    private final long handOverNanos;
     private final Predicate<String> isLongPoll;
     private final long endedAt;
 
-    WaitingRequests(List<LockTerm> terms, List<ExecutedFault> faults, Predicate<String> isLongPoll, long endedAt) {
+    WaitingRequests(
+            List<LockTerm> terms,
+            long handOverNanos,
+            List<ExecutedFault> faults,
+            Predicate<String> isLongPoll,
+            long endedAt) {
+        this.handOverNanos = handOverNanos;
         this.isLongPoll = isLongPoll;
         this.endedAt = endedAt;
         for (ExecutedFault fault : faults) {
+            faultChanges.addAll(List.of(fault.at(), fault.until()));
             if (fault.planned().fault().action() instanceof ProcessFault.Pause) {
                 fault.nodes()
                         .forEach(node -> pauses.computeIfAbsent(node.name(), name -> new ArrayList<>())
@@ -48,6 +62,9 @@ final class WaitingRequests {
             }
         }
         for (LockTerm term : terms) {
+            if (term.end() == LockTerm.End.RELEASED) {
+                releases.add(term.until());
+            }
             if (term.failed()) {
                 failedHolders
                         .computeIfAbsent(term.client(), client -> new TreeSet<>())
@@ -65,7 +82,7 @@ final class WaitingRequests {
             if (isLongPoll.test(request.name())) {
                 continue;
             }
-            Request rest = workingUntilTheEnd(request);
+            Request rest = withoutHandOver(workingUntilTheEnd(request));
             Long failedAt = failureDuringWork(request);
             if (failedAt != null) {
                 waiting.add(request.from(request.sentAt()).ending(failedAt, Outcome.OK, failedAt - request.sentAt()));
@@ -77,6 +94,20 @@ final class WaitingRequests {
             }
         }
         return waiting;
+    }
+
+    /** Counts the time from a release to the next acquisition as work, if waiting clients were only between two attempts. */
+    private Request withoutHandOver(Request request) {
+        Long released = releases.floor(request.endedAt());
+        if (released == null
+                || !request.name().equals("acquire")
+                || !(request.succeeded() || request.outcome() == Outcome.IN_PROGRESS)
+                || request.endedAt() - released >= handOverNanos
+                || !faultChanges.subSet(released, request.endedAt()).isEmpty()) {
+            return request;
+        }
+        return request.from(Math.min(released, request.sentAt()))
+                .ending(request.endedAt(), Outcome.OK, request.endedAt() - released);
     }
 
     private boolean wasMostlyPaused(Request request) {

@@ -299,4 +299,15 @@ class DueRequestsTest {
                         .filter(remark -> remark.contains("workload.clients"))
                         .count());
     }
+
+    @ParameterizedTest
+    @CsvSource({"'', 0", "'{pause: majority, at: 5s, for: 700ms}', 1"})
+    void retryDelayAfterAHealthyHolderIsNoOutage(String faults, int outages) {
+        assertEquals(
+                outages,
+                run("redlock, servers: 3", "critical-section", faults, "")
+                        .result()
+                        .outages()
+                        .size());
+    }
 }
