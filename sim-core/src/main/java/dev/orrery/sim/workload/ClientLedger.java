@@ -103,6 +103,10 @@ final class ClientLedger {
             } else if (severity(step) > severity(earlier)) {
                 requests.set(earlier.index(), earlier.uncounted());
                 counted.put(step.client(), step);
+            } else if (earlier.outcome() == Outcome.LATE && !step.isFinished()) {
+                requests.set(earlier.index(), earlier.uncounted());
+                requests.set(i, step.ending(step.endedAt(), Outcome.OVERDUE, step.workNanos()));
+                counted.put(step.client(), requests.get(i));
             } else {
                 requests.set(i, step.uncounted());
             }

@@ -111,8 +111,14 @@ final class DynamoKvCluster implements Cluster {
     /** Names the servers that could not answer or reach each other, since each of them owns some keys. */
     @Override
     public StallReason stallReason() {
-        List<NodeId> members = administrator.members();
-        return (from, to) -> conditions.withoutQuorum(members, members.size(), from, to);
+        return (from, to) -> {
+            List<NodeId> then = recorder.membersAt(from);
+            List<NodeId> members = then.isEmpty() ? administrator.members() : then;
+            String stopped = conditions.withoutQuorum(members, members.size(), from, to);
+            return stopped != null || recorder.changedAfter(from + (to - from) / 2)
+                    ? stopped
+                    : Differences.stuckAfterWipes(recorder.up());
+        };
     }
 
     @Override

@@ -58,6 +58,22 @@ public final class LoadRecorder implements Observer {
         }
     }
 
+    /** Returns the members at a time in virtual nanoseconds; empty if no server ever had a view. */
+    public List<NodeId> membersAt(long at) {
+        int earlier =
+                (int) changes.stream().filter(change -> change.begunAt <= at).count();
+        return tables.isEmpty()
+                ? List.of()
+                : tables.get(earlier).view().members().stream()
+                        .map(member -> member.node())
+                        .toList();
+    }
+
+    /** Returns whether the membership changed after a time in virtual nanoseconds. */
+    public boolean changedAfter(long at) {
+        return changes.stream().anyMatch(change -> change.begunAt > at);
+    }
+
     /** The servers that are up. */
     public Map<NodeId, DynamoServer> up() {
         return new TreeMap<>(up);

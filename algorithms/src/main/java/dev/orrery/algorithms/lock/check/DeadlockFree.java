@@ -22,6 +22,13 @@ public final class DeadlockFree implements HistoryCheck {
 
     private int waiting = NONE;
     private long since;
+
+    /** The time of the latest failed request since the last acquisition, or {@link #NONE}. */
+    private long failedAt = NONE;
+
+    /** The time of the first request after all others had failed, or {@link #NONE} if another request has failed since. */
+    private long resumedAt = NONE;
+
     private long entries;
     private long longest;
 
@@ -62,6 +69,12 @@ public final class DeadlockFree implements HistoryCheck {
                 continue;
             }
             long now = event.invocation() ? operation.invokedAt() : operation.completedAt();
+            if (event.invocation() && open.isEmpty() && failedAt != NONE) {
+                resumedAt = now;
+            } else if (!event.invocation() && operation.outcome() != Operation.Outcome.OK) {
+                failedAt = now;
+                resumedAt = NONE;
+            }
             if (isStalled(now)) {
                 return stall(history, now, operation.index());
             }
@@ -76,19 +89,33 @@ public final class DeadlockFree implements HistoryCheck {
             open.remove(operation.index());
             if (operation.outcome() == Operation.Outcome.OK) {
                 entries++;
+                failedAt = NONE;
+                resumedAt = NONE;
                 waiting = open.isEmpty() ? NONE : open.first();
                 since = now;
             }
         }
-        if (isStalled(history.lastAt())) {
+        if (!open.isEmpty() && isStalled(history.lastAt())) {
             return stall(history, history.lastAt(), waiting);
         }
-        if (waiting != NONE && history.lastAt() - since > suspicious) {
+        if (waiting != NONE && history.lastAt() - since > suspicious && history.lastAt() - since <= patience) {
             return CheckResult.inconclusive(
                     NAME,
                     "no client acquired the lock from " + Durations.brief(since)
                             + " to the end, but a lease may still expire: set 'duration' above "
                             + Durations.brief(Durations.plus(since, patience)) + lastFault(history));
+        }
+        if (waiting != NONE && history.lastAt() - since > patience) {
+            return CheckResult.inconclusive(
+                    NAME, "the last requests for the lock failed, and the run ended before the next response");
+        }
+        List<Operation> sections = history.operations().stream()
+                .filter(work -> work.workNanos() > 0 && work.outcome() != Operation.Outcome.OPEN)
+                .toList();
+        if (sections.size() > 1 && sections.stream().noneMatch(work -> work.outcome() == Operation.Outcome.OK)) {
+            return CheckResult.inconclusive(
+                    NAME,
+                    "no critical section was completed: " + sections.get(0).error());
         }
         return entries == 0
                 ? CheckResult.inconclusive(NAME, "the lock was never acquired, and no request waited for long")
@@ -103,8 +130,11 @@ public final class DeadlockFree implements HistoryCheck {
         if (waiting == NONE) {
             return false;
         }
-        longest = Math.max(longest, now - since);
-        return now - since > patience;
+        // The lock may have recovered while no client requested it.
+        boolean wasIdle = resumedAt != NONE && resumedAt - failedAt > now - resumedAt;
+        long waited = now - (wasIdle ? resumedAt : since);
+        longest = Math.max(longest, waited);
+        return waited > patience;
     }
 
     /** Returns the violation. Its first operation dates it, so that is the request at which the bound was exceeded. */

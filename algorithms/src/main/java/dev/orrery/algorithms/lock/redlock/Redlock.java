@@ -50,7 +50,8 @@ public final class Redlock extends LockProvider {
                     "delayed-restart",
                     true,
                     "Whether a store without durable keys stays unavailable for one ttl after a crash, as the Redlock specification advises."
-                            + " Redis does not do this by itself: use false if your servers restart immediately.")
+                            + " Redis does not do this by itself: use false if your servers restart immediately."
+                            + " A store with a wiped disk starts as a new one, without this delay.")
             .ignoredWith("durable", "true");
     private static final String MONOTONIC = "monotonic";
     private static final Option<String> EXPIRY_CLOCK = Option.choice(

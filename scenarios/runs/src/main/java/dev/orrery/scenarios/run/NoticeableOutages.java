@@ -42,7 +42,7 @@ final class NoticeableOutages {
     private static final long MIN_PARTIAL_NANOS = 1_000_000_000;
 
     /** The minimum number of operations in a partial outage that were not answered, or only after {@link #MIN_PARTIAL_NANOS}. */
-    private static final int MIN_IN_VAIN = 3;
+    static final int MIN_IN_VAIN = 3;
 
     /** The maximum number of operations that are listed. */
     private static final int MAX_OPERATIONS = 3;
@@ -254,7 +254,9 @@ final class NoticeableOutages {
                 part.scope(),
                 active,
                 reason == null ? "" : reason,
-                outage.answered() ? end : outage.to() == endedAt ? "with the run" : "when the requests stopped",
+                outage.answered()
+                        ? end
+                        : outage.to() == endedAt ? "with the run" : "with its last request, without a recovery",
                 longest(part.waiting()));
     }
 

@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.orrery.scenarios.Measure;
 import dev.orrery.sim.history.History;
+import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestLedger;
 import java.math.BigDecimal;
@@ -61,9 +62,33 @@ public final class RequestMetrics {
         return isScheduled ? List.of() : waiting.of(ledger);
     }
 
-    /** Returns the longest outage in nanoseconds. */
+    /** Returns the longest outage in nanoseconds. A lock is also unavailable while its holders' work keeps failing. */
     public long longestOutage() {
-        return SlowResponses.longestOutage(waiting(), history.faults(), ledger.from(), ledger.until());
+        List<Request> requests = waiting();
+        long longest = SlowResponses.longestOutage(requests, history.faults(), ledger.from(), ledger.until());
+        List<Request> work = requests.stream()
+                .filter(request -> request.workNanos() > 0 && !request.name().equals("acquire"))
+                .toList();
+        for (Outages.Outage gap : Outages.between(work, ledger.from(), ledger.until())) {
+            if (gap.length() > longest
+                    && work.stream()
+                                    .filter(request -> request.missed()
+                                            && request.endedAt() > gap.from()
+                                            && request.endedAt() <= gap.to())
+                                    .count()
+                            >= NoticeableOutages.MIN_IN_VAIN) {
+                longest = gap.length();
+            }
+        }
+        return longest;
+    }
+
+    /** Returns the nanoseconds of an outage that was still going on at the end of the measured period; 0 if there was none. */
+    long unfinishedOutage() {
+        return Outages.between(waiting(), ledger.from(), ledger.until()).stream()
+                .filter(outage -> !outage.answered())
+                .mapToLong(Outages.Outage::length)
+                .sum();
     }
 
     /** Returns the unrounded throughput, longest outage or percentage of requests; empty if there is nothing to measure. */

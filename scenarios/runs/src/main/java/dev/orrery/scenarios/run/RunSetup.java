@@ -26,6 +26,7 @@ import dev.orrery.sim.metrics.Metrics;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.system.Cluster;
@@ -359,7 +360,15 @@ final class RunSetup {
 
     WaitingRequests waiting() {
         return new WaitingRequests(
-                cluster.lockTerms(), handOverNanos(), faults().executed(), isLongPoll, simulation.now());
+                cluster.lockTerms(), handOverNanos(), faults().executed(), this::isNoEvidence, simulation.now());
+    }
+
+    /** Returns whether a request says nothing about availability. A client that has lost its lock can refuse to release or extend it locally. */
+    private boolean isNoEvidence(Request request) {
+        return isLongPoll.test(request.name())
+                || ((request.name().equals("release") || request.name().equals("extend"))
+                        && Boolean.FALSE.equals(
+                                simulation.history().get(request.index()).output()));
     }
 
     /** Returns the time that the next client may take to notice a free lock: its longest retry delay, and a quarter more for messages. */

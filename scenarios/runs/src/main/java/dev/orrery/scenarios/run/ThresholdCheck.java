@@ -210,6 +210,12 @@ final class ThresholdCheck {
                     && measured.longestOutage() >= 0.9 * (until - from)) {
                 return "the outage fills the measured period: make that period longer than the limit";
             }
+            if (measure == Measure.UNAVAILABLE
+                    && threshold.isUpperLimit()
+                    && until == endedAt
+                    && measured.unfinishedOutage() > scenario.workload().timeout()) {
+                return "the run ended during an outage: use a longer duration";
+            }
             if (measure.isShare()) {
                 RequestCounts atWorst =
                         measured.ledger().assumingOverdue(stalledAtTheEnd()).counts();

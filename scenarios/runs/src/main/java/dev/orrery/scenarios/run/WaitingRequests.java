@@ -41,17 +41,17 @@ final class WaitingRequests {
     private final NavigableSet<Long> faultChanges = new TreeSet<>();
 
     private final long handOverNanos;
-    private final Predicate<String> isLongPoll;
+    private final Predicate<Request> isNoEvidence;
     private final long endedAt;
 
     WaitingRequests(
             List<LockTerm> terms,
             long handOverNanos,
             List<ExecutedFault> faults,
-            Predicate<String> isLongPoll,
+            Predicate<Request> isNoEvidence,
             long endedAt) {
         this.handOverNanos = handOverNanos;
-        this.isLongPoll = isLongPoll;
+        this.isNoEvidence = isNoEvidence;
         this.endedAt = endedAt;
         for (ExecutedFault fault : faults) {
             faultChanges.addAll(List.of(fault.at(), fault.until()));
@@ -79,7 +79,7 @@ final class WaitingRequests {
     List<Request> of(RequestLedger ledger) {
         List<Request> waiting = new ArrayList<>();
         for (Request request : ledger.sent()) {
-            if (isLongPoll.test(request.name())) {
+            if (isNoEvidence.test(request)) {
                 continue;
             }
             Request rest = withoutHandOver(workingUntilTheEnd(request));

@@ -310,4 +310,37 @@ class DueRequestsTest {
                         .outages()
                         .size());
     }
+
+    @ParameterizedTest
+    @CsvSource({"'', INCONCLUSIVE", "', for: 1s', PASS"})
+    void outageMustEndToMeetItsLimit(String restart, Verdict expected) {
+        assertEquals(
+                List.of(expected),
+                verdicts(raft("rate: 100/s", "{kill: all, at: 8s" + restart + "}", "unavailable: '< 3s'")));
+    }
+
+    @Test
+    void releaseOfALostLockDoesNotEndAnOutage() {
+        assertEquals(
+                List.of(FAIL, PASS),
+                verdicts(run(
+                                "central-lock, options: {ttl: 2s}",
+                                "critical-section, clients: 3, think: 100ms, options: {length: 100ms}",
+                                "{pause: n1, at: 5s, for: 1900ms}",
+                                "unavailable: ['< 1.2s', '< 4s']")
+                        .result()));
+    }
+
+    @Test
+    void deadResourceIsAnOutageWithoutSuccesses() {
+        RunResult result = run(
+                        "redlock, servers: 3, options: {ttl: 2s}",
+                        "critical-section, clients: 3, rate: 5/s",
+                        "{kill: resource, at: 2s}",
+                        "unavailable: '< 3s'")
+                .result();
+
+        assertEquals(List.of(FAIL), verdicts(result));
+        assertEquals(0, result.requests().counts().late());
+    }
 }

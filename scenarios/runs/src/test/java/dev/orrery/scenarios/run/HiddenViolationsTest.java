@@ -66,4 +66,15 @@ class HiddenViolationsTest {
                 heal: {at: 2s, converge-within: 2s}
                 """.formatted(target)).verdict());
     }
+
+    @ParameterizedTest
+    @CsvSource({"3s, 6s, PASS", "3s, 16s, FAIL", "200ms, 1s, INCONCLUSIVE"})
+    void deadlockFreeCountsWaitsAndNeedsACompletedSection(String ttl, String down, Verdict expected) {
+        assertEquals(expected, check("deadlock-free", """
+                duration: 25s
+                system: {name: redlock, servers: 5, options: {ttl: %s}}
+                workload: {name: critical-section, clients: 3, options: {length: 1s}}
+                faults: [{kill: majority, at: 5s, for: %s}]
+                """.formatted(ttl, down)).verdict());
+    }
 }

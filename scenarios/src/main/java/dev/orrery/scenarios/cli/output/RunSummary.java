@@ -24,11 +24,11 @@ import dev.orrery.scenarios.result.ZoneFigures;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.exhibit.JobRuns;
 import dev.orrery.sim.exhibit.LoadBalance;
-import dev.orrery.sim.exhibit.LoadBalance.Load;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.time.Durations;
+import dev.orrery.sim.workload.Load;
 import dev.orrery.sim.workload.Load.Closed;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -90,7 +90,8 @@ final class RunSummary {
                 + scenario.system().provider().name()
                 + (profiles.isEmpty() ? "" : " like " + String.join(", ", profiles)) + ", "
                 + scenario.system().describeNodes() + ", "
-                + Numbers.count(scenario.workload().load().clients(), "client") + ", "
+                + Numbers.count(scenario.workload().load().clients(), "client")
+                + pairedRate(scenario.workload().load()) + ", "
                 + Durations.format(scenario.duration()) + " virtual, " + seeds;
     }
 
@@ -390,7 +391,7 @@ final class RunSummary {
             return;
         }
         List<String> peaks = new ArrayList<>();
-        for (Load load : Load.values()) {
+        for (LoadBalance.Load load : LoadBalance.Load.values()) {
             balance.peak(load)
                     .ifPresent(
                             peak -> peaks.add(balance.label(load) + " " + peak.ratio() + "x (" + peak.server() + ")"));
@@ -512,5 +513,14 @@ final class RunSummary {
 
     private void addFigure(String name, String figure) {
         lines.add(TextLayout.field(name, figure));
+    }
+
+    /** Returns the rate of a lock's default load, which the scenario does not state; otherwise an empty string. */
+    private static String pairedRate(Load load) {
+        return load instanceof Load.Open open
+                        && open.arrival() == Load.Arrival.PAIRS
+                        && open.stages().size() == 1
+                ? " at " + open.stages().get(0).rate()
+                : "";
     }
 }

@@ -164,6 +164,8 @@ final class ForeignWords {
             partition | between from to | list the nodes of each side, such as groups: [[n1], [n2, n3]]. To cut only one link of three \
             servers, write shape: bridge with the third server as the target
             metric   | leader-changes | write leader-elected to count all won elections, or leader-changed to omit re-elections
+            add-node | count | each add-node adds one server: repeat the fault
+            system option | fsync | to acknowledge writes that are not durable, add the fault disk-ignored-sync
             target   | count | write mode: fixed, value: 2 for two nodes
             mode     | random-max-percent | write mode: fixed-percent, which always affects the percentage given by value
             """;

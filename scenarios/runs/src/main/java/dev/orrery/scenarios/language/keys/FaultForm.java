@@ -100,7 +100,7 @@ final class FaultForm {
         return switch (kind) {
             case "kill", "stop", "pause", "remove-node", "replace-node" ->
                 key.name().equals("target");
-            case "partition" -> List.of("shape", "groups").contains(key.name());
+            case "partition" -> List.of("shape", "groups", "target").contains(key.name());
             // Any string is a timer name, including the 5s of Toxiproxy's timeout.
             case "timeout" -> false;
             default -> key.isRequired() && keys.stream().filter(Key::isRequired).count() == 1;
