@@ -37,7 +37,10 @@ public record LaterJdk(Path home) {
         if (Files.isDirectory(usual)) {
             try (DirectoryStream<Path> homes = Files.newDirectoryStream(usual, "*25*")) {
                 for (Path home : homes) {
-                    return new LaterJdk(home);
+                    // Removing a JDK's package can leave its directory behind.
+                    if (Files.isExecutable(home.resolve("bin/javac"))) {
+                        return new LaterJdk(home);
+                    }
                 }
             }
         }

@@ -4,6 +4,7 @@ import static dev.orrery.scenarios.cli.CommandLineRun.orrery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
@@ -252,6 +253,8 @@ final class MaelstromCommandTest {
                 "--threshold",
                 "op-latency.p50 < 752ms",
                 "--paranoid");
+        // The script's id(node) is a memory address.
+        assumeFalse(outcome.err().contains("address randomization"), outcome::err);
         assertEquals(0, outcome.exitCode(), outcome::toString);
     }
 
