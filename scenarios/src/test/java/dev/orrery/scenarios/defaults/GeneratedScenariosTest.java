@@ -214,15 +214,22 @@ final class GeneratedScenariosTest {
                         .sums());
     }
 
-    /** Random durations are not drawn in proportion, so this compares the fastest request of two runs without faults. */
+    /**
+     * Compares two runs without faults. Random durations are not drawn in proportion, so the runs have different races. A rare race changes
+     * the fastest request (seed 790) and a frequent race changes the median, but a time that does not scale changes both.
+     */
     private void doubledTimesDoubleTheLatency() {
         if (!scenario.workload().provider().setsOwnPace()) {
-            double once = fastest(1);
-            assertEquals(2 * once, fastest(2), once / 10, "doubled times");
+            long[] once = latencies(1);
+            long[] twice = latencies(2);
+            assertEquals(once.length == 0, twice.length == 0, "doubled times");
+            if (once.length > 0 && Math.abs((double) twice[0] / once[0] - 2) > 0.1) {
+                assertEquals(2, (double) twice[twice.length / 2] / once[once.length / 2], 0.1, "doubled times");
+            }
         }
     }
 
-    private long fastest(int factor) {
+    private long[] latencies(int factor) {
         List<String> times = new ArrayList<>(List.of(
                 "duration=6s",
                 "warm-up=3s",
@@ -250,8 +257,8 @@ final class GeneratedScenariosTest {
                 .filter(Request::succeeded)
                 .mapToLong(Request::latency)
                 .filter(nanos -> nanos > 0)
-                .min()
-                .orElse(0);
+                .sorted()
+                .toArray();
     }
 
     private void changedKeyHasAnEffect() {
