@@ -157,6 +157,16 @@ final class AssessorTest {
     }
 
     /** Runs the baseline and some failure modes, and tries one of the product's settings. */
+    @Test
+    void lockIsNotDeadlockedWhileAFaultBlocksIt() {
+        String text =
+                "{name: c, system: {name: raft-lock, servers: 3, options: {lease: 1s}}, workload: critical-section}";
+        Subject lock = Subject.of(ScenarioReader.read("c", text).scenario(), text);
+        Assessment assessment = assess(lock, Product.of("", false), "", 1, SILENT, "the leader loses its majority");
+        assertEquals(1, assessment.modes().get(0).stuck());
+        assertEquals(Verdict.PASS, assessment.verdict());
+    }
+
     private static Assessment assess(
             String name, int servers, String settings, String tried, int seeds, Progress progress, String... modes) {
         String text = "{name: c, system: {like: " + name + ", nodes: " + servers
@@ -168,7 +178,11 @@ final class AssessorTest {
                                 text),
                         ProductConfiguration.valuesOf(name, settings.replace(", ", "\n")))
                 .orElseThrow();
-        Product product = Product.of(name, false);
+        return assess(cluster, Product.of(name, false), tried, seeds, progress, modes);
+    }
+
+    private static Assessment assess(
+            Subject cluster, Product product, String tried, int seeds, Progress progress, String... modes) {
         Timing timing = Timing.of(cluster.scenario());
         return new Assessor(SeedRange.parse(String.valueOf(seeds)), 1, (what, runs) -> runs.accept(progress))
                 .assess(
