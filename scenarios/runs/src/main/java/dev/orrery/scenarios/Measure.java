@@ -156,7 +156,7 @@ public enum Measure {
         /** A duration in nanoseconds. */
         NANOSECONDS("", "< 500ms", "[0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h)"),
         /** A number per second of virtual time. */
-        PER_SECOND("/s", "> 100/s", "[0-9]+/(ns|us|ms|s|m|h)"),
+        PER_SECOND("/s", "> 100/s", "[0-9]+(\\.[0-9]+/s|/(ns|us|ms|s|m|h))"),
         /** A percentage, from 0 to 100. */
         PERCENT("%", "< 5%", "[0-9]+(\\.[0-9]+)?%"),
         /** A multiple of a fair share. */

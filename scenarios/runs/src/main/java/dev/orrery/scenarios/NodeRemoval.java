@@ -5,6 +5,7 @@ import dev.orrery.sim.fault.Fault;
 import dev.orrery.sim.fault.FaultPlan;
 import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.fault.NetworkFault.Partition;
+import dev.orrery.sim.fault.PartitionSides;
 import dev.orrery.sim.fault.PlannedFault;
 import dev.orrery.sim.fault.Target;
 import dev.orrery.sim.network.Delivery;
@@ -159,7 +160,7 @@ public final class NodeRemoval {
                     .map(group -> filter(group, isRetained))
                     .filter(group -> !group.isEmpty())
                     .toList();
-            if (groups.isEmpty()) {
+            if (groups.isEmpty() || PartitionSides.of(groups).contains(List.of())) {
                 return Optional.empty();
             }
             fault = new Partition(

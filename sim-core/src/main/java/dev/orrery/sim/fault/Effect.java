@@ -84,7 +84,10 @@ interface Effect {
             }
             long sent = original.messages() + (imposed == original ? 0 : imposed.messages());
             if (sent == 0) {
-                return "no message was sent over its links during the fault";
+                return "no message was sent over its links during the fault"
+                        + (condition instanceof LinkCondition.Cut
+                                ? "; it affects only the clients that you list, as in between: [c1, n1]"
+                                : "; it affects clients only with peers: all");
             }
             return condition instanceof LinkCondition.Cut cut && cut.block() == Block.DELIVER_AND_TIME_OUT
                     ? "deliver-and-time-out drops only replies to Host.request, and its links carried none; use direction instead"

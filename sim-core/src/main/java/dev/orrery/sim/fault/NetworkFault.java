@@ -118,7 +118,7 @@ public sealed interface NetworkFault extends Fault {
                 return null;
             }
             List<List<NodeId>> connected = shape == Shape.GROUPS
-                    ? existing(roster)
+                    ? existing(choices)
                     : PartitionShapes.groups(shape, roster.members(), chosen, choices.key(Choice.SHAPE));
             if (connected.isEmpty()) {
                 return null;
@@ -144,10 +144,15 @@ public sealed interface NetworkFault extends Fault {
         }
 
         /** Returns the nodes of the given groups that exist. */
-        private List<List<NodeId>> existing(Roster roster) {
+        private List<List<NodeId>> existing(Resolution choices) {
+            List<List<String>> sides = PartitionSides.of(groups);
+            if (!sides.isEmpty()) {
+                return PartitionSides.resolve(sides, choices);
+            }
+
             return groups.stream()
                     .map(group -> group.stream()
-                            .map(roster::named)
+                            .map(choices.context.roster::named)
                             .filter(Objects::nonNull)
                             .toList())
                     .filter(group -> !group.isEmpty())

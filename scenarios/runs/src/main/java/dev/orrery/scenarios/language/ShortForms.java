@@ -11,17 +11,17 @@ import java.util.Map;
 public final class ShortForms {
     /** Rows of systems, an option, and its aliases. An alias has exactly the option's meaning. */
     private static final String OPTION_ALIASES = """
-            dynamo-kv                              | replicas     | n rf replication-factor
-            dynamo-kv                              | read-quorum  | r
-            dynamo-kv                              | write-quorum | w
-            dynamo-kv                              | sloppy       | sloppy-quorum
-            dynamo-kv                              | vnodes       | virtual-nodes num-tokens
-            raft-kv                                | heartbeat    | heartbeat-interval
+            dynamo-kv                              | replicas       | n rf replication-factor
+            dynamo-kv                              | read-quorum    | r
+            dynamo-kv                              | write-quorum   | w
+            dynamo-kv                              | sloppy         | sloppy-quorum
+            dynamo-kv                              | vnodes         | virtual-nodes num-tokens
+            raft-kv                                | heartbeat      | heartbeat-interval
             raft-kv                                | snapshot-after | snapshot-count
-            raft-kv                                | pre-vote     | prevote
-            redlock                                | ttl          | lease
-            redlock                                | durable      | persistence
-            central-lock raft-lock raft-lease-lock | lease        | ttl
+            raft-kv                                | pre-vote       | prevote
+            redlock                                | ttl            | lease
+            redlock                                | durable        | persistence
+            central-lock raft-lock raft-lease-lock | lease          | ttl
             """;
 
     private ShortForms() {}

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A choice among a fixed set of words. */
@@ -28,6 +29,11 @@ public final class Choice<T> implements Form<T> {
         meanings.put(word, meaning);
         descriptions.put(word, description);
         return this;
+    }
+
+    /** Accepts another word for one that was added. */
+    public Choice<T> alias(String alias, String word) {
+        return word(alias, Objects.requireNonNull(meanings.get(word)), "The same as " + word + ".");
     }
 
     @Override

@@ -161,8 +161,8 @@ final class ForeignWords {
             workload | read-ratio write-ratio | write the weight of each operation, such as mix: {read: 80, write: 20}
             workload | hold hold-time | write the time in the critical section as 'length' under the workload's options
             kill     | wipe wipe-disk lose-disk | to restart with an empty disk, write disk: wipe
-            partition | between from to | list the nodes of each side, such as groups: [[n1], [n2, n3]]. To cut only one link of three \
-            servers, write shape: bridge with the third server as the target
+            partition | from to | write both sides, such as between: [n1, servers]
+            node     | leader follower holder | this key takes node names: write a role as the target, or in a partition's 'between'
             metric   | leader-changes | write leader-elected to count all won elections, or leader-changed to omit re-elections
             add-node | count | each add-node adds one server: repeat the fault
             system option | fsync | to acknowledge writes that are not durable, add the fault disk-ignored-sync

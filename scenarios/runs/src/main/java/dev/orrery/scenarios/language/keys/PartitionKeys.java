@@ -6,17 +6,20 @@ import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.form.Choice;
 import dev.orrery.scenarios.language.form.Key;
 import dev.orrery.scenarios.language.form.ListForm;
+import dev.orrery.scenarios.language.form.OneOrList;
 import dev.orrery.scenarios.language.form.Scope;
 import dev.orrery.scenarios.language.form.Values;
 import dev.orrery.sim.fault.Fault;
 import dev.orrery.sim.fault.Links.Direction;
 import dev.orrery.sim.fault.NetworkFault.Partition;
+import dev.orrery.sim.fault.PartitionSides;
 import dev.orrery.sim.fault.PlannedFault;
 import dev.orrery.sim.fault.Target;
 import dev.orrery.sim.network.Block;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Keys of the fault {@code partition}: the links to cut, and what happens to their messages. */
 final class PartitionKeys {
@@ -53,7 +56,9 @@ final class PartitionKeys {
     static final Choice<Direction> DIRECTIONS = new Choice<Direction>("direction")
             .word("both", Direction.BOTH, "In both directions.")
             .word("to", Direction.TO, "Only messages to the target.")
-            .word("from", Direction.FROM, "Only messages from the target.");
+            .word("from", Direction.FROM, "Only messages from the target.")
+            .alias("inbound", "to")
+            .alias("outbound", "from");
 
     private static final Choice<Block> BLOCKS = new Choice<Block>("block")
             .word("drop", Block.DROP, "Messages are dropped, and the sender is not notified.")
@@ -76,7 +81,7 @@ final class PartitionKeys {
                     Partition::shape,
                     "The shape of the partition, which determines the links to" + " block.")
             .defaultValue("isolate")
-            .defaultDescription("groups if 'groups' is given, otherwise isolate")
+            .defaultDescription("groups if 'groups' or 'between' is given, otherwise isolate")
             .examples("halves", "bridge");
 
     private static final Key<Fault, Target> TARGET = parameter(
@@ -109,12 +114,27 @@ final class PartitionKeys {
     private static final Key<Fault, List<List<String>>> GROUPS = parameter(
                     "groups",
                     new ListForm<>("a list of lists of nodes", TargetKeys.NODE_LIST, 1, true),
-                    (Partition partition) -> partition.groups().isEmpty() ? null : partition.groups(),
+                    (Partition partition) ->
+                            partition.groups().isEmpty() || sides(partition) != null ? null : partition.groups(),
                     "Sets of nodes that can reach each other. Implies the shape groups. A node can be in several"
                             + " groups. Servers that are not listed form one more group, and clients that are not"
                             + " listed can reach all nodes.")
             .defaultDescription("no groups")
             .examples("[[n1, n2]]", "[[n1], [n2, n3]]")
+            .exampleSiblings("shape: groups");
+
+    private static final Key<Fault, List<List<String>>> BETWEEN = parameter(
+                    "between",
+                    new ListForm<>(
+                            "a list of two sides",
+                            new OneOrList<>(new ListForm<>("a list of nodes or roles", Vocabularies.SIDE, 1, false)),
+                            2,
+                            false),
+                    PartitionKeys::sides,
+                    "Blocks only the links between two sides. A side is a node, a role (one node that has it), `servers` (all"
+                            + " other servers, without a lock's resource), or a list of these. The direction is relative to the first side.")
+            .defaultDescription("no sides")
+            .examples("[n1, n2]", "[leader, servers]")
             .exampleSiblings("shape: groups");
 
     /** The key {@code partition}. */
@@ -129,12 +149,15 @@ final class PartitionKeys {
             .key(DIRECTION)
             .key(BLOCK)
             .key(GROUPS)
+            .key(BETWEEN)
+            .rule(PartitionKeys::checkBetween)
             .rule(PartitionKeys::checkShape)
             .rule(PartitionKeys::checkSides)
             .of(values -> {
-                List<List<String>> groups = values.find(GROUPS);
+                List<List<String>> groups =
+                        values.has(BETWEEN) ? PartitionSides.toGroups(values.get(BETWEEN)) : values.find(GROUPS);
                 return new Partition(
-                        values.has(GROUPS) ? Partition.Shape.GROUPS : values.get(SHAPE),
+                        groups != null ? Partition.Shape.GROUPS : values.get(SHAPE),
                         values.get(TARGET),
                         values.get(DIRECTION),
                         values.get(BLOCK),
@@ -148,12 +171,39 @@ final class PartitionKeys {
         return shape == Partition.Shape.GROUPS || shape == Partition.Shape.MAJORITIES_RING;
     }
 
+    private static @Nullable List<List<String>> sides(Partition partition) {
+        List<List<String>> sides = PartitionSides.of(partition.groups());
+        return sides.isEmpty() ? null : sides;
+    }
+
+    private static void checkBetween(Values values, Scope scope) {
+        List<List<String>> sides = values.find(BETWEEN);
+        if (sides == null) {
+            return;
+        }
+        List<String> roles =
+                scope.known(Facts.SYSTEM).map(system -> system.roles()).orElse(List.of());
+        if (values.has(GROUPS) || (values.has(SHAPE) && values.find(SHAPE) != Partition.Shape.GROUPS)) {
+            scope.problem(
+                    ProblemCode.NEEDS_ANOTHER_KEY,
+                    values.keyAt(BETWEEN),
+                    "'between' selects the links by itself: remove 'shape' and 'groups'");
+        } else if (sides.size() > 2
+                || sides.get(0).stream().anyMatch(word -> sides.get(1).contains(word) && !roles.contains(word))) {
+            scope.problem(
+                    ProblemCode.GIVEN_TWICE,
+                    values.at(BETWEEN),
+                    "expected two sides that share no node, such as [n1, [n2, n3]]");
+        }
+    }
+
     private static void checkShape(Values values, Scope scope) {
-        Partition.Shape shape = values.has(GROUPS) && !values.has(SHAPE) ? Partition.Shape.GROUPS : values.find(SHAPE);
+        boolean hasGroups = values.has(GROUPS) || values.has(BETWEEN);
+        Partition.Shape shape = hasGroups && !values.has(SHAPE) ? Partition.Shape.GROUPS : values.find(SHAPE);
         if (shape == null) {
             return;
         }
-        if (shape == Partition.Shape.GROUPS && !values.has(GROUPS)) {
+        if (shape == Partition.Shape.GROUPS && !hasGroups) {
             scope.problem(
                     ProblemCode.MISSING_KEY,
                     values.at(SHAPE),
@@ -218,7 +268,8 @@ final class PartitionKeys {
     private static boolean namesClients(Values values) {
         List<List<String>> groups = values.find(GROUPS);
         Target target = values.find(TARGET);
-        return (groups != null && groups.size() > 1)
+        return values.has(BETWEEN)
+                || (groups != null && groups.size() > 1)
                 || (target != null && target.nodes().stream().anyMatch(node -> node.startsWith("c")))
                 || values.find(SHAPE) == Partition.Shape.ZONE;
     }

@@ -190,6 +190,9 @@ final class ThresholdsForm implements Form<List<Threshold>> {
         return switch (unit) {
             case NANOSECONDS -> BigDecimal.valueOf(Durations.parse(text));
             case PER_SECOND -> {
+                if (text.matches("[0-9]+\\.[0-9]+/s")) {
+                    yield new BigDecimal(text.replace(unit.suffix(), ""));
+                }
                 Rate rate = Rate.parse(text);
                 yield BigDecimal.valueOf(rate.count())
                         .multiply(SECOND)

@@ -5,6 +5,7 @@ import dev.orrery.scenarios.language.form.Choice;
 import dev.orrery.scenarios.language.form.Definitions;
 import dev.orrery.scenarios.language.form.Scope;
 import dev.orrery.scenarios.language.form.Vocabulary;
+import dev.orrery.sim.fault.PartitionSides;
 import dev.orrery.sim.system.SystemProvider.EventType;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -50,6 +51,16 @@ final class Vocabularies {
 
     /** Servers and clients. */
     static final Vocabulary NODE = new Vocabulary("node", ProblemCode.UNKNOWN_NODE, Vocabularies::nodes);
+
+    /** The words for one side of a partition. */
+    static final Vocabulary SIDE = new Vocabulary(
+            "node or role",
+            ProblemCode.UNKNOWN_NODE,
+            scope -> nodes(scope)
+                    .flatMap(nodes -> scope.known(Facts.SYSTEM)
+                            .map(system -> Stream.of(List.of(PartitionSides.SERVERS), system.roles(), nodes)
+                                    .flatMap(Collection::stream)
+                                    .toList())));
 
     /** Zones of the clients. */
     static final Vocabulary CLIENT_ZONE = new Vocabulary(

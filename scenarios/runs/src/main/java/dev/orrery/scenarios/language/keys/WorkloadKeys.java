@@ -40,7 +40,8 @@ final class WorkloadKeys {
             .word("uniform", Kind.UNIFORM, "All keys are equally likely.")
             .word("zipfian", Kind.ZIPFIAN, "A few keys are very frequent, and most are rare.")
             .word("latest", Kind.LATEST, "Like zipfian, but the most recently added keys are the most frequent.")
-            .word("hotspot", Kind.HOTSPOT, "A hot set of keys gets most of the operations.");
+            .word("hotspot", Kind.HOTSPOT, "A hot set of keys gets most of the operations.")
+            .alias("zipf", "zipfian");
 
     private static final Key<Keys, Integer> COUNT = Key.<Keys, Integer>of(
                     "count",

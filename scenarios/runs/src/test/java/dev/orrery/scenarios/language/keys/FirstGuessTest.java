@@ -53,6 +53,7 @@ final class FirstGuessTest {
                         "partition: «majorities-ring|{shape: majorities-ring}», at: 5s, for: 5s",
                         "partition: «[[n1], [n2, n3]]|{groups: [[n1], [n2, n3]]}», at: 25s, for: 5s",
                         "partition: «leader|{target: {role: leader}}», at: 35s, for: 1s",
+                        "partition: {direction: «inbound|to»}, at: 37s, for: 1s",
                         "delay: «100ms|{by: 100ms}», at: 1s, for: 1s",
                         "loss: «5%|{percent: 5%}», at: 1s, for: 1s",
                         "pause: {nodes: «n1|[n1]»}, at: 1s, for: 1s",
@@ -286,5 +287,16 @@ final class FirstGuessTest {
                 ScenarioReader.read("x", lock.formatted("ttl: 3s, lease: 4s"))
                         .errors()
                         .size());
+    }
+
+    @Test
+    void throughputLimitMayBeAFraction() {
+        assertEquals(
+                0.1,
+                valid(CLUSTER + "thresholds: {throughput: '> 0.1/s'}")
+                        .thresholds()
+                        .get(0)
+                        .limit()
+                        .doubleValue());
     }
 }
