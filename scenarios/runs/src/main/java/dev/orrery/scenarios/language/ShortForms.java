@@ -17,7 +17,7 @@ public final class ShortForms {
             dynamo-kv                              | sloppy         | sloppy-quorum
             dynamo-kv                              | vnodes         | virtual-nodes num-tokens
             raft-kv                                | heartbeat      | heartbeat-interval
-            raft-kv                                | snapshot-after | snapshot-count
+            raft-kv                                | snapshot-after | snapshot-count snapshot-every
             raft-kv                                | pre-vote       | prevote
             redlock                                | ttl            | lease
             redlock                                | durable        | persistence

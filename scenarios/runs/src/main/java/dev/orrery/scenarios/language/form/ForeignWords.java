@@ -164,6 +164,8 @@ final class ForeignWords {
             partition | from to | write both sides, such as between: [n1, servers]
             node     | leader follower holder | this key takes node names: write a role as the target, or in a partition's 'between'
             metric   | leader-changes | write leader-elected to count all won elections, or leader-changed to omit re-elections
+            system   | zones | write the zones with the nodes, such as nodes: {count: 6, zones: [a, b, c]}
+            *        | between | only a partition has two sides: write one side as the target, and add peers: all to include clients
             add-node | count | each add-node adds one server: repeat the fault
             system option | fsync | to acknowledge writes that are not durable, add the fault disk-ignored-sync
             target   | count | write mode: fixed, value: 2 for two nodes

@@ -24,7 +24,7 @@ public record ListForm<T>(String expected, Form<T> item, int least, boolean dist
     public @Nullable List<T> read(YamlNode node, Scope scope) {
         if (!(node instanceof YamlNode.Sequence sequence)) {
             boolean isOne =
-                    node instanceof YamlNode.Scalar scalar && !scalar.text().isEmpty();
+                    node instanceof YamlNode.Scalar scalar && !scalar.text().matches("[0-9]*");
             scope.wrongKind(node, expected, isOne ? ": write [" + ((YamlNode.Scalar) node).text() + "]" : "");
             return null;
         }

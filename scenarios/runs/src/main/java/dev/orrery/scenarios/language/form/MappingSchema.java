@@ -123,7 +123,18 @@ final class MappingSchema {
         List<Object> one = new ArrayList<>();
         List<Object> none = new ArrayList<>();
         for (Key<?, ?> key : exclusion.keys()) {
-            one.addAll(spellings(shape, key));
+            // Beside the key that it leads to, a conditional alias is a part of that key.
+            List<Object> absorbing = exclusion.keys().stream()
+                    .filter(other -> shape.aliases().stream()
+                            .anyMatch(alias -> alias.name().equals(key.name())
+                                    && alias.key().equals(other.name())))
+                    .flatMap(other -> spellings(shape, other).stream())
+                    .toList();
+            one.addAll(
+                    absorbing.isEmpty()
+                            ? spellings(shape, key)
+                            : List.of(Definitions.object(
+                                    "required", List.of(key.name()), "not", Definitions.object("anyOf", absorbing))));
             none.addAll(spellings(shape, key));
         }
         if (!exclusion.exactlyOne()) {

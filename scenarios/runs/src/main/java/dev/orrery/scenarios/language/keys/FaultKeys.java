@@ -86,6 +86,7 @@ public final class FaultKeys {
             .key(PERIOD)
             .key(FIRST)
             .key(TIMES)
+            .shortForm(List.of(PERIOD))
             .rule((values, scope) -> Limits.beforeTheEnd(values, scope, FIRST))
             .make(values -> {
                 DurationRange period = values.get(PERIOD);
@@ -209,6 +210,7 @@ public final class FaultKeys {
                 .alias(Alias.of("slow-disk", "disk-slow"))
                 .alias(Alias.of("network-partition", "partition"))
                 .alias(Alias.of("interval", "every"))
+                .alias(Alias.of("at", "every", "first"))
                 .alias(Alias.of("duration", "for"))
                 .alias(Alias.of("for", "kill", "restart-after"))
                 .alias(Alias.of("for", "stop", "restart-after"))

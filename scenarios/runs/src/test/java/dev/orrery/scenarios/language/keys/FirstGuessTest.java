@@ -54,6 +54,7 @@ final class FirstGuessTest {
                         "partition: «[[n1], [n2, n3]]|{groups: [[n1], [n2, n3]]}», at: 25s, for: 5s",
                         "partition: «leader|{target: {role: leader}}», at: 35s, for: 1s",
                         "partition: {direction: «inbound|to»}, at: 37s, for: 1s",
+                        "pause: n2, for: 1s, «at: 3s, every: 4s|every: {period: 4s, first: 3s}»",
                         "delay: «100ms|{by: 100ms}», at: 1s, for: 1s",
                         "loss: «5%|{percent: 5%}», at: 1s, for: 1s",
                         "pause: {nodes: «n1|[n1]»}, at: 1s, for: 1s",

@@ -448,8 +448,8 @@ final class ScenarioReaderTest {
     @Test
     void keysThatExcludeEachOtherAreRefused() {
         assertEquals(
-                List.of("S042 'every' and 'at' are mutually exclusive"),
-                codes(fault("{pause: {}, at: 1s, every: 5s, for: 1s}")));
+                List.of("S042 'when' and 'at' are mutually exclusive"),
+                codes(fault("{pause: {}, at: 1s, when: {role: leader}, for: 1s}")));
         assertEquals(
                 List.of("S042 'think' and 'rate' are mutually exclusive"),
                 codes(problems("name: x\nsystem: {name: raft-kv}\nworkload: {name: register, rate: 1/s, think: 1s}")));

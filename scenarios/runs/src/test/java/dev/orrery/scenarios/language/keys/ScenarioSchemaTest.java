@@ -71,7 +71,7 @@ final class ScenarioSchemaTest {
             MINIMAL + "faults: [{pause: {}, for: 1s}]\n",
             MINIMAL + "faults: [{at: 1s}]\n",
             MINIMAL + "faults: [{pause: {}, stop: {}, at: 1s}]\n",
-            MINIMAL + "faults: [{pause: {}, at: 1s, every: 2s, for: 1s}]\n",
+            MINIMAL + "faults: [{pause: {}, at: 1s, when: {role: leader}, for: 1s}]\n",
             MINIMAL + "faults: [{kill: {}, crash: {}, at: 1s}]\n",
             MINIMAL + "faults: [{delay: {by: 1s, latency: 1s}, at: 1s, for: 1s}]\n",
             MINIMAL + "faults: [{crash: {mode: some}, at: 1s}]\n",
