@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -88,5 +89,24 @@ final class SummaryLinesTest {
                 .lines()
                 .map(line -> line.strip().replaceAll(" +", " "))
                 .toList();
+    }
+
+    @Test
+    void passWarnsOnlyIfTheSystemNeverRecovers() throws IOException {
+        assertEquals(1, warnings("duration=6s", "faults=[{kill: all, at: 1s}]"));
+        assertEquals(0, warnings("duration=6s", "faults=[{kill: all, at: 1s, for: 2s}]"));
+    }
+
+    @Test
+    void passWarnsOnlyIfTheQuorumsAllowStaleReads() throws IOException {
+        assertEquals(
+                1, warnings("checks=null", "workload=mv-register", "system={name: dynamo-kv, options: {r: 1, w: 1}}"));
+        assertEquals(0, warnings("checks=null", "workload=mv-register", "system=dynamo-kv"));
+    }
+
+    private long warnings(String... overrides) throws IOException {
+        return run(writes(), Stream.of(overrides).map(value -> "--set=" + value).toArray(String[]::new)).stream()
+                .filter(line -> line.startsWith("WARNING"))
+                .count();
     }
 }

@@ -30,6 +30,10 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
     /** The request ratio of a server is mostly chance if it ran for less than this fraction of the requests: 1 in 10. */
     private static final int MIN_PRESENCE = 10;
 
+    /** The suffix of the last change's name if its new owners have not received all data. */
+    @API(status = API.Status.INTERNAL)
+    public static final String INCOMPLETE = " (incomplete)";
+
     /** The stored replicas per server below which chance alone makes them differ by more than 10%. */
     private static final int MIN_REPLICAS = 100;
 
@@ -132,8 +136,12 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
                 .max(Comparator.comparing(Peak::ratio));
     }
 
-    /** Returns a warning if too few keys are stored for their distribution to be meaningful. */
+    /** Returns a warning if a transfer is incomplete, or if too few keys are stored for their distribution to be meaningful. */
     public Optional<String> caveat() {
+        if (changes.stream().anyMatch(change -> change.name().endsWith(INCOMPLETE))) {
+            return Optional.of("a transfer did not finish, so the ratios and the movement include " + item
+                    + " that their new owners lack");
+        }
         long stored =
                 servers.stream().filter(Server::member).mapToLong(Server::keys).sum();
         return peak(Load.KEYS)

@@ -10,11 +10,19 @@ import java.util.List;
  * <p>An operation waits from its intended start until it completes, except while the client itself works in it. An outage begins with the
  * last answer, or when the first operation starts to wait after it, and ends with the next answer. An operation that fails, or whose
  * outcome is unknown, does not end an outage: it lasts until the last of several such operations in a row. So a time without requests
- * is an outage only if the request before it failed, and the request after it failed too or waited longer than the pause.
+ * is an outage only if the request before it failed, and the request after it failed too or waited: longer than the pause, or
+ * unusually long.
  */
 public final class Outages {
+    /** The minimum wait that is unusually long, in nanoseconds. */
+    public static final long MIN_NANOS = 100_000_000;
+
+    /** The minimum wait that is unusually long, as a multiple of the median. */
+    public static final int MIN_MEDIANS = 10;
+
     private static final long NONE = -1;
 
+    private final List<Request> operations;
     private final List<Outage> outages = new ArrayList<>();
     private int waiting;
     /** The number of operations in which clients work now, as they can only do if the system has answered them. */
@@ -27,6 +35,9 @@ public final class Outages {
     private long resumedAt = NONE;
 
     private long lastCompletedAt;
+
+    /** The result of {@link #unusualWait}; {@link #NONE} until it is needed. */
+    private long unusual = NONE;
 
     /**
      * A period without an answer.
@@ -42,7 +53,9 @@ public final class Outages {
         }
     }
 
-    private Outages() {}
+    private Outages(List<Request> operations) {
+        this.operations = operations;
+    }
 
     /**
      * All outages between two times, in order. One that began before {@code from} counts from then on, and one that ends after
@@ -56,7 +69,7 @@ public final class Outages {
             throw new IllegalArgumentException(
                     "the end " + to + " is before the start " + from + ", or one of them is negative");
         }
-        return new Outages().sweep(operations, from, to);
+        return new Outages(operations).sweep(from, to);
     }
 
     /** Returns the duration of the longest outage in nanoseconds; 0 if there is none. */
@@ -65,7 +78,7 @@ public final class Outages {
     }
 
     /** At the same nanosecond, starts come before completions, since an operation may complete at the moment it starts. */
-    private List<Outage> sweep(List<Request> operations, long from, long to) {
+    private List<Outage> sweep(long from, long to) {
         long[] starts = operations.stream().mapToLong(Request::dueAt).sorted().toArray();
         long[] works = operations.stream()
                 .mapToLong(operation -> workFrom(operation, to))
@@ -134,9 +147,24 @@ public final class Outages {
         outages.add(new Outage(since, waiting > 0 ? to : lastCompletedAt, false));
     }
 
-    /** Returns whether the pause after the last failure is at least as long as the wait since then, so that it may have ended the outage. */
+    /** Returns whether the pause after the last failure may have ended the outage, because the wait since then is short. */
     private boolean wasIdleBefore(long now) {
-        return resumedAt != NONE && resumedAt - lastCompletedAt >= now - resumedAt;
+        return resumedAt != NONE && resumedAt - lastCompletedAt >= now - resumedAt && !isUnusuallyLong(now - resumedAt);
+    }
+
+    private boolean isUnusuallyLong(long wait) {
+        if (unusual == NONE) {
+            unusual = unusualWait(operations);
+        }
+        return wait >= unusual;
+    }
+
+    /** Returns the shortest wait, in nanoseconds, that is unusually long for some operations. */
+    public static long unusualWait(List<Request> operations) {
+        long median = LatencyDistribution.of(
+                        operations.stream().filter(Request::succeeded).mapToLong(Request::serviceTime))
+                .median();
+        return Math.max(MIN_NANOS, MIN_MEDIANS * median);
     }
 
     private void start(long now) {

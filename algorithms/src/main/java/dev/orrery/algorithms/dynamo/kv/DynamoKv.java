@@ -86,9 +86,10 @@ public final class DynamoKv implements SystemProvider {
                             + " message.")
             .varied("200ms", "500ms");
     private static final Option<Long> HINT_WINDOW = Option.duration(
-            "hint-window",
-            "240h",
-            "Time for which a replica may be unresponsive before coordinators stop keeping hints for it.");
+                    "hint-window",
+                    "240h",
+                    "Time for which a replica may be unresponsive before coordinators stop keeping hints for it.")
+            .ignoredWith("hints", "false");
     private static final Option<Boolean> ACROSS_ZONES = Option.flag(
             "across-zones",
             true,

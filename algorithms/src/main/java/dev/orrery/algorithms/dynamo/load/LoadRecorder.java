@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -231,9 +232,23 @@ public final class LoadRecorder implements Observer {
                 "keys",
                 requests.servers(ownership, keys),
                 changes.stream()
-                        .map(change ->
-                                new LoadBalance.Change(change.name, change.replicas, change.moved, change.minimum))
+                        .map(change -> new LoadBalance.Change(
+                                change.name + (isIncomplete(change) ? LoadBalance.INCOMPLETE : ""),
+                                change.replicas,
+                                change.moved,
+                                change.minimum))
                         .toList());
+    }
+
+    private boolean isIncomplete(MembershipChange change) {
+        return change.epoch == latest().view().epoch()
+                && change.restoredAt == MembershipChange.NOT_YET
+                && IntStream.range(0, latest().partitions())
+                        .anyMatch(partition -> stored(partition) > 0
+                                && latest().owners(partition).stream()
+                                        .map(incarnations::get)
+                                        .anyMatch(owner -> owner == null
+                                                || !owner.storage().ownership().serves(partition)));
     }
 
     private static Ring.Version version(PartitionTable table) {

@@ -141,7 +141,8 @@ final class LatencyRemarks {
                 LatencyDistribution sent = LatencyDistribution.of(
                         succeeded.stream().mapToLong(request -> request.endedAt() - request.sentAt()));
                 sentences.add((permille == 999 ? "p99.9" : "p" + permille / 10) + " is mostly queueing in "
-                        + Counted.of(scenario.workload().load().clients(), "client") + "; once sent: p50 "
+                        + Counted.of(scenario.workload().load().clients(), "client")
+                        + "; successful requests once sent: p50 "
                         + Durations.brief(sent.median()) + ", p99 " + Durations.brief(sent.quantile(0.99))
                         + ", max " + Durations.brief(sent.max()));
                 return;

@@ -34,8 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A fault is listed as a cause only if it had begun when the outage became noticeable.
  */
 final class NoticeableOutages {
-    static final long MIN_NANOS = 100_000_000;
-    static final int MIN_MEDIANS = 10;
+
     private static final long MIN_NANOS_AT_START = 1_000_000_000;
 
     /** The minimum duration of a partial outage: longer than a client waits before it sends a lost message again. */
@@ -125,8 +124,8 @@ final class NoticeableOutages {
     private long noticeable() {
         long measured = endedAt - warmUp;
         return Math.max(
-                MIN_NANOS,
-                Math.min(MIN_MEDIANS * median, Math.min(SlowResponses.ALWAYS_AN_OUTAGE_NANOS, measured / 2)));
+                Outages.MIN_NANOS,
+                Math.min(Outages.MIN_MEDIANS * median, Math.min(SlowResponses.ALWAYS_AN_OUTAGE_NANOS, measured / 2)));
     }
 
     /**
@@ -170,7 +169,7 @@ final class NoticeableOutages {
         return !operation.isFinished() ? Long.MAX_VALUE : operation.endedAt();
     }
 
-    /** Adds the outages of one kind of operation. If another kind was unavailable at the same time, its outage lists both kinds. */
+    /** Adds the outages of one kind of operation. If another kind was unavailable at the same time, the longer outage lists both kinds. */
     private static void addKind(List<Part> found, List<Part> parts) {
         for (Part part : parts) {
             found.replaceAll(other -> other.scope().endsWith(OPERATIONS)
@@ -179,7 +178,7 @@ final class NoticeableOutages {
                             && 2 * overlap(part.outage(), other.outage())
                                     > part.outage().length()
                     ? new Part(
-                            other.outage(),
+                            part.outage().length() > other.outage().length() ? part.outage() : other.outage(),
                             other.scope().replace(" and ", ", ").replace(OPERATIONS, " and ") + part.scope(),
                             other.waiting())
                     : other);

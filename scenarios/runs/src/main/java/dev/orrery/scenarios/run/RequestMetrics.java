@@ -9,7 +9,9 @@ import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestLedger;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.apiguardian.api.API;
 
@@ -78,6 +80,36 @@ public final class RequestMetrics {
                                     .count()
                             >= NoticeableOutages.MIN_IN_VAIN) {
                 longest = gap.length();
+            }
+        }
+        return longest;
+    }
+
+    /**
+     * Returns an upper bound, in nanoseconds, for the outages whose start or end no client saw. Such an outage may have started with a
+     * fault before its first request, or lasted from its last failure until the next request.
+     */
+    long longestUnobservedOutage() {
+        List<Request> requests = waiting();
+        NavigableSet<Long> successes = new TreeSet<>(List.of(ledger.from()));
+        NavigableSet<Long> failures = new TreeSet<>();
+        requests.stream()
+                .filter(Request::isFinished)
+                .forEach(request -> (request.succeeded() ? successes : failures).add(request.endedAt()));
+        NavigableSet<Long> faults = new TreeSet<>();
+        history.faults().forEach(fault -> faults.add(fault.at()));
+        long unusual = Outages.unusualWait(requests);
+        List<Outages.Outage> outages = Outages.between(requests, ledger.from(), ledger.until());
+        long longest = 0;
+        for (int i = 0; i < outages.size(); i++) {
+            Outages.Outage seen = outages.get(i);
+            boolean endsInFailure = failures.contains(seen.to());
+            if (endsInFailure || seen.length() >= unusual) {
+                Long fault = faults.ceiling(successes.floor(seen.from()));
+                long from = fault == null ? seen.from() : Math.min(fault, seen.from());
+                long nextRequest = i + 1 < outages.size() ? outages.get(i + 1).from() : ledger.until();
+                long possible = (endsInFailure ? nextRequest : seen.to()) - from;
+                longest = Math.max(longest, possible > seen.length() ? possible : 0);
             }
         }
         return longest;

@@ -61,7 +61,7 @@ final class SlowResponses {
     static long longestOutage(List<Request> operations, List<History.Fault> faults, long from, long to) {
         List<Outage> gaps = Outages.between(operations, from, to);
         long longest = Outages.longest(gaps);
-        if (longest < NoticeableOutages.MIN_NANOS) {
+        if (longest < Outages.MIN_NANOS) {
             return longest;
         }
         SlowResponses slow = new SlowResponses(operations, faults);

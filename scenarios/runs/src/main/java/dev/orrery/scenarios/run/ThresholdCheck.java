@@ -12,16 +12,21 @@ import dev.orrery.sim.exhibit.LockUsage;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.request.LatencyDistribution;
+import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.request.RequestLedger;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Measures a run and compares the figures with the scenario's thresholds. */
@@ -216,6 +221,11 @@ final class ThresholdCheck {
                     && measured.unfinishedOutage() > scenario.workload().timeout()) {
                 return "the run ended during an outage: use a longer duration";
             }
+            if (measure == Measure.UNAVAILABLE
+                    && threshold.isUpperLimit()
+                    && !threshold.holds(BigDecimal.valueOf(measured.longestUnobservedOutage()))) {
+                return "an outage may have started or ended between two requests: raise workload.rate";
+            }
             if (measure.isShare()) {
                 RequestCounts atWorst =
                         measured.ledger().assumingOverdue(stalledAtTheEnd()).counts();
@@ -240,17 +250,31 @@ final class ThresholdCheck {
                     : null;
         }
 
-        /** Returns whether a percentile or the maximum would miss its upper limit if the matching requests had waited longer. */
+        /** Returns whether a latency would miss its upper limit if the matching requests had waited longer. */
         private boolean isMissedIfEndless(List<Request> timed, Predicate<Request> cutShort) {
-            return threshold.isUpperLimit()
-                    && threshold.measure() != Measure.MEAN
-                    && timed.stream().anyMatch(cutShort)
-                    && !threshold.holds(statistic(LatencyDistribution.of(timed.stream()
-                                    .map(request -> cutShort.test(request)
-                                            ? request.ending(Long.MAX_VALUE, request.outcome(), 0)
-                                            : request)
-                                    .toList()))
-                            .orElseThrow());
+            if (!threshold.isUpperLimit() || timed.stream().noneMatch(cutShort)) {
+                return false;
+            }
+            // One endless request would decide every mean, so it waits only until the same operation succeeds again.
+            ToLongFunction<Request> end =
+                    threshold.measure() == Measure.MEAN ? nextSuccess() : request -> Long.MAX_VALUE;
+            List<Request> longer = timed.stream()
+                    .map(request -> cutShort.test(request)
+                            ? request.ending(end.applyAsLong(request), request.outcome(), 0)
+                            : request)
+                    .toList();
+            return !threshold.holds(statistic(LatencyDistribution.of(longer)).orElseThrow());
+        }
+
+        private ToLongFunction<Request> nextSuccess() {
+            Map<String, NavigableSet<Long>> successes = new TreeMap<>();
+            Function<Request, NavigableSet<Long>> times =
+                    request -> successes.computeIfAbsent(request.name(), name -> new TreeSet<>());
+            measured.ledger()
+                    .only(Request::succeeded)
+                    .sent()
+                    .forEach(request -> times.apply(request).add(request.endedAt()));
+            return request -> Objects.requireNonNullElse(times.apply(request).ceiling(request.endedAt()), endedAt);
         }
 
         /** Selects the unfinished requests that had waited unusually long. A standby, which has a longer timeout, is meant to wait. */
@@ -261,9 +285,8 @@ final class ThresholdCheck {
                             .due())
                     .median();
             return request -> request.timeout() <= scenario.workload().timeout()
-                    && request.latency() - request.workNanos() > NoticeableOutages.MIN_NANOS
-                    && request.latency()
-                            > NoticeableOutages.MIN_MEDIANS * medians.computeIfAbsent(request.name(), median);
+                    && request.latency() - request.workNanos() > Outages.MIN_NANOS
+                    && request.latency() > Outages.MIN_MEDIANS * medians.computeIfAbsent(request.name(), median);
         }
 
         private LatencyDistribution stableLatencies() {

@@ -88,7 +88,7 @@ class CapacityReportTest {
         assertEquals(
                 List.of(
                         "5 clients cannot send 2,000/s: latency includes client-side queueing",
-                        "p50 is mostly queueing in 5 clients; once sent: p50 6.08ms, p99 6.08ms, max 6.08ms"),
+                        "p50 is mostly queueing in 5 clients; successful requests once sent: p50 6.08ms, p99 6.08ms, max 6.08ms"),
                 run(BUSY_CLIENTS.formatted(5)).capacity().latencyRemarks());
         assertEquals(List.of(), run(BUSY_CLIENTS.formatted(50)).capacity().latencyRemarks());
     }
@@ -108,7 +108,9 @@ class CapacityReportTest {
         List<String> remarks = run(delayed.formatted(4)).capacity().latencyRemarks();
         assertEquals(1, remarks.size(), remarks::toString);
         assertTrue(
-                remarks.get(0).startsWith("p99 is mostly queueing in 4 clients; once sent: p50 4ms, p99 15"),
+                remarks.get(0)
+                        .startsWith(
+                                "p99 is mostly queueing in 4 clients; successful requests once sent: p50 4ms, p99 15"),
                 remarks::toString);
         assertEquals(List.of(), run(delayed.formatted(50)).capacity().latencyRemarks());
     }

@@ -343,4 +343,66 @@ class DueRequestsTest {
         assertEquals(List.of(FAIL), verdicts(result));
         assertEquals(0, result.requests().counts().late());
     }
+
+    private static RunResult holderKilled(String lease, String threshold) {
+        return run(
+                        "central-lock, options: {lease: " + lease + "}",
+                        "critical-section, clients: 3, options: {length: 200ms}",
+                        "{kill: holder, at: 2100ms}",
+                        threshold)
+                .result();
+    }
+
+    /** Clients request the lock every 3 s, and give up after 1 s. */
+    @ParameterizedTest
+    @CsvSource({
+        "4500ms, 2s, FAIL",
+        "2500ms, 2s, INCONCLUSIVE",
+        "2500ms, 4s, PASS",
+        "1500ms, 1s, INCONCLUSIVE",
+        "1500ms, 2s, PASS"
+    })
+    void pauseBetweenRequestsDoesNotHideAnOutage(String lease, String limit, Verdict expected) {
+        assertEquals(List.of(expected), verdicts(holderKilled(lease, "unavailable: '< " + limit + "'")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1s, INCONCLUSIVE", "5s, PASS"})
+    void timeoutsDoNotLowerTheMeanBelowItsLimit(String limit, Verdict expected) {
+        assertEquals(List.of(expected), verdicts(holderKilled("5s", "acquire-latency.mean: '< " + limit + "'")));
+    }
+
+    @Test
+    void outageOfSeveralOperationsStartsWithTheFirstFailure() {
+        RunResult result = run(
+                        "dynamo-kv",
+                        "mv-register, rate: 50/s, clients: 50, mix: {read: 10, write: 30, delete: 1}",
+                        "{disk-full: {target: all}, at: 2s, for: 6s}",
+                        "")
+                .result();
+        assertEquals(
+                6.0 * SECOND,
+                result.outages().stream()
+                        .mapToLong(outage -> outage.length())
+                        .max()
+                        .orElse(0),
+                100.0 * MILLI);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5001ms, +n5 (incomplete)", "9s, +n5"})
+    void joinIsIncompleteIfTheServerDiesBeforeItHasItsKeys(String death, String name) {
+        assertEquals(
+                name,
+                run(
+                                "dynamo-kv, nodes: 4",
+                                "mv-register, rate: 20/s",
+                                "{add-node: {}, at: 5s}, {kill: n5, at: " + death + "}",
+                                "")
+                        .result()
+                        .balance()
+                        .changes()
+                        .get(0)
+                        .name());
+    }
 }

@@ -149,7 +149,25 @@ final class RunSummary {
                     "with 'think', clients send nothing while they wait, so percentages and percentiles understate an outage:"
                             + " use 'rate', or a threshold on 'unavailable'");
         }
+        if (result.outcome().verdict() == Verdict.PASS) {
+            if (result.checks().stream().anyMatch(RunSummary::onlyMeasures)) {
+                warnings.add(
+                        "these quorums allow stale reads: to fail on them, list read-your-writes and monotonic-reads under 'checks'");
+            }
+            if (result.outages().stream()
+                    .anyMatch(outage -> outage.isTotal()
+                            && outage.to() == scenario.duration()
+                            && outage.length() > scenario.workload().timeout())) {
+                warnings.add(
+                        "the system did not recover, so no read could show lost data: to require a recovery, add 'heal' or a threshold on 'unavailable'");
+            }
+        }
         return symbols.warnings(warnings);
+    }
+
+    /** Returns whether a check counted violations instead of failing, because the system's options allow them. */
+    private static boolean onlyMeasures(CheckVerdict check) {
+        return check.message().startsWith("not guaranteed");
     }
 
     /** Returns the last line: the verdict. */
@@ -202,6 +220,7 @@ final class RunSummary {
         List<CheckVerdict> others = result.checks().stream()
                 .filter(check -> check.verdict() == Verdict.PASS
                         && !isListed.test(check.name())
+                        && !onlyMeasures(check)
                         && !check.name().equals(result.outcome().expect()))
                 .toList();
         List<CheckVerdict> folded = others.size() > 1 ? others : List.of();
@@ -401,7 +420,8 @@ final class RunSummary {
         if (!balance.changes().isEmpty()) {
             addFigure(
                     "moved",
-                    balance.movedPercent() + "% of " + balance.item() + " in "
+                    balance.movedPercent() + "% of " + balance.item()
+                            + (balance.changes().size() == 1 ? " in " : ", summed over ")
                             + Numbers.count(balance.changes().size(), "membership change")
                             + "; a balanced placement would move " + balance.minimumPercent() + "%");
         }
