@@ -66,6 +66,7 @@ final class ChartData {
         switch (chart) {
             case "timeline" -> timeline();
             case "throughput" -> throughput();
+            case "due-requests" -> dueRequests();
             case "latency" -> latency();
             case "quantiles" -> quantiles();
             case "percentiles" -> percentiles(1, 2);
@@ -100,6 +101,19 @@ final class ChartData {
         assertCount(result.at("/operations/ok").asDouble(), integral(rows, 0, 1));
         assertCount(result.at("/operations/info").asDouble(), integral(rows, 0, 2));
         assertCount(result.at("/operations/fail").asDouble(), integral(rows, 0, 3));
+    }
+
+    private void dueRequests() {
+        for (String outcome : List.of("ok", "late", "failed", "unknown", "never sent")) {
+            double charted = integral(where(0, outcome), 1, 2);
+            double measured =
+                    result.at("/requests/" + outcome.replace(" s", "S")).asDouble();
+            if (result.at("/requests/from").asLong() == 0) {
+                assertCount(measured, charted);
+            } else {
+                assertTrue(charted > measured - 0.5, "the chart includes the warm-up");
+            }
+        }
     }
 
     private void latency() {
