@@ -95,6 +95,11 @@ final class GuardedClient implements Client {
         }
 
         @Override
+        public void workStarts() {
+            completion.workStarts();
+        }
+
+        @Override
         public void ok(@Nullable Object answer) {
             if (invocation.f().equals("cas") && !(answer instanceof Boolean)) {
                 throw new IllegalStateException(name() + " completed the operation " + this + " with " + answer

@@ -20,6 +20,10 @@ public interface Completion {
      */
     default void goesBy(Object name) {}
 
+    /** Reports that the client starts its own work, such as a critical section, during which it does not wait for the system. */
+    @API(status = API.Status.INTERNAL)
+    default void workStarts() {}
+
     /** Completes an operation that took effect. The result is null if the operation only changes state. */
     void ok(@Nullable Object answer);
 

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The clients of one run, {@code c1}, {@code c2} and so on, and their shared state. */
@@ -39,6 +40,7 @@ public final class Clients {
 
     private final DriverConfig driver;
     private final RetryLog retries = new RetryLog();
+    private final Map<Integer, Long> workStarts = new TreeMap<>();
     private final BitSet followUps = new BitSet();
     /** By zone, the connections of its clients; clients in no zone share those of the empty one. */
     private final Map<String, ConnectionPool> pools = new TreeMap<>();
@@ -190,6 +192,12 @@ public final class Clients {
         if (recorder.isOpen()) {
             retries.add(recorder.open(), simulation.now());
         }
+    }
+
+    /** Returns, by operation, the virtual nanoseconds at which its client reported the start of its work. */
+    @API(status = API.Status.INTERNAL)
+    public Map<Integer, Long> workStarts() {
+        return workStarts;
     }
 
     void named(int operation, Object name) {

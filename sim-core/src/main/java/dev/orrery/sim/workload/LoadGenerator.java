@@ -250,6 +250,11 @@ final class LoadGenerator implements Process, ClientProcess {
         }
 
         @Override
+        public void workStarts() {
+            clients.workStarts().put(operation, clients.now());
+        }
+
+        @Override
         public void ok(@Nullable Object answer) {
             recorder.ok(answer, clients.now());
             workload.answered(pace.client(), invocation, answer);

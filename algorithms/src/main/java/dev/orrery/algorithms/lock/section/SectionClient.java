@@ -75,6 +75,9 @@ public final class SectionClient implements Client, Holder {
             request(new ReadCells(id, fence, task.cells()), answer -> {
                 CellValues read = (CellValues) answer;
                 if (read.accepted()) {
+                    if (completion != null) {
+                        completion.workStarts();
+                    }
                     host.after("work", work, () -> write(read));
                 } else {
                     end("the resource has seen a greater token", null);
@@ -257,6 +260,7 @@ public final class SectionClient implements Client, Holder {
 
     /** Works without using the resource. */
     private void hold(Invocation invocation, long timeoutNanos, Completion completion) {
+        completion.workStarts();
         host.after("work", Math.min(nanos(invocation, 0), timeoutNanos), () -> {
             if (lock.isHeld()) {
                 completion.ok(null);

@@ -37,6 +37,9 @@ final class NoticeableOutages {
 
     private static final long MIN_NANOS_AT_START = 1_000_000_000;
 
+    /** The duration from which a gap at the start or end of a fault is listed, whatever the median latency. */
+    private static final long MIN_NANOS_AT_FAULT = 1_000_000_000;
+
     /** The minimum duration of a partial outage: longer than a client waits before it sends a lost message again. */
     private static final long MIN_PARTIAL_NANOS = 1_000_000_000;
 
@@ -111,13 +114,19 @@ final class NoticeableOutages {
         List<Outages.Outage> all = Outages.between(some, warmUp, endedAt);
         List<Outages.Outage> gaps = all.stream()
                 .filter(outage -> outage.length()
-                        >= Math.max(warmUp == 0 && outage.equals(all.get(0)) ? MIN_NANOS_AT_START : 0, noticeable()))
+                        >= Math.max(
+                                warmUp == 0 && outage.equals(all.get(0)) ? MIN_NANOS_AT_START : 0,
+                                Math.min(noticeable(), MIN_NANOS_AT_FAULT)))
                 .toList();
         if (gaps.isEmpty()) {
             return gaps;
         }
         SlowResponses slow = new SlowResponses(some, faults);
-        return gaps.stream().filter(gap -> !slow.explain(gap)).toList();
+        // Responses that are under way still arrive after a fault.
+        return gaps.stream()
+                .filter(gap -> gap.length() >= noticeable() || slow.isInterrupted(gap.from() - 2 * median, gap.to()))
+                .filter(gap -> !slow.explain(gap))
+                .toList();
     }
 
     /** Returns the time without an answer that users notice, in nanoseconds. */

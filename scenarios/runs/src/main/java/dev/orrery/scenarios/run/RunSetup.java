@@ -41,6 +41,7 @@ import dev.orrery.sim.workload.RetryLog;
 import dev.orrery.sim.workload.Workload;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +68,7 @@ final class RunSetup {
     private final @Nullable Stage scripted;
     final NodeLog log = new NodeLog();
     private List<NodeId> clients = List.of();
+    private Map<Integer, Long> workStarts = Collections.emptyMap();
     private RetryLog retries = new RetryLog();
     private Witness witness = Witness.NONE;
     private Predicate<String> isLongPoll = name -> false;
@@ -165,6 +167,7 @@ final class RunSetup {
                 scenario.workload().planned(),
                 this::addClient);
         clients = asking.ids();
+        workStarts = asking.workStarts();
         isLongPoll = workload::isLongPoll;
         NavigableSet<Long> bounds = new TreeSet<>(List.of(scenario.warmUp()));
         scenario.thresholds()
@@ -360,7 +363,12 @@ final class RunSetup {
 
     WaitingRequests waiting() {
         return new WaitingRequests(
-                cluster.lockTerms(), handOverNanos(), faults().executed(), this::isNoEvidence, simulation.now());
+                cluster.lockTerms(),
+                workStarts,
+                handOverNanos(),
+                faults().executed(),
+                this::isNoEvidence,
+                simulation.now());
     }
 
     /** Returns whether a request says nothing about availability. A client that has lost its lock can refuse to release or extend it locally. */

@@ -72,14 +72,18 @@ final class SlowResponses {
         return outage;
     }
 
+    /** Returns whether a fault such as a pause starts or ends in a period. */
+    boolean isInterrupted(long from, long to) {
+        return countBefore(interruptions, to + 1) > countBefore(interruptions, from);
+    }
+
     /** Returns whether the latency at the time explains a gap between responses. */
     boolean explain(Outage gap) {
         int before = countBefore(completions, gap.from() + 1);
         int after = countBefore(invocations, gap.to());
         int succeeded = after - before;
         int failed = countBefore(failures, gap.to() + 1) - countBefore(failures, gap.from() + 1);
-        boolean isInterrupted = countBefore(interruptions, gap.to() + 1) > countBefore(interruptions, gap.from());
-        if (gap.length() >= ALWAYS_AN_OUTAGE_NANOS || isInterrupted || failed > succeeded) {
+        if (gap.length() >= ALWAYS_AN_OUTAGE_NANOS || isInterrupted(gap.from(), gap.to()) || failed > succeeded) {
             return false;
         }
         // In a queue, a stall adds to a latency that is already long, so the request that ends the gap counts as well.

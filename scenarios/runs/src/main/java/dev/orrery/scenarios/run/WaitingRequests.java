@@ -3,18 +3,18 @@ package dev.orrery.scenarios.run;
 import dev.orrery.sim.exhibit.LockTerm;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.fault.ProcessFault;
+import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.Request.Outcome;
 import dev.orrery.sim.request.RequestLedger;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The selection of the requests from which outages are computed. A lock is available while its holder works, even if that work never
@@ -22,14 +22,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class WaitingRequests {
 
-    /** The maximum time that a holder's requests to the resource may add to work that the end of the run interrupts. */
-    private static final long MAX_REQUEST_NANOS = 1_000_000_000;
-
     /** By client, the times at which it failed while it held a lock, in virtual nanoseconds. */
     private final Map<String, NavigableSet<Long>> failedHolders = new TreeMap<>();
 
-    /** The clients that held a lock and were healthy when the run ended. */
-    private final Set<String> holders = new TreeSet<>();
+    /** By request, the time at which its client started to work, in virtual nanoseconds. */
+    private final Map<Integer, Long> workStarts;
+
+    private final boolean isLock;
 
     /** By node, the faults that paused it. */
     private final Map<String, List<ExecutedFault>> pauses = new TreeMap<>();
@@ -46,10 +45,13 @@ final class WaitingRequests {
 
     WaitingRequests(
             List<LockTerm> terms,
+            Map<Integer, Long> workStarts,
             long handOverNanos,
             List<ExecutedFault> faults,
             Predicate<Request> isNoEvidence,
             long endedAt) {
+        this.workStarts = workStarts;
+        isLock = !terms.isEmpty();
         this.handOverNanos = handOverNanos;
         this.isNoEvidence = isNoEvidence;
         this.endedAt = endedAt;
@@ -70,23 +72,27 @@ final class WaitingRequests {
                         .computeIfAbsent(term.client(), client -> new TreeSet<>())
                         .add(term.workedUntil());
             }
-            if (term.workedUntil() == Long.MAX_VALUE) {
-                holders.add(term.client());
-            }
         }
     }
 
     List<Request> of(RequestLedger ledger) {
         List<Request> waiting = new ArrayList<>();
+        BitSet futile = futileWork(ledger);
         for (Request request : ledger.sent()) {
             if (isNoEvidence.test(request)) {
                 continue;
             }
-            Request rest = withoutHandOver(workingUntilTheEnd(request));
-            Long failedAt = failureDuringWork(request);
-            if (failedAt != null) {
-                waiting.add(request.from(request.sentAt()).ending(failedAt, Outcome.OK, failedAt - request.sentAt()));
-                rest = request.from(failedAt).ending(request.endedAt(), request.outcome(), 0);
+            Request rest = withoutHandOver(request);
+            Long start = futile.get(request.index()) ? null : workStarts.get(request.index());
+            if (start != null) {
+                long end = endOfWork(request, start);
+                if (!request.succeeded() || request.endedAt() - end >= Outages.MIN_NANOS) {
+                    waiting.add(request.from(request.sentAt()).ending(end, Outcome.OK, end - start));
+                    rest = request.from(end).ending(request.endedAt(), request.outcome(), 0);
+                }
+            } else if (isLock && request.workNanos() > 0 && !request.isFinished() && request.endedAt() == endedAt) {
+                // The holder was still waiting for the resource, and must not pass for a holder at work.
+                rest = request.ending(endedAt, Outcome.UNKNOWN, request.workNanos());
             }
             if ((rest.isFinished() || rest.endedAt() == endedAt) && !wasMostlyPaused(rest)) {
                 // Until it was sent, its client either waited for an earlier request or did not run.
@@ -119,21 +125,27 @@ final class WaitingRequests {
         return 2 * paused > request.endedAt() - request.sentAt();
     }
 
-    /** Counts a healthy holder's last request as work, if the run ended between that work and the response to its write. */
-    private Request workingUntilTheEnd(Request request) {
-        return !request.isFinished()
-                        && holders.contains(request.client())
-                        && request.serviceTime() > 0
-                        && request.serviceTime() < Math.min(request.workNanos(), MAX_REQUEST_NANOS)
-                ? request.from(request.sentAt()).ending(endedAt, request.outcome(), endedAt - request.sentAt())
-                : request;
+    /** Returns the indices of the work that failed several times in a row, which is no sign of an available lock. */
+    private static BitSet futileWork(RequestLedger ledger) {
+        BitSet futile = new BitSet();
+        List<Integer> row = new ArrayList<>();
+        for (Request work : ledger.only(request -> request.workNanos() > 0 && request.isFinished())
+                .sent()) {
+            row.add(work.index());
+            if (work.succeeded()) {
+                row.clear();
+            } else if (row.size() >= NoticeableOutages.MIN_IN_VAIN) {
+                row.forEach(futile::set);
+                row.remove(0);
+            }
+        }
+        return futile;
     }
 
-    private @Nullable Long failureDuringWork(Request request) {
+    private long endOfWork(Request request, long start) {
         NavigableSet<Long> failures = failedHolders.get(request.client());
-        Long failedAt = failures == null ? null : failures.higher(request.sentAt());
-        return failedAt == null || failedAt > Math.min(request.sentAt() + request.workNanos(), request.endedAt())
-                ? null
-                : failedAt;
+        Long failedAt = failures == null ? null : failures.ceiling(start);
+        long end = Math.min(start + request.workNanos(), request.endedAt());
+        return failedAt == null ? end : Math.min(end, failedAt);
     }
 }

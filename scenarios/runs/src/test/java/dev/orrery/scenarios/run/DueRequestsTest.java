@@ -405,4 +405,41 @@ class DueRequestsTest {
                         .get(0)
                         .name());
     }
+
+    /** The holder works until the given length is over, and then waits for the dead resource until the run ends at 10 s. */
+    @ParameterizedTest
+    @CsvSource({"6, 4", "9, 1", "11, 0"})
+    void outageOfAResourceStartsWhenTheWorkEnds(int length, double seconds) {
+        FinishedRun run = run(
+                "central-lock",
+                "critical-section, clients: 2, think: 0s, timeout: 20s, options: {length: " + length + "s}",
+                "{kill: resource, at: 5s}",
+                "");
+        assertEquals(seconds * SECOND, (double) run.requests().longestOutage(), 10.0 * MILLI);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1s, FAIL", "4s, PASS"})
+    void lockIsUnavailableIfEveryLeaseExpiresDuringTheWork(String ttl, Verdict expected) {
+        assertEquals(
+                List.of(expected),
+                verdicts(run(
+                                "redlock, servers: 3, options: {ttl: " + ttl + "}",
+                                "critical-section, think: 0s, timeout: 10s, options: {length: 3s}",
+                                "",
+                                "unavailable: '< 2s'")
+                        .result()));
+    }
+
+    @Test
+    void stallsAreListedAlthoughTheyRaiseTheMedian() {
+        assertEquals(
+                4,
+                raft(
+                                "clients: 100, rate: 20/s, timeout: 5s",
+                                "{disk-stall: {target: all}, every: 1900ms, for: 1800ms}",
+                                "")
+                        .outages()
+                        .size());
+    }
 }

@@ -288,23 +288,35 @@ final class RunSummary {
             };
             lines.add(INDENT + symbol + " " + threshold.name() + "  "
                     + Durations.brief(threshold.value(), threshold.limit()) + ", limit " + threshold.limit());
-            if (threshold.verdict() == Verdict.PASS
-                    && threshold.name().equals(Measure.UNAVAILABLE.word())
-                    && hasLongerPartialOutage()) {
-                lines.add(
-                        INDENT.repeat(3)
-                                + "this limit covers only total outages; some zones, keys or operations were unavailable for longer");
+            if (threshold.verdict() == Verdict.PASS) {
+                caveat(threshold).ifPresent(caveat -> lines.add(INDENT.repeat(3) + caveat));
             }
         }
     }
 
-    private boolean hasLongerPartialOutage() {
+    /** Returns what a threshold that was met does not cover in this run. */
+    private Optional<String> caveat(Threshold threshold) {
+        String name = threshold.name();
+        if (name.equals(Measure.UNAVAILABLE.word()) && hasLongerPartialOutage(threshold)) {
+            return Optional.of(
+                    "this limit covers only total outages; some zones, keys or operations were unavailable for longer");
+        }
+        RequestCounts counts = result.requests().counts();
+        boolean toleratesUnknown = name.equals(Measure.FAILED.word())
+                || Measure.named(name).filter(Measure::isLatency).isPresent();
+        return toleratesUnknown && 100 * counts.unknown() > counts.decided()
+                ? Optional.of("unknown outcomes can meet this limit; use 'answered' to limit them")
+                : Optional.empty();
+    }
+
+    private boolean hasLongerPartialOutage(Threshold threshold) {
         long total = result.outages().stream()
                 .filter(Outage::isTotal)
                 .mapToLong(Outage::length)
                 .max()
                 .orElse(0);
-        return result.outages().stream().anyMatch(outage -> outage.length() > total)
+        return result.outages().stream()
+                        .anyMatch(outage -> outage.length() > Math.max(total, Durations.parse(threshold.value())))
                 || result.zones().stream()
                         .anyMatch(zone -> zone.longestOutage() >= total + ZoneFigures.MIN_OUTAGE_NANOS);
     }

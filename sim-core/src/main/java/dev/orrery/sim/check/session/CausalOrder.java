@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * ignored. A violation that is found then is still one, but others may be missed.
  */
 final class CausalOrder {
-    private static final int NONE = -1;
     private static final int[] NO_SOURCES = {};
 
     /** The default limit of memory for the clocks, in bytes. */

@@ -166,6 +166,7 @@ final class ForeignWords {
             metric   | leader-changes | write leader-elected to count all won elections, or leader-changed to omit re-elections
             system   | zones | write the zones with the nodes, such as nodes: {count: 6, zones: [a, b, c]}
             *        | between | only a partition has two sides: write one side as the target, and add peers: all to include clients
+            metric   | stale-reads | stale reads are the subject of checks: list read-your-writes or no-stale-reads under 'checks'
             add-node | count | each add-node adds one server: repeat the fault
             system option | fsync | to acknowledge writes that are not durable, add the fault disk-ignored-sync
             target   | count | write mode: fixed, value: 2 for two nodes

@@ -261,7 +261,8 @@ final class Scalars {
         String compact = withoutBlanks(text);
         if (!compact.matches(INTEGER + "ppm")) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is not a drift: write the microseconds gained per second, such as 200ppm");
+                    "'" + text + "' is not a drift: write the microseconds gained per second, such as 200ppm (from "
+                            + least + "ppm to " + most + "ppm)");
         }
         long ppm = number(compact.substring(0, compact.length() - "ppm".length()), least, most);
         if (ppm == 0 && !zero) {
