@@ -161,7 +161,8 @@ final class AssessorTest {
     void lockIsNotDeadlockedWhileAFaultBlocksIt() {
         String text =
                 "{name: c, system: {name: raft-lock, servers: 3, options: {lease: 1s}}, workload: critical-section}";
-        Subject lock = Subject.of(ScenarioReader.read("c", text).scenario(), text);
+        Subject lock =
+                Subject.of(Objects.requireNonNull(ScenarioReader.read("c", text).scenario()), text);
         Assessment assessment = assess(lock, Product.of("", false), "", 1, SILENT, "the leader loses its majority");
         assertEquals(1, assessment.modes().get(0).stuck());
         assertEquals(Verdict.PASS, assessment.verdict());

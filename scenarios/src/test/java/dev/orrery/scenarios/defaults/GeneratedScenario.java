@@ -1,5 +1,7 @@
 package dev.orrery.scenarios.defaults;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
@@ -70,7 +72,8 @@ record GeneratedScenario(long seed, String text) {
                         .filter(name -> !isTame || !name.equals("script"))
                         .toList());
         boolean keepsDefaults = random.below(4) == 0;
-        String load = Catalog.onClassPath().workloads().get(workload).setsOwnPace()
+        String load = requireNonNull(Catalog.onClassPath().workloads().get(workload))
+                        .setsOwnPace()
                 ? ""
                 : pick(
                         random,

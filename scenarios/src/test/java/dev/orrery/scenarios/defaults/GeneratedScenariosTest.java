@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.defaults;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * runs. With {@code -Dscenarios=0..4999}, each of those seeds is checked against all properties.
  */
 @Tag("seeds")
+@SuppressWarnings("NullAway.Init") // The test sets the fields from its seed.
 final class GeneratedScenariosTest {
 
     private static final long SECOND = 1_000_000_000;
@@ -167,7 +169,7 @@ final class GeneratedScenariosTest {
     private void planGivesTheSameHistory() {
         ScenarioReader.Reading plan = ScenarioReader.read("plan", ScenarioWriter.write(run.executedScenario()));
         assertEquals(List.of(), plan.errors());
-        assertTrue(hasSameHistory(run(plan.scenario(), RunOptions.LEAN)), "plan");
+        assertTrue(hasSameHistory(run(requireNonNull(plan.scenario()), RunOptions.LEAN)), "plan");
     }
 
     private boolean hasSameHistory(FinishedRun other) {

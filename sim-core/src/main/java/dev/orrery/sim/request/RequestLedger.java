@@ -33,7 +33,8 @@ public final class RequestLedger {
     public static RequestLedger of(List<Request> requests, long end) {
         long lastSuccess = 0;
         for (Request request : requests) {
-            lastSuccess = request.succeeded() ? Math.max(lastSuccess, request.endedAt()) : lastSuccess;
+            boolean isAtWork = request.outcome() == Outcome.IN_PROGRESS && request.serviceTime() < 0;
+            lastSuccess = request.succeeded() || isAtWork ? Math.max(lastSuccess, request.endedAt()) : lastSuccess;
         }
         long outage = 0;
         for (Request request : requests) {

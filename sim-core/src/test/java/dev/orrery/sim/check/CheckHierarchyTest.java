@@ -160,7 +160,7 @@ final class CheckHierarchyTest {
             hasTransactions = seed % 3 == 0;
             hasCas = seed % 3 == 1;
             keys = 1 + random.below(2);
-            left = 4 + random.below(12);
+            left = 4L + random.below(12);
         }
 
         History generate() {

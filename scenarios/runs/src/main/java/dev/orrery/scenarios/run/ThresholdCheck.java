@@ -100,7 +100,7 @@ final class ThresholdCheck {
             case TAKEOVER, NEEDLESS_LOSSES ->
                 !(lock instanceof Leadership)
                         ? "needs the leader-election workload"
-                        : measure == Measure.TAKEOVER ? "no takeover to measure" : nothing;
+                        : measure == Measure.TAKEOVER ? "no takeover, or the run ended during one" : nothing;
             case UNAVAILABLE ->
                 lock instanceof JobRuns ? "not measured for a scheduled job: use missed-periods" : nothing;
             case WRITES_LOST -> "the system does not count lost writes";
@@ -178,10 +178,11 @@ final class ThresholdCheck {
                     .flatMap(usage -> threshold.measure().of(usage, from, until));
         }
 
-        /** Returns whether a takeover was completed. A takeover that the end of the run cut short cannot show that a limit is met. */
+        /** Returns whether there were takeovers, and all completed. A takeover that the end of the run cut short cannot show that a limit is met. */
         private boolean hasTakeover() {
             return lock instanceof Leadership leaders
-                    && leaders.takeovers(from, until).stream().anyMatch(takeover -> takeover.successor() != null);
+                    && !leaders.takeovers(from, until).isEmpty()
+                    && leaders.takeovers(from, until).stream().allMatch(takeover -> takeover.successor() != null);
         }
 
         /** Returns why a value is zero only because the run had nothing to measure; otherwise null. */
@@ -218,7 +219,8 @@ final class ThresholdCheck {
             if (measure == Measure.UNAVAILABLE
                     && threshold.isUpperLimit()
                     && until == endedAt
-                    && measured.unfinishedOutage() > scenario.workload().timeout()) {
+                    && measured.unfinishedOutage()
+                            > Math.min(scenario.workload().timeout(), Outages.unusualWait(measured.waiting()))) {
                 return "the run ended during an outage: use a longer duration";
             }
             if (measure == Measure.UNAVAILABLE

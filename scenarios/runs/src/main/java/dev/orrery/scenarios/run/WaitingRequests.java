@@ -78,21 +78,29 @@ final class WaitingRequests {
     List<Request> of(RequestLedger ledger) {
         List<Request> waiting = new ArrayList<>();
         BitSet futile = futileWork(ledger);
+        Map<String, Long> workEnds = new TreeMap<>();
         for (Request request : ledger.sent()) {
             if (isNoEvidence.test(request)) {
                 continue;
             }
             Request rest = withoutHandOver(request);
-            Long start = futile.get(request.index()) ? null : workStarts.get(request.index());
-            if (start != null) {
-                long end = endOfWork(request, start);
-                if (!request.succeeded() || request.endedAt() - end >= Outages.MIN_NANOS) {
+            Long reported = workStarts.get(request.index());
+            if (reported != null) {
+                workEnds.put(request.client(), endOfWork(request, reported));
+            }
+            // A leader's request can continue the work of an earlier request that timed out.
+            long start = reported == null ? request.sentAt() : reported;
+            long end = Math.min(workEnds.getOrDefault(request.client(), 0L), request.endedAt());
+            if (isLock && request.workNanos() > 0 && !futile.get(request.index())) {
+                if (request.succeeded() && reported != null && request.endedAt() - end < Outages.MIN_NANOS) {
+                    waiting.add(request.from(request.sentAt()));
+                    continue;
+                } else if (end > start) {
                     waiting.add(request.from(request.sentAt()).ending(end, Outcome.OK, end - start));
                     rest = request.from(end).ending(request.endedAt(), request.outcome(), 0);
+                } else {
+                    rest = withoutWork(request);
                 }
-            } else if (isLock && request.workNanos() > 0 && !request.isFinished() && request.endedAt() == endedAt) {
-                // The holder was still waiting for the resource, and must not pass for a holder at work.
-                rest = request.ending(endedAt, Outcome.UNKNOWN, request.workNanos());
             }
             if ((rest.isFinished() || rest.endedAt() == endedAt) && !wasMostlyPaused(rest)) {
                 // Until it was sent, its client either waited for an earlier request or did not run.
@@ -134,18 +142,25 @@ final class WaitingRequests {
             row.add(work.index());
             if (work.succeeded()) {
                 row.clear();
-            } else if (row.size() >= NoticeableOutages.MIN_IN_VAIN) {
-                row.forEach(futile::set);
+            } else if (row.size() > NoticeableOutages.MIN_IN_VAIN) {
+                // The first may have been healthy until a fault hit its write.
                 row.remove(0);
+                row.forEach(futile::set);
             }
         }
         return futile;
     }
 
+    /** Returns a holder's request that only waited for the resource. It keeps 1 ns of work, so that it remains an attempt to work. */
+    private Request withoutWork(Request request) {
+        boolean waitedUntilTheEnd = !request.isFinished() && request.endedAt() == endedAt;
+        return request.ending(request.endedAt(), waitedUntilTheEnd ? Outcome.UNKNOWN : request.outcome(), 1);
+    }
+
     private long endOfWork(Request request, long start) {
         NavigableSet<Long> failures = failedHolders.get(request.client());
         Long failedAt = failures == null ? null : failures.ceiling(start);
-        long end = Math.min(start + request.workNanos(), request.endedAt());
+        long end = start + request.workNanos();
         return failedAt == null ? end : Math.min(end, failedAt);
     }
 }

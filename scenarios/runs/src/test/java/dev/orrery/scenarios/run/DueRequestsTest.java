@@ -3,6 +3,7 @@ package dev.orrery.scenarios.run;
 import static dev.orrery.scenarios.result.Verdict.FAIL;
 import static dev.orrery.scenarios.result.Verdict.INCONCLUSIVE;
 import static dev.orrery.scenarios.result.Verdict.PASS;
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -170,7 +171,8 @@ class DueRequestsTest {
 
         assertTrue(run.requests().ledger().due().size() < 101_000);
         assertEquals(4_500_000_000L, run.result().requests().counts().due());
-        assertEquals(4.5 * SECOND, run.result().requests().latency().get(0).p50(), MILLI);
+        assertEquals(
+                4.5 * SECOND, (double) run.result().requests().latency().get(0).p50(), MILLI);
     }
 
     @Test
@@ -243,7 +245,7 @@ class DueRequestsTest {
         assertEquals(
                 p99.total(),
                 p99.causes().values().stream().mapToLong(Long::longValue).sum());
-        assertTrue(p99.causes().get(cause) > 0.9 * p99.total(), p99::toString);
+        assertTrue(requireNonNull(p99.causes().get(cause)) > 0.9 * p99.total(), p99::toString);
     }
 
     @ParameterizedTest
@@ -382,7 +384,7 @@ class DueRequestsTest {
                 .result();
         assertEquals(
                 6.0 * SECOND,
-                result.outages().stream()
+                (double) result.outages().stream()
                         .mapToLong(outage -> outage.length())
                         .max()
                         .orElse(0),
@@ -394,13 +396,13 @@ class DueRequestsTest {
     void joinIsIncompleteIfTheServerDiesBeforeItHasItsKeys(String death, String name) {
         assertEquals(
                 name,
-                run(
-                                "dynamo-kv, nodes: 4",
-                                "mv-register, rate: 20/s",
-                                "{add-node: {}, at: 5s}, {kill: n5, at: " + death + "}",
-                                "")
-                        .result()
-                        .balance()
+                requireNonNull(run(
+                                        "dynamo-kv, nodes: 4",
+                                        "mv-register, rate: 20/s",
+                                        "{add-node: {}, at: 5s}, {kill: n5, at: " + death + "}",
+                                        "")
+                                .result()
+                                .balance())
                         .changes()
                         .get(0)
                         .name());
@@ -441,5 +443,49 @@ class DueRequestsTest {
                                 "")
                         .outages()
                         .size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10s, INCONCLUSIVE", "1s, PASS"})
+    void outageAtTheEndIsInconclusiveWithALongTimeout(String downtime, Verdict expected) {
+        assertEquals(
+                List.of(expected),
+                verdicts(raft("timeout: 10s", "{kill: all, at: 7s, for: " + downtime + "}", "unavailable: '< 5s'")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9700ms, INCONCLUSIVE", "6s, PASS"})
+    void earlierTakeoverDoesNotHideAnUnfinishedTakeover(String second, Verdict expected) {
+        assertEquals(
+                List.of(expected),
+                verdicts(run(
+                                "central-lock, options: {lease: 2s}",
+                                "leader-election",
+                                "{kill: holder, at: 2s}, {kill: holder, at: " + second + "}",
+                                "takeover: '< 3s'")
+                        .result()));
+    }
+
+    /** The first 4 s of work end at 4 s.  */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            critical-section, think: 0s | pause: holder, at: 1s, for: 2500ms                  | 0
+            critical-section, think: 0s | pause: holder, at: 3900ms, for: 2s                  | 2
+            leader-election             | partition: {between: [holder, n2]}, at: 3s, for: 4s | 3
+            """)
+    void outageIsTheDelayOfTheHolder(String workload, String fault, double seconds) {
+        FinishedRun run = run("central-lock", workload + ", options: {length: 4s}", "{" + fault + "}", "");
+        assertEquals(seconds * SECOND, (double) run.requests().longestOutage(), 250.0 * MILLI);
+    }
+
+    @Test
+    void waitingBehindHealthyWorkAtTheEndIsNotUnknown() {
+        assertEquals(
+                0,
+                run("central-lock", "critical-section, think: 0s, options: {length: 6s}", "", "")
+                        .result()
+                        .requests()
+                        .counts()
+                        .unknown());
     }
 }

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.run;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.orrery.scenarios.language.keys.ScenarioReader;
@@ -15,7 +16,10 @@ class HiddenViolationsTest {
     private static CheckVerdict check(String name, String keys) {
         String text = "name: hidden\n" + keys;
         return Runs.run(
-                        Subject.of(ScenarioReader.read("hidden", text).scenario(), text),
+                        Subject.of(
+                                requireNonNull(
+                                        ScenarioReader.read("hidden", text).scenario()),
+                                text),
                         new Seed(1),
                         RunOptions.DEFAULT)
                 .result()

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.run;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -26,7 +27,9 @@ final class PartitionBetweenTest {
 
     private static FinishedRun run(String text) {
         return Runs.run(
-                Subject.of(ScenarioReader.read("between", text).scenario(), text), new Seed(1), RunOptions.DEFAULT);
+                Subject.of(requireNonNull(ScenarioReader.read("between", text).scenario()), text),
+                new Seed(1),
+                RunOptions.DEFAULT);
     }
 
     @ParameterizedTest
@@ -82,8 +85,8 @@ final class PartitionBetweenTest {
         assertEquals(
                 faults,
                 NodeRemoval.withoutNodes(
-                                ScenarioReader.read("between", RAFT.formatted("[leader, n3]"))
-                                        .scenario(),
+                                requireNonNull(ScenarioReader.read("between", RAFT.formatted("[leader, n3]"))
+                                        .scenario()),
                                 List.of(removed))
                         .faults()
                         .faults()

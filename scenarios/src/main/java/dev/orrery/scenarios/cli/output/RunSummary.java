@@ -66,6 +66,9 @@ final class RunSummary {
     /** The percentage of retries among all attempts from which on they are reported. */
     private static final int MIN_RETRY_PERCENT = 5;
 
+    /** The duration from which an outage at the end of a run gets a warning, whatever the timeout. */
+    private static final long MIN_FINAL_OUTAGE_NANOS = 1_000_000_000;
+
     private final RunResult result;
     private final StatusSymbols symbols;
     private final List<String> lines = new ArrayList<>();
@@ -157,7 +160,7 @@ final class RunSummary {
             if (result.outages().stream()
                     .anyMatch(outage -> outage.isTotal()
                             && outage.to() == scenario.duration()
-                            && outage.length() > scenario.workload().timeout())) {
+                            && outage.length() > Math.min(scenario.workload().timeout(), MIN_FINAL_OUTAGE_NANOS))) {
                 warnings.add(
                         "the system did not recover, so no read could show lost data: to require a recovery, add 'heal' or a threshold on 'unavailable'");
             }

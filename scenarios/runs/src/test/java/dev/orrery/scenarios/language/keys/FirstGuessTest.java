@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language.keys;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -279,8 +280,8 @@ final class FirstGuessTest {
             Overrides longer = new Overrides(List.of("system.options." + name + "=4s"));
             assertEquals(
                     valid(lock.formatted("lease: 4s")).system(),
-                    ScenarioReader.read("x", lock.formatted("ttl: 3s"), longer, Catalog.onClassPath())
-                            .scenario()
+                    requireNonNull(ScenarioReader.read("x", lock.formatted("ttl: 3s"), longer, Catalog.onClassPath())
+                                    .scenario())
                             .system());
         }
         assertEquals(
