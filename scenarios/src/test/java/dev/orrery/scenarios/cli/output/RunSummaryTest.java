@@ -73,6 +73,7 @@ final class RunSummaryTest {
         assertEquals(
                 List.of(
                         "  ✓ op-latency.p99  210ms, limit < 500ms",
+                        "      unknown outcomes can meet this limit; use 'answered' to limit them",
                         "  unavailable 412ms starting at 10s; ended 2ms after n2 became leader",
                         "  requests    4,000 due: 3,871 ok (96.78%), 52 failed, 77 unknown",
                         "  latency     p50 8.6ms  p99 210ms  p99.9 1.02s  max 1.02s",
