@@ -9,11 +9,13 @@ import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestLedger;
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /** The metrics of a run's requests, or of some of them. Summaries, thresholds, comparisons and assessments all take their values from here. */
 @API(status = INTERNAL)
@@ -27,6 +29,11 @@ public final class RequestMetrics {
 
     /** Whether the clients run a scheduled job. It has missed periods instead of outages, because no client requests the lock between periods. */
     private final boolean isScheduled;
+
+    // A threshold needs these values several times.
+    private @Nullable List<Request> waitingRequests;
+    private @Nullable List<Outages.Outage> gaps;
+    private long unusualWait;
 
     RequestMetrics(RequestLedger ledger, History history, WaitingRequests waiting, boolean isScheduled) {
         this.ledger = ledger;
@@ -61,13 +68,23 @@ public final class RequestMetrics {
 
     /** Returns the requests from which outages are computed. */
     public List<Request> waiting() {
-        return isScheduled ? List.of() : waiting.of(ledger);
+        if (waitingRequests == null) {
+            waitingRequests = isScheduled ? List.of() : waiting.of(ledger);
+        }
+        return waitingRequests;
+    }
+
+    private List<Outages.Outage> gaps() {
+        if (gaps == null) {
+            gaps = Outages.between(waiting(), ledger.from(), ledger.until());
+        }
+        return gaps;
     }
 
     /** Returns the longest outage in nanoseconds. A lock is also unavailable while its holders' work keeps failing. */
     public long longestOutage() {
         List<Request> requests = waiting();
-        long longest = SlowResponses.longestOutage(requests, history.faults(), ledger.from(), ledger.until());
+        long longest = SlowResponses.longestOutage(requests, history.faults(), gaps());
         List<Request> work = requests.stream()
                 .filter(request -> request.workNanos() > 0 && !request.name().equals("acquire"))
                 .toList();
@@ -86,38 +103,53 @@ public final class RequestMetrics {
     }
 
     /**
-     * Returns an upper bound, in nanoseconds, for the outages whose start or end no client saw. Such an outage may have started with a
-     * fault before its first request, or lasted from its last failure until the next request.
+     * Returns whether an outage whose start or end no client saw may have lasted the given nanoseconds. Such an outage may have started
+     * with a fault before its first request, or lasted from its last failure until the next request.
      */
-    long longestUnobservedOutage() {
-        List<Request> requests = waiting();
-        NavigableSet<Long> successes = new TreeSet<>(List.of(ledger.from()));
-        NavigableSet<Long> failures = new TreeSet<>();
-        requests.stream()
-                .filter(Request::isFinished)
-                .forEach(request -> (request.succeeded() ? successes : failures).add(request.endedAt()));
-        NavigableSet<Long> faults = new TreeSet<>();
-        history.faults().forEach(fault -> faults.add(fault.at()));
-        long unusual = Outages.unusualWait(requests);
-        List<Outages.Outage> outages = Outages.between(requests, ledger.from(), ledger.until());
-        long longest = 0;
-        for (int i = 0; i < outages.size(); i++) {
-            Outages.Outage seen = outages.get(i);
-            boolean endsInFailure = failures.contains(seen.to());
-            if (endsInFailure || seen.length() >= unusual) {
-                Long fault = faults.ceiling(successes.floor(seen.from()));
-                long from = fault == null ? seen.from() : Math.min(fault, seen.from());
-                long nextRequest = i + 1 < outages.size() ? outages.get(i + 1).from() : ledger.until();
-                long possible = (endsInFailure ? nextRequest : seen.to()) - from;
-                longest = Math.max(longest, possible > seen.length() ? possible : 0);
+    boolean mayHideOutage(long nanos) {
+        List<Outages.Outage> all = gaps();
+        Set<Long> failures = waiting().stream()
+                .filter(request -> request.isFinished() && !request.succeeded())
+                .map(Request::endedAt)
+                .collect(Collectors.toCollection(TreeSet::new));
+        for (int i = 0; i < all.size(); i++) {
+            long previous = i == 0 ? ledger.from() : all.get(i - 1).to();
+            long next = i + 1 == all.size() ? ledger.until() : all.get(i + 1).from();
+            if (next - previous >= nanos
+                    && possibleLength(all.get(i), failures.contains(all.get(i).to()), next)
+                            >= Math.max(nanos, all.get(i).length() + 1)) {
+                return true;
             }
         }
-        return longest;
+        return false;
+    }
+
+    private long possibleLength(Outages.Outage seen, boolean endsInFailure, long nextRequest) {
+        if (!endsInFailure && !isUnusuallyLong(seen.length())) {
+            return 0;
+        }
+        long lastSuccess = waiting().stream()
+                .filter(request -> request.succeeded() && request.endedAt() <= seen.from())
+                .mapToLong(Request::endedAt)
+                .reduce(ledger.from(), Math::max);
+        long from = history.faults().stream()
+                .mapToLong(History.Fault::at)
+                .filter(at -> at >= lastSuccess)
+                .reduce(seen.from(), Math::min);
+        return (endsInFailure ? nextRequest : seen.to()) - from;
+    }
+
+    /** Returns whether a wait, in nanoseconds, is much longer than these requests usually take. */
+    boolean isUnusuallyLong(long wait) {
+        if (wait >= Outages.MIN_NANOS && unusualWait == 0) {
+            unusualWait = Outages.unusualWait(waiting());
+        }
+        return wait >= Math.max(Outages.MIN_NANOS, unusualWait);
     }
 
     /** Returns the nanoseconds of an outage that was still going on at the end of the measured period; 0 if there was none. */
     long unfinishedOutage() {
-        return Outages.between(waiting(), ledger.from(), ledger.until()).stream()
+        return gaps().stream()
                 .filter(outage -> !outage.answered())
                 .mapToLong(Outages.Outage::length)
                 .sum();

@@ -57,14 +57,17 @@ final class SlowResponses {
                 .toArray();
     }
 
-    /** Returns the longest outage in a period, in nanoseconds. If no gap is long enough to notice, it is simply the longest gap. */
-    static long longestOutage(List<Request> operations, List<History.Fault> faults, long from, long to) {
-        List<Outage> gaps = Outages.between(operations, from, to);
+    /** Returns the longest outage among the gaps between responses, in nanoseconds. If no gap is long enough to notice, it is simply the longest gap. */
+    static long longestOutage(List<Request> operations, List<History.Fault> faults, List<Outage> gaps) {
         long longest = Outages.longest(gaps);
         if (longest < Outages.MIN_NANOS) {
             return longest;
         }
         SlowResponses slow = new SlowResponses(operations, faults);
+        // The longest gap is usually an outage, which saves examining the others.
+        if (gaps.stream().anyMatch(gap -> gap.length() == longest && !slow.explain(gap))) {
+            return longest;
+        }
         long outage = 0;
         for (Outage gap : gaps) {
             outage = gap.length() > outage && !slow.explain(gap) ? gap.length() : outage;

@@ -83,7 +83,7 @@ final class ThresholdCheck {
         if (!threshold.holds(measured.get())) {
             return new RunResult.Threshold(threshold.label(), threshold.bound(), value, Verdict.FAIL);
         }
-        String doubt = measurement.doubt();
+        String doubt = measurement.doubt(measured.get());
         return doubt == null
                 ? new RunResult.Threshold(
                         threshold.label(),
@@ -208,25 +208,10 @@ final class ThresholdCheck {
 
         /** Returns why a limit that is met may be met only because clients stopped waiting; otherwise null. */
         @Nullable
-        String doubt() {
+        String doubt(BigDecimal value) {
             Measure measure = threshold.measure();
-            if (measure == Measure.UNAVAILABLE
-                    && threshold.isUpperLimit()
-                    && until > from
-                    && measured.longestOutage() >= 0.9 * (until - from)) {
-                return "the outage fills the measured period: make that period longer than the limit";
-            }
-            if (measure == Measure.UNAVAILABLE
-                    && threshold.isUpperLimit()
-                    && until == endedAt
-                    && measured.unfinishedOutage()
-                            > Math.min(scenario.workload().timeout(), Outages.unusualWait(measured.waiting()))) {
-                return "the run ended during an outage: use a longer duration";
-            }
-            if (measure == Measure.UNAVAILABLE
-                    && threshold.isUpperLimit()
-                    && !threshold.holds(BigDecimal.valueOf(measured.longestUnobservedOutage()))) {
-                return "an outage may have started or ended between two requests: raise workload.rate";
+            if (measure == Measure.UNAVAILABLE) {
+                return threshold.isUpperLimit() ? doubtAboutOutage(value.longValue()) : null;
             }
             if (measure.isShare()) {
                 RequestCounts atWorst =
@@ -249,6 +234,19 @@ final class ThresholdCheck {
             return isMissedIfEndless(
                             timed, request -> request.timedOut() || request.outcome() == Request.Outcome.OVERDUE)
                     ? STALLED
+                    : null;
+        }
+
+        private @Nullable String doubtAboutOutage(long longest) {
+            if (until > from && longest >= 0.9 * (until - from)) {
+                return "the outage fills the measured period: make that period longer than the limit";
+            }
+            long unfinished = until == endedAt ? measured.unfinishedOutage() : 0;
+            if (unfinished > scenario.workload().timeout() || measured.isUnusuallyLong(unfinished)) {
+                return "the run ended during an outage: use a longer duration";
+            }
+            return measured.mayHideOutage(threshold.limit().longValue())
+                    ? "an outage may have started or ended between two requests: raise workload.rate"
                     : null;
         }
 
