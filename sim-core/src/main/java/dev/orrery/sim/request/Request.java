@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param workNanos the time that its client spends working, which does not count as waiting
  * @param count the number of requests that this entry stands for. It is above 1 only in a very long backlog of unsent requests.
  *     A sequence, such as acquire, use and release, is one request: its first step with the worst outcome has 1, and the others 0
+ * @param arrivedAt the time at which it is counted: {@code dueAt}, or when the first step of its sequence was due
  */
 public record Request(
         int index,
@@ -25,7 +26,8 @@ public record Request(
         long timeout,
         long workNanos,
         Outcome outcome,
-        long count) {
+        long count,
+        long arrivedAt) {
 
     /** The index of a request that was never sent. */
     public static final int UNSENT = -1;
@@ -57,6 +59,39 @@ public record Request(
                 default -> outcome;
             };
         }
+    }
+
+    /** Creates a request that is counted at the time when it was due. */
+    public Request(
+            int index,
+            String client,
+            String name,
+            @Nullable Object key,
+            long dueAt,
+            long sentAt,
+            long endedAt,
+            long timeout,
+            long workNanos,
+            Outcome outcome,
+            long count) {
+        this(index, client, name, key, dueAt, sentAt, endedAt, timeout, workNanos, outcome, count, dueAt);
+    }
+
+    /** Returns this entry as the step that is counted instead of an earlier step of its sequence. */
+    public Request replacing(Request earlier) {
+        return new Request(
+                index,
+                client,
+                name,
+                key,
+                dueAt,
+                sentAt,
+                endedAt,
+                timeout,
+                workNanos,
+                outcome,
+                count,
+                earlier.arrivedAt);
     }
 
     /** Returns whether its client sent it. */
@@ -91,17 +126,18 @@ public record Request(
 
     /** Returns the part of this request from a given time on, as if it had been due and sent then. */
     public Request from(long time) {
-        return new Request(index, client, name, key, time, time, endedAt, timeout, workNanos, outcome, count);
+        return new Request(
+                index, client, name, key, time, time, endedAt, timeout, workNanos, outcome, count, arrivedAt);
     }
 
     /** Returns this request with another end, outcome and time of work. */
     public Request ending(long time, Outcome how, long work) {
-        return new Request(index, client, name, key, dueAt, sentAt, time, timeout, work, how, count);
+        return new Request(index, client, name, key, dueAt, sentAt, time, timeout, work, how, count, arrivedAt);
     }
 
     /** Returns this entry as a step of a sequence for which another step is counted. It still has a latency. */
     public Request uncounted() {
-        return new Request(index, client, name, key, dueAt, sentAt, endedAt, timeout, workNanos, outcome, 0);
+        return new Request(index, client, name, key, dueAt, sentAt, endedAt, timeout, workNanos, outcome, 0, arrivedAt);
     }
 
     /** Returns whether it is certain not to succeed in time. */

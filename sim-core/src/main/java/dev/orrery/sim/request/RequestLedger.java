@@ -87,19 +87,29 @@ public final class RequestLedger {
     }
 
     private boolean isDue(Request request) {
-        return request.dueAt() >= from && (request.dueAt() < until || (request.isFinished() && until == end));
+        return isMeasured(request, request.dueAt());
+    }
+
+    private boolean isMeasured(Request request, long time) {
+        return time >= from && (time < until || (request.isFinished() && until == end));
+    }
+
+    private List<Request> arrived() {
+        return all.stream()
+                .filter(request -> isMeasured(request, request.arrivedAt()))
+                .toList();
     }
 
     /** Counts the requests that were due in the measured period. */
     public RequestCounts counts() {
-        return count(due());
+        return count(arrived());
     }
 
     /** Counts the requests that were due in each of a number of equal windows, which cover the measured period. */
     public List<RequestCounts> counts(long width, int windows) {
-        Map<Long, List<Request>> byWindow = due().stream()
+        Map<Long, List<Request>> byWindow = arrived().stream()
                 .collect(Collectors.groupingBy(
-                        request -> Math.min(windows - 1, (request.dueAt() - from) / width),
+                        request -> Math.min(windows - 1, (request.arrivedAt() - from) / width),
                         TreeMap::new,
                         Collectors.toList()));
         return LongStream.range(0, windows)

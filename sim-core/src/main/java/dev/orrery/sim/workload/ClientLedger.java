@@ -102,10 +102,14 @@ final class ClientLedger {
                 counted.put(step.client(), step);
             } else if (severity(step) > severity(earlier)) {
                 requests.set(earlier.index(), earlier.uncounted());
-                counted.put(step.client(), step);
+                requests.set(i, step.replacing(earlier));
+                counted.put(step.client(), requests.get(i));
             } else if (earlier.outcome() == Outcome.LATE && !step.isFinished()) {
                 requests.set(earlier.index(), earlier.uncounted());
-                requests.set(i, step.ending(step.endedAt(), Outcome.OVERDUE, step.workNanos()));
+                requests.set(
+                        i,
+                        step.ending(step.endedAt(), Outcome.OVERDUE, step.workNanos())
+                                .replacing(earlier));
                 counted.put(step.client(), requests.get(i));
             } else {
                 requests.set(i, step.uncounted());

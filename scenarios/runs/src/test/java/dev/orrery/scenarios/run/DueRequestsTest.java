@@ -488,4 +488,19 @@ class DueRequestsTest {
                         .counts()
                         .unknown());
     }
+
+    @Test
+    void sectionThatFailsAfterTheWarmUpIsCountedWhenItWasDue() {
+        assertEquals(
+                9,
+                run(
+                                "central-lock",
+                                "critical-section, rate: 1/s, timeout: 2s",
+                                "{pause: n1, at: 0s, for: 1500ms}, {kill: resource, at: 1s}",
+                                "")
+                        .result()
+                        .requests()
+                        .counts()
+                        .due());
+    }
 }
