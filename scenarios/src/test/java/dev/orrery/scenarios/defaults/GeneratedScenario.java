@@ -57,7 +57,9 @@ record GeneratedScenario(long seed, String text) {
         RandomStream random = new RandomStream(new Seed(seed).key("scenario"));
         for (int attempt = 0; attempt < 1_000; attempt++) {
             String text = draw(system, seed % 2 == 0, random);
-            if (DefaultsTest.read(text).scenario() != null) {
+            // Hybrid clocks assume an error within clock-bound, which the clock faults exceed.
+            boolean breaksAssumption = seed % 2 == 0 && text.contains("time: hybrid") && text.contains("{clock-");
+            if (!breaksAssumption && DefaultsTest.read(text).scenario() != null) {
                 return new GeneratedScenario(seed, text);
             }
         }

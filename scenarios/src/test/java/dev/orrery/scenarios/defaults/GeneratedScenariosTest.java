@@ -216,22 +216,19 @@ final class GeneratedScenariosTest {
                         .sums());
     }
 
-    /**
-     * Compares two runs without faults. Random durations are not drawn in proportion, so the runs have different races. A rare race changes
-     * the fastest request (seed 790) and a frequent race changes the median, but a time that does not scale changes both.
-     */
+    /** Random durations are not drawn in proportion, so this compares the fastest request of two runs without faults. */
     private void doubledTimesDoubleTheLatency() {
         if (!scenario.workload().provider().setsOwnPace()) {
-            long[] once = latencies(1);
-            long[] twice = latencies(2);
-            assertEquals(once.length == 0, twice.length == 0, "doubled times");
-            if (once.length > 0 && Math.abs((double) twice[0] / once[0] - 2) > 0.1) {
-                assertEquals(2, (double) twice[twice.length / 2] / once[once.length / 2], 0.1, "doubled times");
-            }
+            double once = fastest(1);
+            assertEquals(2 * once, fastest(2), once / 10, "doubled times");
         }
     }
 
-    private long[] latencies(int factor) {
+    private long fastest(int factor) {
+        // Concurrent transactions can shorten each other, and the two runs have different races (seeds 790 and 3894).
+        int clients = generated.text().contains("time: hybrid")
+                ? 1
+                : scenario.workload().load().clients();
         List<String> times = new ArrayList<>(List.of(
                 "duration=6s",
                 "warm-up=3s",
@@ -246,7 +243,7 @@ final class GeneratedScenariosTest {
                 .forEach((name, value) -> times.add("workload.options." + name + "=" + value));
         Pattern duration = Pattern.compile("\\d+(\\.\\d+)?(ns|us|ms|s|m|h)\\b");
         String text = generated.text().lines().findFirst().orElseThrow() + "\nworkload: {clients: "
-                + scenario.workload().load().clients() + ", name: "
+                + clients + ", name: "
                 + scenario.workload().provider().name() + "}";
         String[] scaled = times.stream()
                 .filter(duration.asPredicate())
@@ -259,8 +256,8 @@ final class GeneratedScenariosTest {
                 .filter(Request::succeeded)
                 .mapToLong(Request::latency)
                 .filter(nanos -> nanos > 0)
-                .sorted()
-                .toArray();
+                .min()
+                .orElse(0);
     }
 
     private void changedKeyHasAnEffect() {
