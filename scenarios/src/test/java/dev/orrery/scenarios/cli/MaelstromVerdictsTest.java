@@ -76,7 +76,7 @@ final class MaelstromVerdictsTest {
     @Tag("maelstrom")
     @Tag("sample")
     void nodeGetsItsVerdict(String options, String mode, int exitCode, String text) {
-        Outcome outcome = maelstrom(options, mode);
+        Outcome outcome = maelstrom(options + (exitCode == 0 ? " -v" : ""), mode);
         assertEquals(exitCode, outcome.exitCode(), outcome::toString);
         assertTrue(outcome.out().contains(text), outcome::toString);
     }
