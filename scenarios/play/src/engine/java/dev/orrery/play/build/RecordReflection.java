@@ -13,9 +13,15 @@ import org.teavm.extension.spi.reflection.ReflectionPolicy;
 public final class RecordReflection implements ReflectionPolicy {
     private static final int STATIC = 8;
 
+    /** The packages whose records describe or judge a run. They are never in a message or a node's state, and would enlarge the download. */
+    private static final List<String> WITHOUT_REFLECTION = List.of(
+            "dev.orrery.scenarios.", "dev.orrery.sim.exhibit.", "dev.orrery.sim.fault.", "dev.orrery.sim.request.");
+
     @Override
     public Collection<IntrospectMember> classAccessibleMembers(IntrospectClass<?> type) {
-        if (!type.name().startsWith("dev.orrery.") || !type.isRecord()) {
+        if (!type.name().startsWith("dev.orrery.")
+                || !type.isRecord()
+                || WITHOUT_REFLECTION.stream().anyMatch(type.name()::startsWith)) {
             return List.of();
         }
         List<IntrospectMember> members = new ArrayList<>();
