@@ -98,6 +98,11 @@ final class MaelstromCommand implements Callable<Integer> {
             description = "Print only the verdict, without progress.")
     private boolean quiet;
 
+    @Option(
+            names = {"-v", "--verbose"},
+            description = "Print more details, such as each check.")
+    private boolean verbose;
+
     @Override
     public Integer call() throws FolderException {
         MaelstromScenario scenario = new MaelstromScenario(test);
@@ -132,6 +137,9 @@ final class MaelstromCommand implements Callable<Integer> {
         }
         if (quiet) {
             command.add("--quiet");
+        }
+        if (verbose) {
+            command.add("--verbose");
         }
         if (seeds != null) {
             command.addAll(List.of("--seeds", seeds));
