@@ -225,8 +225,9 @@ final class GeneratedScenariosTest {
     }
 
     private long fastest(int factor) {
-        // Concurrent transactions can shorten each other, and the two runs have different races (seeds 790 and 3894).
-        int clients = generated.text().contains("time: hybrid")
+        // Concurrent transactions can shorten each other, and the two runs have different races (seeds 790 and 1143).
+        int clients = scenario.system().provider().name().equals("raft-txn")
+                        && !generated.text().contains("script")
                 ? 1
                 : scenario.workload().load().clients();
         List<String> times = new ArrayList<>(List.of(
