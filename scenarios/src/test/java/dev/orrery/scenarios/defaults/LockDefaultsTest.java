@@ -121,4 +121,14 @@ final class LockDefaultsTest {
                         .contains("n1"),
                 "seed 1");
     }
+
+    /** The server is down for 800 ms, and then waits for one lease. It accepts the holder's release in between. */
+    @Test
+    void delayedReleaseDoesNotEndAnOutage() {
+        String text =
+                "system: {name: central-lock, options: {lease: 4s}}\nworkload: critical-section\nduration: 20s\nwarm-up: 1s\n"
+                        + "faults: [{kill: {target: n1, restart-after: 800ms}, at: 5010ms}]\nthresholds: {unavailable: ";
+        assertVerdict(Verdict.FAIL, text + "< 4700ms}");
+        assertVerdict(Verdict.PASS, text + "< 4900ms}");
+    }
 }

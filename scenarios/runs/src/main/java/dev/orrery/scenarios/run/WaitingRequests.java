@@ -83,7 +83,9 @@ final class WaitingRequests {
             if (isNoEvidence.test(request)) {
                 continue;
             }
-            Request rest = withoutHandOver(request);
+            Request rest = isDelayedRelease(request)
+                    ? request.ending(request.endedAt(), Outcome.UNKNOWN, 0)
+                    : withoutHandOver(request);
             Long reported = workStarts.get(request.index());
             if (reported != null) {
                 workEnds.put(request.client(), endOfWork(request, reported));
@@ -108,6 +110,15 @@ final class WaitingRequests {
             }
         }
         return waiting;
+    }
+
+    /** Returns whether a release waited through a fault. It does not end the outage, because the lock may not be granted yet. */
+    private boolean isDelayedRelease(Request request) {
+        return isLock
+                && request.succeeded()
+                && request.name().equals("release")
+                && request.serviceTime() >= Outages.MIN_NANOS
+                && !faultChanges.subSet(request.sentAt(), request.endedAt()).isEmpty();
     }
 
     /** Counts the time from a release to the next acquisition as work, if waiting clients were only between two attempts. */

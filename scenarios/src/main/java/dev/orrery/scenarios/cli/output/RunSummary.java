@@ -162,7 +162,7 @@ final class RunSummary {
                             && outage.to() == scenario.duration()
                             && outage.length() > Math.min(scenario.workload().timeout(), MIN_FINAL_OUTAGE_NANOS))) {
                 warnings.add(
-                        "the system did not recover, so no read could show lost data: to require a recovery, add 'heal' or a threshold on 'unavailable'");
+                        "the system did not recover, so no later request could show a violation: to require a recovery, add 'heal' or a threshold on 'unavailable'");
             }
         }
         return symbols.warnings(warnings);
