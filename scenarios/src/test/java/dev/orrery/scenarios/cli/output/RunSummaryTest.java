@@ -82,7 +82,7 @@ final class RunSummaryTest {
                         "  not fired   kill when leader-elected",
                         "  1m virtual in 0.42s (143x), 184,211 events, digest 0x000000009F3C21AA"),
                 RunSummary.body(result("pass", false, HELD), UTF_8, check -> true)
-                        .subList(1, 9));
+                        .subList(1, 10));
     }
 
     @Test
