@@ -220,7 +220,7 @@ final class GeneratedScenariosTest {
     private void doubledTimesDoubleTheLatency() {
         if (!scenario.workload().provider().setsOwnPace()) {
             double once = fastest(1);
-            assertEquals(2 * once, fastest(2), once / 10, "doubled times");
+            assertEquals(2 * once, (double) fastest(2), once / 10, "doubled times");
         }
     }
 
