@@ -46,5 +46,12 @@
       <version>${junit-platform.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- For tests that use the classes of the module runs before its jar is shaded. -->
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+      <version>${asm.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

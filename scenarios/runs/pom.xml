@@ -55,6 +55,13 @@
       <scope>compile</scope>
       <optional>true</optional>
     </dependency>
+    <!-- Adds the probes that find suspect lines. The jar contains a relocated copy. -->
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+      <version>${asm.version}</version>
+      <optional>true</optional>
+    </dependency>
     <!-- The systems that the tests' scenarios run. -->
     <dependency>
       <groupId>dev.orrery</groupId>
@@ -180,6 +187,7 @@
                   <include>commons-io:commons-io</include>
                   <include>de.siegmar:fastcsv</include>
                   <include>org.apache.commons:*</include>
+                  <include>org.ow2.asm:asm</include>
                 </includes>
               </artifactSet>
               <filters>
@@ -200,6 +208,14 @@
                     <exclude>META-INF/**</exclude>
                   </excludes>
                 </filter>
+                <filter>
+                  <artifact>org.ow2.asm:asm</artifact>
+                  <excludes>
+                    <exclude>module-info.class</exclude>
+                    <!-- Its licence is in META-INF/licenses/ASM.txt. -->
+                    <exclude>META-INF/**</exclude>
+                  </excludes>
+                </filter>
               </filters>
               <relocations>
                 <relocation>
@@ -209,6 +225,10 @@
                 <relocation>
                   <pattern>de.siegmar.fastcsv</pattern>
                   <shadedPattern>orrery.shaded.fastcsv</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.objectweb.asm</pattern>
+                  <shadedPattern>orrery.shaded.asm</shadedPattern>
                 </relocation>
               </relocations>
               <transformers>

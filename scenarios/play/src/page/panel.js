@@ -10,7 +10,7 @@ class Panel {
     this.words = new Words(run, run.faults);
     const shown = new Set(run.rows);
     this.story = run.events.filter(event => ["crash", "restart", "fault", "heal", "violation"].includes(event.k)
-      || event.k === "note" && shown.has(event.n) || event.role !== undefined && shown.has(event.n));
+      || event.k === "note" && !event.disk && shown.has(event.n) || event.role !== undefined && shown.has(event.n));
     this.storyKey = null;
     this.drawChecks(run);
     this.drawScenario(run);

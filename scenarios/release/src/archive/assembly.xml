@@ -49,7 +49,7 @@
         <include>sim-core/native/README.md</include>
         <include>scenarios/src/main/resources/META-INF/licenses/THIRD-PARTY.txt</include>
         <include>scenarios/runs/src/test/resources/dev/orrery/scenarios/conversation/*</include>
-        <include>scenarios/junit/src/test/java/dev/orrery/junit/tour/Tour.java</include>
+        <include>scenarios/junit/src/test/java/com/example/tour/Tour.java</include>
         <include>scenarios/programs/src/test/java/com/example/*</include>
         <include>scenarios/programs/src/test/doors.txt</include>
         <include>sim-core/src/test/java/dev/orrery/sim/ReadmeTourTest.java</include>

@@ -21,17 +21,18 @@ import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.node.ProcessExit;
+import dev.orrery.sim.node.StatePanel;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.runtime.CrashPointListener;
 import dev.orrery.sim.runtime.DriftingClock;
 import dev.orrery.sim.runtime.Node;
+import dev.orrery.sim.runtime.StepListener;
 import dev.orrery.sim.runtime.WatchedHistory;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.trace.Trace;
 import dev.orrery.sim.trace.TraceExecutor;
 import dev.orrery.sim.trace.TraceHeader;
-import dev.orrery.sim.trace.TraceRecorder;
 import dev.orrery.sim.trace.TracedFault;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -41,6 +42,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
@@ -172,16 +174,32 @@ public final class Simulation {
             throw new IllegalArgumentException("cannot schedule an action for " + Durations.format(timeNanos)
                     + ": virtual time is already " + Durations.format(now()));
         }
-        TraceRecorder recorder = world.recorder;
-        if (recorder == null) {
-            world.loop.plan(timeNanos, action);
-        } else {
-            long cause = recorder.cause();
-            world.loop.plan(timeNanos, () -> {
-                recorder.during(cause);
-                action.run();
-            });
+        world.loop.plan(timeNanos, world.recorder == null ? action : world.recorder.keepingCause(action));
+    }
+
+    /** Returns an action whose cause in the trace is the current event, whenever it runs. */
+    @API(status = API.Status.INTERNAL)
+    public Runnable keepingCause(Runnable action) {
+        // Traces without steps must replay with the causes that they were written with.
+        return world.recorder != null && world.recorder.hasSteps() ? world.recorder.keepingCause(action) : action;
+    }
+
+    /**
+     * Adds the numbers of steps and the events of disks to the trace, if there is one. Call this before you add the first node.
+     *
+     * @param reader shows the state of a process
+     */
+    @API(status = API.Status.INTERNAL)
+    public void recordSteps(BiConsumer<Process, StatePanel> reader) {
+        if (world.recorder != null) {
+            world.recorder.recordSteps(reader);
         }
+    }
+
+    /** Sets the listener for the calls of handlers. */
+    @API(status = API.Status.INTERNAL)
+    public void onSteps(StepListener listener) {
+        world.dispatch.listen(listener);
     }
 
     /** Schedules an action for a virtual time, as {@link #at(long, Runnable)} does. */
@@ -580,6 +598,15 @@ public final class Simulation {
             world.recorder.violation(now(), property, message, List.of());
         } else if (world.recorder != null) {
             world.recorder.violation(now(), property, message, operations.get(0));
+        }
+    }
+
+    /** Records a violation that was found after the run, as a part of the step that shows it. */
+    @API(status = API.Status.INTERNAL)
+    public void traceViolation(String property, String message, List<Integer> operations, long step) {
+        traceViolation(property, message, operations);
+        if (world.recorder != null) {
+            world.recorder.moveLatestTo(step);
         }
     }
 

@@ -67,6 +67,9 @@ final class World {
         this.chance = seed;
         keepGoing = scrutiny.keepGoing();
         recorder = scrutiny.traceEvents() == 0 ? null : new TraceRecorder(scrutiny.traceEvents());
+        if (recorder != null) {
+            recorder.numberSteps(() -> digest.events() + 1);
+        }
         history = recorder == null ? new History() : new History(recorder);
         observers = new Observers(recorder);
         order = schedule instanceof Schedule.Pct pct
@@ -145,6 +148,7 @@ final class World {
             violations.add(new Violation(invariant, message, node, loop.now(), digest.events()));
             if (recorder != null) {
                 recorder.violation(loop.now(), invariant, message, node == null ? List.of() : List.of(node));
+                recorder.moveLatestTo(digest.events());
             }
             if (!keepGoing) {
                 loop.stop();

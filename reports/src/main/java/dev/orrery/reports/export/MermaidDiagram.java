@@ -56,7 +56,10 @@ final class MermaidDiagram implements TraceExporter {
         for (TraceEvent event : events) {
             String line = event.id() < begin ? "" : line(event, sent, present);
             if (!line.isEmpty()) {
-                lines.add(line);
+                lines.add(line
+                        + (event.step() == 0 || (event.node().isEmpty() && !event.is("violation"))
+                                ? ""
+                                : " (step " + event.step() + ")"));
             }
         }
         List<String> participants =

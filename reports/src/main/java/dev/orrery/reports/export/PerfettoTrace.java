@@ -125,7 +125,7 @@ final class PerfettoTrace implements TraceExporter {
                 keys.put("bind_id", "0x" + Long.toHexString(event.number("m")));
                 keys.put(flow, true);
             }
-            Map<String, Object> more = keys("event", event.id());
+            Map<String, Object> more = position(event);
             if (event.value("body") != null) {
                 more.put("body", event.value("body"));
             }
@@ -198,12 +198,16 @@ final class PerfettoTrace implements TraceExporter {
                     event.text("f") + (key == null ? "" : " " + key),
                     "ts",
                     time(event.time()));
-            Map<String, Object> more = keys("event", event.id());
+            Map<String, Object> more = position(event);
             more.put(
                     begins ? "invoked" : event.kind().substring(3),
                     event.value(begins || event.is("op.ok") ? "value" : "why"));
             keys.put("args", more);
             add(keys);
+        }
+
+        private static Map<String, Object> position(TraceEvent event) {
+            return event.step() == 0 ? keys("event", event.id()) : keys("event", event.id(), "step", event.step());
         }
 
         private void mark(TraceEvent event, int process, String scope, String name) throws IOException {

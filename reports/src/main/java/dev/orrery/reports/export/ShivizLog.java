@@ -60,7 +60,9 @@ final class ShivizLog implements TraceExporter {
                                     clock.merge(node, count, (one, other) -> Math.max((Long) one, (Long) other)));
                 }
             }
-            out.write(Format.time(event.time()) + " " + words + "\n" + event.node() + " " + Json.of(clock) + "\n");
+            out.write(
+                    Format.time(event.time()) + " " + words + (event.step() == 0 ? "" : " (step " + event.step() + ")")
+                            + "\n" + event.node() + " " + Json.of(clock) + "\n");
         });
     }
 
@@ -83,7 +85,7 @@ final class ShivizLog implements TraceExporter {
             }
             case "timer.fire" -> "timer " + event.text("timer");
             case "state" -> event.text("role").isEmpty() ? "" : "is " + event.text("role");
-            case "note" -> "notes " + event.text("event");
+            case "note" -> (event.text("disk").isEmpty() ? "notes " : "") + event.text("event");
             case "crash" -> "crashes";
             case "restart" -> "restarts";
             case "op.invoke" -> "invokes " + event.text("f") + " " + Json.of(event.value("value"));

@@ -94,14 +94,20 @@ final class ChecksSection {
 
     private static String where(CheckVerdict check) {
         Long at = check.at();
-        Long event = check.event();
+        // Checks of recorded histories and results of earlier versions have no step.
+        Long event = check.step() == null ? check.event() : check.step();
         if (at == null && event == null) {
             return check.operations().isEmpty()
                     ? ""
                     : Format.count(check.operations().size(), "operation");
         }
         String moment = at == null ? "" : Format.time(at);
-        return event == null ? moment : moment + (moment.isEmpty() ? "" : ", ") + "event " + Format.count(event);
+        return event == null
+                ? moment
+                : moment
+                        + (moment.isEmpty() ? "" : ", ")
+                        + (check.step() == null ? "event " : "step ")
+                        + Format.count(event);
     }
 
     /** Returns whether the history has all operations of the explanation; false if it is missing or from another run. */

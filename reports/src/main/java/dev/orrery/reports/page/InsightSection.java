@@ -24,7 +24,7 @@ final class InsightSection {
             page.element("h3", "When the failure became inevitable");
             FailureProbability.Turn turn = likelihood.turn();
             if (turn != null) {
-                page.open("p").text("Every sampled run that is identical up to this event fails: ");
+                page.open("p").text("Every sampled run that is identical up to this step fails: ");
                 // The viewer shows the payload.
                 page.element("b", turn.words().replaceAll("\\{.{60,}}", "{…}")).close();
             }

@@ -43,7 +43,7 @@ final class VerdictSection {
         if (result.outcome().expect().equals("pass") || result.outcome().verdict() == Verdict.INCONCLUSIVE) {
             Verdicts.badge(page, result.outcome().verdict());
         } else if (result.outcome().expected()) {
-            page.element("span", "expected failure", "class", "badge pass");
+            page.element("span", "✗ expected failure", "class", "badge fail");
         } else {
             page.element(
                     "span",
@@ -201,7 +201,7 @@ final class VerdictSection {
     }
 
     private static String style(RunResult result) {
-        if (result.outcome().expected()) {
+        if (result.outcome().expected() && result.outcome().verdict() == Verdict.PASS) {
             return "good";
         }
         return result.outcome().verdict() == Verdict.INCONCLUSIVE ? "" : "bad";
@@ -213,7 +213,7 @@ final class VerdictSection {
         tile(page, "virtual time", Format.duration(result.extent().virtualNanos()), wall(result));
         tile(
                 page,
-                "events",
+                "steps",
                 Format.count(result.extent().events()),
                 result.system().name() + ", " + nodes(result));
         tile(

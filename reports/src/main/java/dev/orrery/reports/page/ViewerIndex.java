@@ -47,6 +47,7 @@ final class ViewerIndex {
         }
         index.put("messages", trace.messages());
         index.put("last", trace.last());
+        index.put("steps", result.extent().events());
         index.put("end", result.extent().virtualNanos());
         index.put(
                 "blocks",

@@ -48,7 +48,7 @@ public final class InsightPlots {
         if (turn != null) {
             long event = turn.after().event();
             lines.add(new Line(
-                    "all fail from event " + event + " on",
+                    "all fail from step " + event + " on",
                     Stroke.EXPECTED,
                     List.of(new Point(event, 0), new Point(event, 100))));
         }

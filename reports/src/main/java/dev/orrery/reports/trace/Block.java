@@ -8,7 +8,7 @@ import java.util.Base64;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * A block of thousands of consecutive events, stored by column, since that compresses to half the size. Times are stored as
+ * A block of thousands of consecutive events, stored by column, since that compresses to half the size. Times and steps are stored as
  * distances from the previous event, causes and messages as distances back to their events.
  */
 final class Block {
@@ -23,11 +23,13 @@ final class Block {
     private final String states;
     private final StringBuilder times = new StringBuilder();
     private final StringBuilder causes = new StringBuilder();
+    private final StringBuilder steps = new StringBuilder();
     private final StringBuilder nodes = new StringBuilder();
     private final StringBuilder kinds = new StringBuilder();
     private final StringBuilder rests = new StringBuilder();
     private int events;
     private long latest;
+    private long step;
 
     /** Creates an empty block that will begin with this event; {@code states} are those before it. */
     Block(TraceEvent event, NodeStates states) {
@@ -46,6 +48,8 @@ final class Block {
         String comma = events++ == 0 ? "" : ",";
         times.append(comma).append(event.time() - latest);
         causes.append(comma).append(event.cause() == 0 ? 0 : event.id() - event.cause());
+        steps.append(comma).append(event.step() - step);
+        step = event.step();
         nodes.append(comma).append(event.nodeJson());
         kinds.append(comma).append(event.kindJson());
         rests.append(comma).append('{').append(rest(event)).append('}');
@@ -84,6 +88,7 @@ final class Block {
             write(zip, "{\"s\":" + states);
             write(zip, ",\"t\":[" + times);
             write(zip, "],\"c\":[" + causes);
+            write(zip, "],\"p\":[" + steps);
             write(zip, "],\"n\":[" + nodes);
             write(zip, "],\"k\":[" + kinds);
             write(zip, "],\"r\":[" + rests);

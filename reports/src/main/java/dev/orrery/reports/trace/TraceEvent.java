@@ -11,16 +11,19 @@ import tools.jackson.core.JacksonException;
  */
 public final class TraceEvent {
     private static final String CAUSE = ",\"cause\":";
+    private static final String STEP = ",\"s\":";
 
     private final long id;
     private final long time;
     private final String node;
     private final String kind;
     private final long cause;
+    private final long step;
     private final String rest;
     private @Nullable Map<?, ?> keys;
 
-    private TraceEvent(long id, long time, String node, String kind, long cause, String rest) {
+    private TraceEvent(long id, long time, String node, String kind, long cause, long step, String rest) {
+        this.step = step;
         this.id = id;
         this.time = time;
         this.node = node;
@@ -48,6 +51,11 @@ public final class TraceEvent {
         int kind = endOfText(line, node + 5);
         int cause = line.lastIndexOf(CAUSE);
         int end = cause < kind ? line.length() - 1 : cause;
+        int digits = end;
+        while (Character.isDigit(line.charAt(digits - 1))) {
+            digits--;
+        }
+        int rest = line.startsWith(STEP, digits - STEP.length()) ? digits - STEP.length() : end;
         try {
             return new TraceEvent(
                     Long.parseLong(line, 5, time, 10),
@@ -55,7 +63,8 @@ public final class TraceEvent {
                     name,
                     line.substring(node + 5, kind),
                     cause < kind ? 0 : Long.parseLong(line, cause + CAUSE.length(), line.length() - 1, 10),
-                    kind == end ? "" : line.substring(kind + 1, end));
+                    rest == end ? 0 : Long.parseLong(line, digits, end, 10),
+                    kind == rest ? "" : line.substring(kind + 1, rest));
         } catch (NumberFormatException broken) {
             return null;
         }
@@ -103,6 +112,11 @@ public final class TraceEvent {
         return cause;
     }
 
+    /** Returns the number of the event's step; 0 in a trace without steps. */
+    public long step() {
+        return step;
+    }
+
     /** Returns a number by the name of its field; 0 if there is none. */
     public long number(String key) {
         return value(key) instanceof Long number ? number : 0;
@@ -118,7 +132,7 @@ public final class TraceEvent {
         return keys().get(key);
     }
 
-    /** Returns all fields except number, time, node, kind and cause. */
+    /** Returns all fields except number, time, node, kind, step and cause. */
     Map<?, ?> keys() {
         if (keys == null) {
             keys = read();

@@ -16,7 +16,7 @@ class Comparison {
     const [here, there] = difference.events.map((event, number) => event
       ? this.words(number, event) + detail(event, difference.events[1 - number]) : "the run has ended");
     await this.show(0);
-    this.say(make("b", {}, `The runs are identical up to event ${count(difference.id - 1)}.`), ` Next in this run: ${here}; in the other: ${there}. `,
+    this.say(make("b", {}, `The runs are identical until ${positionText(difference.events[0] ?? difference.events[1])}.`), ` Next in this run: ${here}; in the other: ${there}. `,
       this.button());
     return this.viewer.go(Math.min(difference.id, this.viewer.trace.last), { centered: true });
   }

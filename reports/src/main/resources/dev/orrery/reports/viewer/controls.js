@@ -44,7 +44,7 @@ function control(viewer) {
     t: () => viewer.toScale(!viewer.view.byTime),
     "+": () => viewer.zoom(0.5), "-": () => viewer.zoom(2),
     "/": () => byId("search").focus(), "?": actions.help, b: () => comparison.blink(), l: actions.link, m: actions.mermaid, p: actions.playing,
-    Escape: () => viewer.choose({ routine: false, clients: true, text: "", node: "", past: null }),
+    Escape: () => viewer.choose({ routine: viewer.filter.isSmall, clients: true, text: "", node: "", past: null }),
   };
   document.addEventListener("keydown", event => {
     const box = byId("stage").getBoundingClientRect();
@@ -77,6 +77,7 @@ function control(viewer) {
     byId("pace").textContent = `${pace()} steps/s`;
     if (playing) { play(); play(); }
   });
+  byId("goto").addEventListener("change", () => viewer.goToStep(byId("goto").valueAsNumber));
   byId("search").addEventListener("input", () => viewer.choose({ text: byId("search").value }));
   byId("node").addEventListener("change", () => viewer.choose({ node: byId("node").value }));
   byId("past").addEventListener("change", () => viewer.choosePast(byId("past").value));
@@ -92,7 +93,7 @@ function control(viewer) {
 // Returns the state of the viewer as the fragment of a URL.
 function permalink(viewer) {
   const { routine, clients, text, node, past } = viewer.filter.chosen;
-  const parts = { t: viewer.selected.t, e: viewer.selected.i, f: node, q: text, h: routine ? 1 : "", k: clients ? "" : 0,
+  const parts = { t: viewer.selected.t, e: viewer.selected.i, f: node, q: text, h: routine === viewer.filter.isSmall ? "" : Number(routine), k: clients ? "" : 0,
     past: past ? `${past.kind}:${past.of}` : "", scale: viewer.view.byTime ? viewer.view.scale : "" };
   return "#" + new URLSearchParams(Object.entries(parts).filter(([, value]) => value !== ""));
 }
@@ -100,9 +101,13 @@ function permalink(viewer) {
 // Restores the state from the fragment of a URL. Returns false if it holds none.
 async function follow(viewer, hash) {
   const parts = new URLSearchParams(hash.slice(1));
+  if (parts.has("step")) {
+    await viewer.goToStep(Number(parts.get("step")));
+    return true;
+  }
   if (!parts.has("e") && !parts.has("t")) return false;
   const [kind, of] = (parts.get("past") ?? "").split(":");
-  viewer.filter.set({ routine: parts.get("h") === "1", clients: parts.get("k") !== "0", text: parts.get("q") ?? "", node: parts.get("f") ?? "" });
+  viewer.filter.set({ routine: parts.has("h") ? parts.get("h") === "1" : undefined, clients: parts.get("k") !== "0", text: parts.get("q") ?? "", node: parts.get("f") ?? "" });
   viewer.view.byTime = parts.has("scale");
   byId("bytime").checked = viewer.view.byTime;
   if (viewer.view.byTime) viewer.view.scale = Number(parts.get("scale"));

@@ -3,6 +3,8 @@ class Details {
   // The characters of a long value that are shown at first, and that each click adds.
   static FIRST_CHARACTERS = 400;
   static MORE_CHARACTERS = 10_000;
+  // The number of other nodes whose whole state is shown.
+  static MAX_NODES = 16;
 
   constructor(index, trace, states, words, go) {
     this.index = index;
@@ -16,15 +18,15 @@ class Details {
     const { step } = event;
     if (!this.hasChanged(event, causes)) return;
     byId("details").replaceChildren(
-      make("p", { class: "when" }, `${moment(event.t)}${THIN}s · event ${count(event.i)}`),
+      make("p", { class: "when" }, `${moment(event.t)}${THIN}s · ${positionText(event)}`),
       make("h3", {}, event.k === "violation" ? `${event.prop} is violated` : this.words.of(event)),
       event.k === "violation" ? make("p", { class: "message" }, event.msg) : "",
       ...this.violations(step),
       ...this.message(event),
       ...this.why(event, causes),
-      ...this.description(step),
+      ...this.description(step, this.outcomeStep(step).node),
       ...this.outcome(step, event));
-    byId("node-states").replaceChildren(...this.nodeStates(step));
+    byId("node-states").replaceChildren(...this.nodeStates(step), ...this.otherDescriptions(step));
   }
 
   // Returns whether the panel would show anything new. If not, it is not drawn again, which keeps what the user opened, scrolled or selected.
@@ -116,11 +118,11 @@ class Details {
     return step.events[0].k === "send" && next?.events[0].k === "recv";
   }
 
-  // Shows the node's own description of its state (Process.describe) after a step, beside the values before it. Highlighted ones have a dot.
-  description(latest) {
+  // Shows a node's state, from Process.describe or its fields, after a step, beside the values before it. Highlighted ones have a dot.
+  description(latest, node) {
     const step = this.outcomeStep(latest);
-    if (!step.node) return [];
-    const before = this.states.after(step.i - 1)?.get(step.node) ?? {}, after = this.states.after(step.events.at(-1).i)?.get(step.node) ?? {};
+    if (!node) return [];
+    const before = this.states.after(step.i - 1)?.get(node) ?? {}, after = this.states.after(step.events.at(-1).i)?.get(node) ?? {};
     const shown = state => Object.keys(state).filter(name => state[name].length > 2);
     const names = [...new Set([...shown(after), ...shown(before)])];
     if (names.length === 0) return [];
@@ -131,7 +133,13 @@ class Details {
       return make("tr", {}, make("th", {}, name), make("td", changed,
         ...(text !== earlier && earlier ? [make("s", {}, earlier), " "] : []), text, rank === 2 ? make("span", { class: "highlight", title: "highlighted by the process" }, " ●") : ""));
     });
-    return [make("h4", {}, `State of ${step.node} after this step`), make("table", { class: "fields own" }, ...rows)];
+    return [make("h4", {}, `State of ${node} after this step`), make("table", { class: "fields own" }, ...rows)];
+  }
+
+  otherDescriptions(step) {
+    const { node } = this.outcomeStep(step);
+    return this.index.nodes.concat(this.index.clients).filter(other => other !== node).slice(0, Details.MAX_NODES)
+      .flatMap(other => this.description(step, other));
   }
 
   // Returns the step whose outcome is shown: for a violation, the one that caused it.

@@ -2,6 +2,8 @@
 class Filter {
   // The share of a run's messages above which a type of message is routine.
   static ROUTINE = 0.04;
+  // The number of steps up to which a run is shown whole.
+  static SMALL = 500;
 
   constructor(index) {
     const all = Object.values(index.messages).reduce((sum, sent) => sum + sent, 0);
@@ -9,10 +11,13 @@ class Filter {
     this.clients = new Set(index.clients);
     // Maelstrom nodes do their work with clients and services, so only their gossip can be routine.
     this.gossipers = index.isMaelstrom ? new Set(index.nodes) : null;
+    this.isSmall = index.steps <= Filter.SMALL;
+    // Without roles, a change of state is the only sign that a step matters.
+    this.showsChanges = index.roles.every(([, , role]) => role === "down" || !role);
     this.set({});
   }
 
-  set({ routine = false, clients = true, text = "", node = "", past = null }) {
+  set({ routine = this.isSmall, clients = true, text = "", node = "", past = null }) {
     this.chosen = { routine, clients, text, node, past };
     try {
       this.pattern = text ? new RegExp(text, "i") : null;
@@ -65,7 +70,9 @@ class Filter {
   isRoutine(step, trace) {
     return step.events.every(event => {
       switch (event.k) {
-        case "timer.set": case "timer.fire": case "shows": return true;
+        case "timer.set": case "timer.fire": return true;
+        case "shows": return !this.showsChanges;
+        case "note": return event.disk === "write" || event.disk === "sync";
         case "send": return this.isFrequent(event, true);
         case "recv": return this.isFrequent(trace.event(event.m), trace.has(event.m));
         default: return false;

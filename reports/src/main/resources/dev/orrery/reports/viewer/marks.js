@@ -165,13 +165,14 @@ class StepDiagram extends Diagram {
             else found.push({ text: `${name} ${brief(value, 30)}`, colour: colours.muted });
           }
           break;
+        case "shows": if (this.view.filter.showsChanges) found.push({ text: brief(Object.entries(event.d).map(([name, value]) => `${name} = ${value ?? "none"}`).join(", "), 36), colour: colours.muted }); break;
         case "op.invoke": case "op.ok": found.push({ text: operation(event) }); break;
         case "op.fail": case "op.info":
           found.push({ text: `${operation(event)}: ${event.k === "op.fail" ? "failed" : "result unknown"}`, colour: colours.orange });
           break;
         case "crash": found.push({ text: "✕ down: " + event.how, colour: colours.vermilion, weight: 600 }); break;
         case "restart": found.push({ text: "restarts", weight: 600 }); break;
-        case "note": if (!step.events.some(other => other.role)) found.push({ text: event.event.replaceAll("-", " "), colour: colours.muted }); break;
+        case "note": if (!/^(write|sync)$/.test(event.disk) && !step.events.some(other => other.role)) found.push({ text: event.event.replaceAll("-", " "), colour: colours.muted }); break;
       }
     }
     return found;

@@ -40,6 +40,6 @@ function applyState(nodes, event) {
 
 // Returns the names and values in an event of kind "state".
 function stateFields(event) {
-  const { i, t, n, k, cause, step, d, ...plain } = event;
+  const { i, t, n, k, cause, step, s, d, ...plain } = event;
   return Object.entries({ ...plain, ...d });
 }

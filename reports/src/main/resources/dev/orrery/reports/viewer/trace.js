@@ -9,7 +9,8 @@
 //   m      number of the event that sent the message; for events about a message that is on its way, arrives or is lost
 // Other fields depend on the kind, such as "type" and "body" of a message. The viewer adds "step", the step that the event is part of.
 //
-// A step is a group of events: everything one node does at one moment for one reason. It has i, t and node of its first event.
+// A step is a group of events: everything one node does at one moment for one reason. It has i, t and node of its first event,
+// and the number that the terminal shows. That number is 0 in a trace that a version before 0.4.0 wrote.
 class Trace {
   static MAX_UNPACKED = 24;
 
@@ -100,6 +101,20 @@ class Trace {
     return steps.filter(step => step.t <= time).pop() ?? steps[0];
   }
 
+  // Returns the step with a number, or the next one that has events.
+  async stepNumbered(number) {
+    let low = 0, high = this.blocks.length - 1;
+    const find = async block => {
+      await this.load(block);
+      return this.blocks[block].steps.find(step => step.node && step.number >= number);
+    };
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if (await find(middle)) high = middle; else low = middle + 1;
+    }
+    return await find(low) ?? this.blocks[low].steps.at(-1);
+  }
+
   // Returns the events at which the copies of a message arrived or were lost, as far as they are in the blocks after its sending.
   fates(send) {
     const found = [];
@@ -124,7 +139,7 @@ const BEGINNINGS = new Set(["recv", "timer.fire", "crash", "restart", "fault", "
 // distance back to that event.
 function readBlock(columns, block) {
   const events = [], steps = [], fates = new Map();
-  let time = block.start, step = null;
+  let time = block.start, number = 0, step = null;
   columns.r.forEach((event, offset) => {
     event.i = block.first + offset;
     event.t = time += columns.t[offset];
@@ -132,8 +147,9 @@ function readBlock(columns, block) {
     event.k = columns.k[offset];
     event.cause = columns.c[offset] && event.i - columns.c[offset];
     if (event.m !== undefined) event.m = event.i - event.m;
-    if (!step || !belongs(event, step)) {
-      step = { i: event.i, t: event.t, node: event.n, events: [] };
+    number += columns.p?.[offset] ?? 0;
+    if (!step || number !== step.number || !belongs(event, step)) {
+      step = { number, i: event.i, t: event.t, node: event.n, events: [] };
       steps.push(step);
     }
     step.node ??= event.n;
@@ -156,6 +172,7 @@ function medianLatency(events, first) {
 function belongs(event, step) {
   if (BEGINNINGS.has(event.k) || event.t !== step.t) return false;
   if (event.n && step.node && event.n !== step.node) return false;
+  if (step.number && event.n && event.n === step.node) return true;
   const [first] = step.events;
   return event.cause >= step.i || (event.cause === first.cause && event.n === step.node && !BEGINNINGS.has(first.k));
 }

@@ -12,6 +12,7 @@ class Viewer {
     this.index = index;
     this.trace = new Trace(index, texts);
     this.filter = new Filter(index);
+    byId("routine").checked = this.filter.isSmall;
     this.view = new Viewport(this.trace, this.filter);
     this.states = new States(this.trace);
     this.words = new Words(this.trace, index.faults);
@@ -107,8 +108,9 @@ class Viewer {
   }
 
   showPlace(whole) {
-    const { t, i } = this.selected;
-    byId("place").textContent = `${moment(t)}${THIN}s · event ${count(i)} of ${count(this.trace.last)}`;
+    const { t, k, step } = this.selected;
+    const total = step.number ? Math.max(step.number, this.index.steps) : this.trace.last;
+    byId("place").textContent = `${moment(t)}${THIN}s · ${positionText(this.selected)}${k === "end" ? "" : " of " + count(total)}`;
     byId("spoken").textContent = this.words.of(this.selected);
     byId("scrub").valueAsNumber = Math.round(10000 * t / Math.max(1, this.trace.end));
     byId("finding").textContent = this.view.isCut ? "too many steps to draw: zoom in with +" : whole ? "" : "searching …";
@@ -213,6 +215,10 @@ class Viewer {
 
   showViolation(violation) {
     return violation.event ? this.go(violation.event, { centered: true }) : this.goTo(violation.at);
+  }
+
+  async goToStep(number) {
+    await this.go((await this.trace.stepNumbered(number)).i, { centered: true });
   }
 
   async goTo(time) {

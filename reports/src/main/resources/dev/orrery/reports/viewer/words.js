@@ -16,6 +16,13 @@ function count(number) {
   return String(number).replace(/\B(?=(\d{3})+$)/g, ",");
 }
 
+// Returns the position of an event in its run. Faults and lost messages occur between steps.
+function positionText(event) {
+  const { number, node } = event.step;
+  if (!number) return event.k === "end" ? "the end" : `event ${count(event.i)}`;
+  return `${node || event.k === "violation" ? "" : "before "}step ${count(number)}`;
+}
+
 // Returns a string as it is, and other values as JSON. Integers that a browser would round are packed as strings that begin with \u0001.
 function exact(value) {
   // eslint-disable-next-line no-control-regex -- the mark is one that no text has
@@ -85,7 +92,7 @@ class Words {
       case "fault": return `fault ${event.id}, ${event.op}: ${event.what}`;
       case "heal": return `fault ${event.id} ends`;
       case "violation": return `${event.prop} is violated: ${event.msg}`;
-      case "note": return `${n} notes: ${event.event.replaceAll("-", " ")}` + (event.d ? " " + pairs(event.d) : event.msg ? ", " + event.msg : "");
+      case "note": return event.disk ? `${n} ${event.event}` : `${n} notes: ${event.event.replaceAll("-", " ")}` + (event.d ? " " + pairs(event.d) : event.msg ? ", " + event.msg : "");
       case "end": return "the run ends";
       default: return `${n} ${event.k}`;
     }

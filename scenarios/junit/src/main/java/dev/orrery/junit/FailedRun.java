@@ -3,11 +3,15 @@ package dev.orrery.junit;
 import dev.orrery.reports.Report;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.corpus.SavedCase;
-import dev.orrery.scenarios.corpus.Story;
+import dev.orrery.scenarios.explain.SuspectLines;
+import dev.orrery.scenarios.explain.SystemCode;
+import dev.orrery.scenarios.explain.Timeline;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.folder.TracedRun;
+import dev.orrery.scenarios.language.keys.Catalog;
+import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Subject;
@@ -21,6 +25,7 @@ import dev.orrery.sim.time.Durations;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -30,7 +35,9 @@ import java.util.function.UnaryOperator;
  */
 final class FailedRun {
     private static final int MAX_SHRINK_RUNS = 5_000;
-    private static final int MAX_STORY_LINES = 16;
+
+    /** The minimum time limit for finding suspect lines, in nanoseconds. */
+    private static final long SUSPECTS_NANOS = 10_000_000_000L;
 
     private final TestMethod method;
     private final Seed seed;
@@ -69,10 +76,7 @@ final class FailedRun {
     private void write(Progress thread) {
         Trial trial = preparation.apply(method.trial(seed, RunOptions.DEFAULT.progress(thread)));
         try {
-            method.call(trial);
-            if (trial.played().isEmpty()) {
-                trial.run();
-            }
+            method.run(trial);
             add("  This seed passes when it is replayed: " + Determinism.cause(trial.classes()));
             return;
         } catch (Throwable again) {
@@ -86,7 +90,7 @@ final class FailedRun {
             Path base = Settings.runs().resolve(method.type().getSimpleName());
             ScriptedTrial script = last.script();
             if (script == null) {
-                describeScenario(last.subject(), base, thread);
+                describeScenario(last, code(trial, last, thread), base, thread);
             } else if (!last.run().result().system().nodes().isEmpty()) {
                 describeScript(script, last.run(), base, thread);
             }
@@ -95,16 +99,40 @@ final class FailedRun {
         }
     }
 
-    private void describeScenario(Subject subject, Path base, Progress thread) throws FolderException {
+    /** Returns the code of a trial's system. To create a copy, the test method runs in a copy of its class. */
+    private SystemCode code(Trial trial, Trial.Played played, Progress thread) {
+        List<Class<?>> classes = new ArrayList<>(trial.classes());
+        classes.add(played.subject().scenario().system().provider().getClass());
+        SystemCode ofSystem = new SystemCode(List.copyOf(classes), Catalog::of);
+        if (ofSystem.projects().isEmpty()) {
+            return ofSystem;
+        }
+        classes.add(0, method.type());
+        return new SystemCode(classes, loader -> {
+            TestMethod copy = new TestMethod(method, loader);
+            Trial again = preparation.apply(
+                    copy.trial(seed, RunOptions.LEAN.maxEvents(0).progress(thread)));
+            again.useCatalog(Catalog.of(loader));
+            return Catalog.of(Objects.requireNonNull(copy.attempt(again), "the test did not run its trial")
+                    .subject()
+                    .scenario());
+        });
+    }
+
+    private void describeScenario(Trial.Played played, SystemCode code, Path base, Progress thread)
+            throws FolderException {
+        Subject subject = played.subject();
         long begin = System.nanoTime();
         add("  report  "
                 + page(subject, seed, base, method.command(seed), thread).toUri());
         if (hasTimeToShrink(System.nanoTime() - begin)) {
             Optional<ShrinkResult> shrunk =
-                    Shrinker.shrink(subject, seed, MAX_SHRINK_RUNS, Shrinker.Listener.of(limited(thread)));
+                    Shrinker.shrink(subject, seed, MAX_SHRINK_RUNS, Shrinker.Listener.of(limited(thread, shrinkNanos)));
             if (shrunk.isPresent()) {
-                describe(shrunk.get(), base, thread);
+                describe(shrunk.get(), code, base, thread);
             }
+        } else {
+            Signature.of(played.run().result()).ifPresent(failure -> explain(subject, seed, failure, code, thread));
         }
     }
 
@@ -120,7 +148,7 @@ final class FailedRun {
         ScriptedTrial shrunk = null;
         String note = "";
         if (faults > 0 && hasTimeToShrink(run.result().extent().wallNanos())) {
-            Progress limited = limited(thread);
+            Progress limited = limited(thread, shrinkNanos);
             shrunk = FailedScript.shrink(script, limited);
             note = limited.isCancelled()
                     ? " in " + Durations.format(shrinkNanos) + " (-Dorrery.shrink sets this limit)"
@@ -155,8 +183,8 @@ final class FailedRun {
         return runNanos <= shrinkNanos;
     }
 
-    private Progress limited(Progress progress) {
-        long end = System.nanoTime() + shrinkNanos;
+    private static Progress limited(Progress progress, long nanos) {
+        long end = System.nanoTime() + nanos;
         return progress.cancelledWhen(() -> System.nanoTime() - end > 0);
     }
 
@@ -172,11 +200,11 @@ final class FailedRun {
         }
     }
 
-    private void describe(ShrinkResult shrunk, Path base, Progress progress) throws FolderException {
+    private void describe(ShrinkResult shrunk, SystemCode code, Path base, Progress progress) throws FolderException {
         RunSize size = shrunk.after();
         add("  shrunk to " + Counted.of(size.servers(), "server") + ", " + Counted.of(size.clients(), "client") + ", "
                 + Counted.of(size.operations(), "operation") + " and " + Counted.of(size.faults(), "fault") + ":");
-        Story.ending(shrunk.run().trace(), MAX_STORY_LINES).forEach(line -> add("    " + line));
+        explain(shrunk.subject(), shrunk.seed(), shrunk.signature(), code, progress);
         Scenario scenario = shrunk.subject().scenario();
         Path file = base.resolve(scenario.name() + ".yaml").toAbsolutePath();
         RunFolder.NewFile.write(file, SavedCase.text(shrunk));
@@ -186,5 +214,19 @@ final class FailedRun {
         add("  report  "
                 + page(failing, shrunk.seed(), base, reproduce, progress).toUri());
         add("  case    " + file);
+    }
+
+    private void explain(Subject subject, Seed of, Signature failure, SystemCode code, Progress thread) {
+        Timeline timeline =
+                Timeline.of(subject, of, failure.check(), code, limited(thread, Math.max(SUSPECTS_NANOS, shrinkNanos)));
+        timeline.lines(false).forEach(line -> add("    " + line));
+        SuspectLines suspects = timeline.suspects();
+        if (!code.projects().isEmpty()) {
+            add("  suspect lines (hints from similar runs):");
+            (suspects == null
+                            ? List.of("none: the similar runs took too long (-Dorrery.shrink raises the limit)")
+                            : suspects.lines())
+                    .forEach(line -> add("    " + line));
+        }
     }
 }

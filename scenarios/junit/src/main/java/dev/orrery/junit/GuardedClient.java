@@ -1,5 +1,6 @@
 package dev.orrery.junit;
 
+import dev.orrery.scenarios.run.FieldState;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The client of a test, with checks of its contract: it completes each operation exactly once, in time, and with a value that the
  * operation can have. Otherwise the history would be wrong, and the verdict would blame the servers.
  */
-final class GuardedClient implements Client {
+final class GuardedClient implements Client, FieldState.Wrapper {
     private final Client client;
     private final Timer overdue;
     private @Nullable Call open;
@@ -22,6 +23,11 @@ final class GuardedClient implements Client {
     GuardedClient(Host host, Client client) {
         this.client = client;
         this.overdue = host.timer("overdue", this::reportOverdue);
+    }
+
+    @Override
+    public Object wrapped() {
+        return client;
     }
 
     private String name() {

@@ -24,8 +24,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>The test method supplies the system, unless the scenario specifies a system on the class path. The scenario determines the number of
  * servers and clients. The method does not need to run the trial.
  *
- * <p>Each file is a separate test. A saved case passes if its bug is fixed. If a fault or a message in the case no longer occurs, the case
- * proves nothing, so the test is reported as skipped, with the reason.
+ * <p>Each file is a separate test. A saved case passes only if similar runs pass too: its neighbours, and seeds of the scenario that it was
+ * shrunk from. The method is called for each of these runs. If they do not decide whether the bug is fixed, for example because
+ * they fail another check, the test is reported as skipped, with the reason.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -3,9 +3,15 @@ package dev.orrery.junit;
 import dev.orrery.junit.SeedSearch.Failure;
 import dev.orrery.junit.Trial.Played;
 import dev.orrery.reports.text.TextFile;
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.corpus.CaseReplay;
 import dev.orrery.scenarios.corpus.Corpus;
+import dev.orrery.scenarios.corpus.SimilarRuns;
+import dev.orrery.scenarios.document.ReleasedNames;
+import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.RunOptions;
+import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
 import java.io.IOException;
@@ -32,6 +38,7 @@ import org.opentest4j.TestAbortedException;
 /** Provides a test for each file of a {@link ScenarioTest}. */
 final class ScenarioTestExtension implements TestTemplateInvocationContextProvider {
     private static final Pattern SEED = Pattern.compile("(?m)^seed:\\s*([0-9a-zA-Z_]+)");
+    private static final Pattern CHECK = Pattern.compile("(?m)^# check: (.*)");
     private static final Pattern SAVED_CASE = Pattern.compile("(?m)^# signature: ");
 
     @Override
@@ -63,6 +70,18 @@ final class ScenarioTestExtension implements TestTemplateInvocationContextProvid
             return files;
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    /** The failure of a run that is similar to a saved case. */
+    private static final class SimilarFailure extends AssertionError {
+        private static final long serialVersionUID = 1;
+
+        final transient Scenario scenario;
+
+        SimilarFailure(String message, Scenario scenario) {
+            super(message);
+            this.scenario = scenario;
         }
     }
 
@@ -101,7 +120,14 @@ final class ScenarioTestExtension implements TestTemplateInvocationContextProvid
                 return thrown;
             }
             List<String> lines = new ArrayList<>(List.of(file.getFileName() + ": " + thrown.getMessage()));
-            lines.addAll(new FailedRun(method, failure.seed(), trial -> prepare(trial, text), 0).describe());
+            FailedRun run = thrown instanceof SimilarFailure similar
+                    ? new FailedRun(
+                            method,
+                            similar.scenario.seed().orElseThrow(),
+                            trial -> prepare(trial, ScenarioWriter.write(similar.scenario)),
+                            Settings.shrinkNanos())
+                    : new FailedRun(method, failure.seed(), trial -> prepare(trial, text), 0);
+            lines.addAll(run.describe());
             AssertionError error = new AssertionError(String.join("\n", lines), thrown.getCause());
             error.setStackTrace(thrown.getStackTrace());
             return error;
@@ -119,24 +145,43 @@ final class ScenarioTestExtension implements TestTemplateInvocationContextProvid
         }
 
         private void run(TestMethod method, String text, Seed seed, Progress progress) throws Throwable {
-            boolean isSavedCase = isSavedCase(text);
-            Trial trial = prepare(method.trial(seed, RunOptions.DEFAULT.progress(progress)), text);
+            Trial trial = prepare(method.trial(seed, Settings.options(progress)), text);
             try {
-                method.call(trial);
-                if (trial.played().isEmpty()) {
-                    trial.run();
-                }
+                method.run(trial);
             } catch (AssertionError failed) {
                 Played last = trial.last();
-                if (isSavedCase && last != null && last.run().result().outcome().verdict() == Verdict.INCONCLUSIVE) {
-                    throw noLongerApplies(last.run().result().outcome().reason());
+                if (!isSavedCase(text)
+                        || last == null
+                        || last.run().result().outcome().verdict() != Verdict.INCONCLUSIVE) {
+                    throw failed;
                 }
-                throw failed;
             }
-            List<String> missing = trial.played().get(0).run().result().plan().neverFired();
-            if (isSavedCase && !missing.isEmpty()) {
-                throw noLongerApplies(String.join("; ", missing));
+            Matcher check = CHECK.matcher(text);
+            if (isSavedCase(text)) {
+                String name = check.find()
+                        ? ReleasedNames.CHECKS.current(check.group(1).strip())
+                        : "";
+                requireFixed(method, text, name, trial.played().get(0), progress);
             }
+        }
+
+        private void requireFixed(TestMethod method, String text, String check, Played played, Progress progress) {
+            SimilarRuns.Runner runner = (scenario, seed) -> {
+                Played similar =
+                        method.attempt(prepare(method.trial(seed, RunOptions.LEAN.progress(progress)), scenario));
+                return similar == null ? null : similar.run();
+            };
+            CaseReplay replay = CaseReplay.ofPassed(
+                    Subject.of(played.subject().scenario(), text),
+                    played.run(),
+                    new SimilarRuns(check, Settings.similarRuns(), runner, progress));
+            Scenario similar = replay.similar();
+            if (similar != null) {
+                throw new SimilarFailure(check + " still fails: " + replay.reason(), similar);
+            } else if (replay.outcome() != CaseReplay.Outcome.FIXED) {
+                throw noLongerApplies(replay.reason());
+            }
+            System.out.println(file.getFileName() + " no longer fails " + check + ": " + replay.reason());
         }
 
         private TestAbortedException noLongerApplies(String reason) {

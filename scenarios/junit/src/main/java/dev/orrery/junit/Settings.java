@@ -1,9 +1,12 @@
 package dev.orrery.junit;
 
+import dev.orrery.scenarios.corpus.SimilarRuns;
+import dev.orrery.scenarios.run.Breakpoint;
+import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.seeds.SeedRange;
+import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.time.Durations;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,9 +71,21 @@ final class Settings {
 
     /** Returns the time after which a handler that does not return is reported, in nanoseconds. A debugger may stop it for as long as it likes. */
     static long handlerNanos() {
-        boolean isDebugged = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .anyMatch(argument -> argument.contains("jdwp"));
-        return get("orrery.handler", Durations::parse).orElse(isDebugged ? Long.MAX_VALUE : 10_000_000_000L);
+        return get("orrery.handler", Durations::parse)
+                .orElse(Breakpoint.isDebugged() ? Long.MAX_VALUE : 10_000_000_000L);
+    }
+
+    /** Returns the options of a test's own run, with a breakpoint if one is set. */
+    static RunOptions options(Progress progress) {
+        RunOptions options = RunOptions.DEFAULT.progress(progress);
+        return get("orrery.break", Long::parseUnsignedLong)
+                .map(step -> options.observer(new Breakpoint(step, System.out::println)))
+                .orElse(options);
+    }
+
+    /** Returns the number of neighbours, and of original seeds, to try when a saved case passes. */
+    static int similarRuns() {
+        return get("orrery.similar", Integer::parseUnsignedInt).orElse(SimilarRuns.DEFAULT_RUNS);
     }
 
     /** Returns the folder for failed runs. */

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <tr><td>{@code orrery.shrink}</td><td>the time limit for shrinking a failed run, by default {@code 10s}; {@code 0s} disables it</td></tr>
  * <tr><td>{@code orrery.handler}</td><td>the time after which a handler that does not return is reported, by default {@code
  *     10s}</td></tr>
+ * <tr><td>{@code orrery.break}</td><td>the step before which {@code Breakpoint.reached} is called, for a debugger</td></tr>
+ * <tr><td>{@code orrery.similar}</td><td>the number of neighbours and of original seeds in a {@link ScenarioTest}, by default 100</td></tr>
  * <tr><td>{@code orrery.runs}</td><td>the directory for failed runs, by default {@code target/orrery}</td></tr>
  * </table>
  */

@@ -1,7 +1,6 @@
 package dev.orrery.junit;
 
 import dev.orrery.junit.SeedSearch.Failure;
-import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.SetupException;
@@ -29,7 +28,7 @@ final class SimulationTestExtension extends TrialResolver implements InvocationI
         List<Seed> seeds = Settings.seeds(settings.seeds(), settings.regressions());
         PassedSeeds passed = new PassedSeeds();
         Optional<Failure> failure = SeedSearch.firstFailure(seeds, !method.sharesInstances(), (index, seed, thread) -> {
-            Trial trial = method.trial(seed, RunOptions.DEFAULT.progress(thread));
+            Trial trial = method.trial(seed, Settings.options(thread));
             try {
                 method.call(trial);
             } finally {

@@ -55,6 +55,32 @@ final class TestMethod {
         }
     }
 
+    /** Creates the same method in the copy of its class that another loader defines. */
+    TestMethod(TestMethod original, ClassLoader loader) throws ReflectiveOperationException {
+        invoker = original.invoker;
+        type = loader.loadClass(original.type.getName());
+        method = loader.loadClass(original.method.getDeclaringClass().getName())
+                .getDeclaredMethod(original.method.getName(), original.method.getParameterTypes());
+    }
+
+    /** Calls the method, and then runs the trial if the method has not. */
+    void run(Trial trial) throws Throwable {
+        call(trial);
+        if (trial.played().isEmpty()) {
+            trial.run();
+        }
+    }
+
+    /** Runs a trial, and returns its last run, whether it passes or not; null if the trial did not run. */
+    Trial.@Nullable Played attempt(Trial trial) {
+        try {
+            run(trial);
+        } catch (Throwable failed) {
+            // The result of the run contains the failure.
+        }
+        return trial.last();
+    }
+
     /** Returns the trial or the driver with which the current thread calls a method. */
     static Optional<Object> currentArgument() {
         return Optional.ofNullable(CURRENT.get());

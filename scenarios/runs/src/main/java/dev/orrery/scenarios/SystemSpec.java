@@ -143,4 +143,10 @@ public record SystemSpec(SystemProvider provider, List<Node> nodes, Options opti
                 ? Counted.of(serverCount(), "server") + " and the resource"
                 : Counted.of(nodes.size(), "node");
     }
+
+    /** Returns whether the servers are native programs, scripts or WebAssembly, whose runs are slow and have no Java source lines. */
+    @API(status = API.Status.INTERNAL)
+    public boolean isExternal() {
+        return provider instanceof NativeSystem || program().isPresent();
+    }
 }

@@ -90,6 +90,11 @@ final class DiffCommand implements Callable<Integer> {
             one = one.withoutMessages();
             other = other.withoutMessages();
         }
+        if (one.hasSteps() != other.hasSteps()) {
+            notes.add("one trace has no steps, so state and disks are not compared");
+            one = one.withoutState();
+            other = other.withoutState();
+        }
         RunDifference difference = RunDifference.between(one, other);
         CommandOutput output = outputOptions.of(spec.commandLine(), json);
         DifferenceSummary summary = new DifferenceSummary(difference, notes);
@@ -114,7 +119,7 @@ final class DiffCommand implements Callable<Integer> {
     }
 
     private ComparedRun rerun(String label, RunArgument argument) throws IOException, RunFolderException {
-        RunOptions options = RunOptions.DEFAULT.recording(new Recording.Last(MAX_EVENTS));
+        RunOptions options = RunOptions.DEFAULT.recording(new Recording.Last(MAX_EVENTS, true));
         Path folder = argument.folder();
         if (folder == null) {
             return ComparedRun.of(Runs.run(argument.subject(), argument.seed(), options));

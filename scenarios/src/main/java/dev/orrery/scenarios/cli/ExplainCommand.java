@@ -10,6 +10,7 @@ import dev.orrery.scenarios.cli.options.SchedulerOptions;
 import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.ExplanationSummary;
+import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.explain.Explanation;
@@ -51,9 +52,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Explains a failure or an outage, or any name or error code.",
             "",
-            "For a failed run, shows the events that may have led to the failure, the faults that it requires, and"
-                    + " the event after which it was inevitable. To find these, Orrery reruns the scenario without"
-                    + " some of the faults, and with different random choices from many points in time.",
+            "For a failed run, shows the faults and deliveries that it requires, the key steps with their changes of state, and suspect source lines. To find these, Orrery reruns the scenario with small changes. With -v, it shows every step.",
             "For a missed threshold or an outage, shows the operations that waited longest, the servers that their"
                     + " clients contacted, and what happened in the meantime. With --points or --tries, also shows"
                     + " the probability of missing the threshold.",
@@ -86,6 +85,8 @@ final class ExplainCommand implements Callable<Integer> {
 
     private static final int TRIES_OF_A_PROGRAM = 4;
 
+    private static final long DEFAULT_BUDGET_NANOS = 30_000_000_000L;
+
     /** An argument that is meant as a path. A slash is not enough, because bundled scenarios and metrics contain slashes too. */
     private static final Pattern PATH = Pattern.compile("(runs|\\.{0,2})/.*|.*\\.ya?ml");
 
@@ -109,10 +110,10 @@ final class ExplainCommand implements Callable<Integer> {
     @Option(
             names = "--points",
             paramLabel = "K",
-            defaultValue = "20",
+            defaultValue = "6",
             description = "The number of points in time at which the failure probability is measured. Default:"
-                    + " ${DEFAULT-VALUE}, or for a script or WebAssembly " + POINTS_OF_A_PROGRAM + ".")
-    private int points = 20;
+                    + " ${DEFAULT-VALUE}, or for a real server, script or WebAssembly " + POINTS_OF_A_PROGRAM + ".")
+    private int points = 6;
 
     @Option(
             names = "--tries",
@@ -120,9 +121,17 @@ final class ExplainCommand implements Callable<Integer> {
             defaultValue = "20",
             description =
                     "The number of runs per point, each with a different seed. Default: ${DEFAULT-VALUE}, or for a"
-                            + " script or WebAssembly "
+                            + " real server, script or WebAssembly "
                             + TRIES_OF_A_PROGRAM + ".")
     private int tries = 20;
+
+    @Option(
+            names = "--budget",
+            paramLabel = "TIME",
+            converter = Converters.ToDuration.class,
+            description =
+                    "The time for reruns, such as 2m. An analysis that does not finish in time is skipped. Default: 30s, or no limit with --points or --tries.")
+    private @Nullable Long budget;
 
     @Option(names = "--json", description = "Print the explanation as JSON instead of text.")
     private boolean json;
@@ -176,13 +185,19 @@ final class ExplainCommand implements Callable<Integer> {
         try (Interruption interruption = Interruption.watch()) {
             ParseResult given = spec.commandLine().getParseResult();
             boolean thresholds = given.hasMatchedOption("--points") || given.hasMatchedOption("--tries");
-            boolean isProgram = argument.subject().scenario().system().program().isPresent();
+            boolean isProgram = argument.subject().scenario().system().isExternal();
+            long nanos = budget != null ? budget : thresholds ? Long.MAX_VALUE : DEFAULT_BUDGET_NANOS;
+            long started = System.nanoTime();
+            ProgressDisplay display = outputOptions.of(spec.commandLine(), json).progress();
             RunExplainer explaining = new RunExplainer(
                     isProgram && !given.hasMatchedOption("--points") ? POINTS_OF_A_PROGRAM : points,
                     isProgram && !given.hasMatchedOption("--tries") ? TRIES_OF_A_PROGRAM : tries,
                     thresholds,
-                    interruption.progress());
+                    interruption
+                            .cancelling(display.ofSearch("reruns"))
+                            .cancelledWhen(() -> System.nanoTime() - started > nanos));
             Optional<Explanation> explanation = explaining.explain(argument.subject(), argument.seed());
+            display.end();
             if (interruption.isRequested()) {
                 return ExitCode.INTERRUPTED;
             }
@@ -210,7 +225,7 @@ final class ExplainCommand implements Callable<Integer> {
         CommandOutput output = outputOptions.of(spec.commandLine(), json);
         ExplanationSummary summary = new ExplanationSummary(explanation);
         int width = Terminal.textWidth();
-        output.print(json ? List.of(summary.json()) : summary.lines(output.symbols(), width));
+        output.print(json ? List.of(summary.json()) : summary.lines(output.symbols(), width, output.verbose()));
     }
 
     /** Returns the trace of a counterexample in a folder; null if the folder is that of a run, or has no trace. */

@@ -109,8 +109,9 @@ final class ExportCommand implements Callable<Integer> {
             names = "--around",
             paramLabel = "PLACE",
             converter = Converters.ToPlace.class,
-            description = "For a format that shows events: the last event to show, such as violation:1 or event:4812."
-                    + " Default: the first violation, or else the end of the run.")
+            description =
+                    "For a format that shows events: the last event to show, such as violation:1, step:803 or event:4812."
+                            + " Default: the first violation, or else the end of the run.")
     private Window.@Nullable Place around;
 
     /** Writes the complete document. */

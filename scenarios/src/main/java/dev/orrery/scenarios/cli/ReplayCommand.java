@@ -11,6 +11,7 @@ import dev.orrery.scenarios.cli.output.ReplayReport;
 import dev.orrery.scenarios.cli.output.ReplaySummary;
 import dev.orrery.scenarios.cli.output.StatusSymbols;
 import dev.orrery.scenarios.corpus.Corpus;
+import dev.orrery.scenarios.corpus.SimilarRuns;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputFile;
 import dev.orrery.scenarios.folder.OutputKind;
@@ -51,7 +52,7 @@ import picocli.CommandLine.Spec;
                     + " compared: the digest, the trace, the history and the result. Only a trace has the message"
                     + " contents, and a passing run stores a trace only with `run --trace`.",
             "For saved cases, which shrink and sweep write, reports whether each case still fails, is fixed, or no"
-                    + " longer applies because an event that it refers to did not occur."
+                    + " longer applies because an event that it refers to did not occur. A case that passes still fails if a similar run does: a neighbour of the case, or a seed of the scenario that it was shrunk from. That run is written to runs/similar."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
@@ -87,6 +88,15 @@ final class ReplayCommand implements Callable<Integer> {
             description = "Also write a JUnit report, with a test case for the run or for each saved case.")
     private @Nullable Path junit;
 
+    @Option(
+            names = "--similar",
+            paramLabel = "N",
+            description =
+                    "The maximum number of neighbours, and of original seeds, to try when a case passes. Default: "
+                            + SimilarRuns.DEFAULT_RUNS + ", or " + SavedCaseReplay.SIMILAR_RUNS_OF_A_PROGRAM
+                            + " for real servers, scripts and WebAssembly.")
+    private @Nullable Integer similar;
+
     @Option(names = "--json", description = "Print the result as JSON instead of text.")
     private boolean json;
 
@@ -101,6 +111,9 @@ final class ReplayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws FolderException {
+        if (similar != null && similar < 0) {
+            throw new ParameterException(spec.commandLine(), "--similar must be at least 0, not " + similar);
+        }
         if (junit != null) {
             OutputFile.check(junit, OutputKind.JUNIT);
         }
@@ -108,7 +121,7 @@ final class ReplayCommand implements Callable<Integer> {
             List<Path> cases = cases();
             if (!cases.isEmpty()) {
                 ReplayReport report = new ReplayReport();
-                Verdict verdict = new SavedCaseReplay(output(), report).run(cases, interruption);
+                Verdict verdict = new SavedCaseReplay(output(), report, similar).run(cases, interruption);
                 return verdict == null ? ExitCode.INTERRUPTED : end(report, verdict, ExitCode.of(verdict));
             }
             Replay replay = Files.isRegularFile(trace()) ? replayTrace(interruption) : replayResult(interruption);

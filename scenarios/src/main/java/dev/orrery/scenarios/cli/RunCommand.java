@@ -125,6 +125,13 @@ final class RunCommand implements Callable<Integer> {
             description = "Also write each chart to charts/, as a light and a dark PNG, as SVG and as CSV.")
     private boolean charts;
 
+    @Option(
+            names = "--break-at",
+            paramLabel = "STEP",
+            description =
+                    "Call Breakpoint.reached just before the handler of this step, so that a debugger can stop there.")
+    private @Nullable Long breakAt;
+
     @Option(names = "--open", description = "Open the HTML report in your browser.")
     private boolean open;
 
@@ -149,6 +156,11 @@ final class RunCommand implements Callable<Integer> {
         Overrides overrides = override.values(spec.commandLine(), text.text());
         ScenarioArgument argument = text.parse(
                 spec.commandLine(), systems.size() == 1 ? systems.get(0) : null, overrides, found -> study = found);
+        if (breakAt != null && (breakAt < 1 || study != null || scheduler.isExhaustive())) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--break-at needs a step of at least 1, and does not apply to a study or an exhaustive search");
+        }
         if (study != null) {
             override.warnOfUnusedFiles(spec.commandLine());
             return runStudy(study, overrides);
@@ -165,7 +177,7 @@ final class RunCommand implements Callable<Integer> {
         scheduler.check(argument.subject());
         exhaustive.requireUnused();
         SingleRun run = new SingleRun(
-                outputOptions.of(spec.commandLine(), json), out, trace, keepGoing, paranoid, blind, charts);
+                outputOptions.of(spec.commandLine(), json), out, trace, keepGoing, paranoid, blind, charts, breakAt);
         int exitCode = systems.size() > 1
                 ? new SystemComparisonRun(spec.commandLine(), run, scheduler, systems, text, overrides)
                         .run(argument, root)

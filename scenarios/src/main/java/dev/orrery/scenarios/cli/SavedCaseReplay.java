@@ -1,15 +1,24 @@
 package dev.orrery.scenarios.cli;
 
+import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.Numbers;
+import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.cli.output.ReplayReport;
+import dev.orrery.scenarios.cli.output.Reproduction;
 import dev.orrery.scenarios.cli.output.StatusSymbols;
 import dev.orrery.scenarios.corpus.CaseReplay;
 import dev.orrery.scenarios.corpus.CaseReplay.Outcome;
 import dev.orrery.scenarios.corpus.Corpus;
 import dev.orrery.scenarios.corpus.InvalidCaseException;
 import dev.orrery.scenarios.corpus.SavedCase;
+import dev.orrery.scenarios.corpus.SimilarRuns;
+import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.OutputFile;
+import dev.orrery.scenarios.folder.OutputKind;
+import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.Subject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,15 +27,27 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code orrery replay} of saved cases: runs each again, and reports whether it still fails. */
 final class SavedCaseReplay {
+    /** The default number of similar runs for a system that starts operating-system processes in each run. */
+    static final int SIMILAR_RUNS_OF_A_PROGRAM = 10;
+
     private final CommandOutput output;
     private final StatusSymbols symbols;
     private final ReplayReport report;
+    private final @Nullable Integer similarRuns;
+
     private int failing;
     private int fixed;
     private int inapplicable;
 
-    /** @param report receives the result of each case */
-    SavedCaseReplay(CommandOutput output, ReplayReport report) {
+    /**
+     * Creates the command.
+     *
+     * @param report receives the result of each case
+     * @param similarRuns the number of neighbours and of original seeds for a case that passes; null for the default
+     */
+    SavedCaseReplay(CommandOutput output, ReplayReport report, @Nullable Integer similarRuns) {
+        this.similarRuns = similarRuns;
+
         this.output = output;
         this.report = report;
         symbols = output.symbols();
@@ -41,12 +62,16 @@ final class SavedCaseReplay {
     @Nullable
     Verdict run(List<Path> files, Interruption interruption) throws IOException {
         for (Path file : files) {
-            if (interruption.isRequested()) {
-                return null;
-            }
             try {
                 SavedCase saved = Corpus.read(file);
-                report(file, saved, CaseReplay.of(saved, interruption.progress()));
+                ProgressDisplay display = output.progress();
+                CaseReplay replay = CaseReplay.of(
+                        saved, similarRuns(saved), interruption.cancelling(display.ofShortJob("similar runs")));
+                display.end();
+                if (interruption.isRequested()) {
+                    return null;
+                }
+                report(file, saved, replay);
             } catch (InvalidCaseException noCase) {
                 inapplicable++;
                 String reason = String.valueOf(noCase.getMessage());
@@ -79,18 +104,14 @@ final class SavedCaseReplay {
     }
 
     private void report(Path file, SavedCase saved, CaseReplay replay) {
-        switch (replay.outcome()) {
-            case STILL_FAILS, STILL_FAILS_WITH_OTHER_EVENTS -> failing++;
-            case FIXED -> fixed++;
-            case NO_LONGER_APPLIES -> inapplicable++;
+        Verdict verdict = replay.outcome().verdict();
+        switch (verdict) {
+            case FAIL -> failing++;
+            case PASS -> fixed++;
+            case INCONCLUSIVE -> inapplicable++;
         }
         String name = name(file);
         String check = saved.signature().check();
-        Verdict verdict = switch (replay.outcome()) {
-            case STILL_FAILS, STILL_FAILS_WITH_OTHER_EVENTS -> Verdict.FAIL;
-            case FIXED -> Verdict.PASS;
-            case NO_LONGER_APPLIES -> Verdict.INCONCLUSIVE;
-        };
         report.add(name, verdict, replay.outcome(), check + (replay.reason().isEmpty() ? "" : "; " + replay.reason()));
         if (!output.isDetailed()) {
             return;
@@ -102,12 +123,40 @@ final class SavedCaseReplay {
                         symbols.fail() + " " + name + "  still fails " + check + ", with the same digest";
                     case STILL_FAILS_WITH_OTHER_EVENTS ->
                         symbols.fail() + " " + name + "  still fails " + check + ", but some events are different";
-                    case FIXED -> symbols.pass() + " " + name + "  fixed: " + check + " holds";
+                    case STILL_FAILS_IN_A_SIMILAR_RUN ->
+                        symbols.fail() + " " + name + "  still fails " + check + " in a similar run";
+                    case FAILS_DIFFERENTLY -> symbols.fail() + " " + name + "  still fails";
+                    case FIXED -> symbols.pass() + " " + name + "  no longer fails " + check;
                     case NO_LONGER_APPLIES -> symbols.unknown() + " " + name + "  no longer applies";
                 });
         if (!replay.reason().isEmpty()) {
             lines.add("      " + replay.reason());
         }
+        Scenario similar = replay.similar();
+        if (similar != null) {
+            lines.add("      " + save(name, similar));
+        }
         output.print(lines);
+    }
+
+    /** Writes a failing scenario, and returns the advice for it. The verdict does not depend on this file. */
+    private String save(String name, Scenario similar) {
+        Path file = Path.of("runs", "similar", name);
+        try {
+            OutputFile.write(file, OutputKind.CASE, ScenarioWriter.write(similar));
+            return "to save it as a case: " + Reproduction.typed("shrink", file.toString());
+        } catch (FolderException failed) {
+            return String.valueOf(failed.getMessage());
+        }
+    }
+
+    private int similarRuns(SavedCase saved) {
+        if (similarRuns != null) {
+            return similarRuns;
+        }
+        Subject subject = saved.subject();
+        return subject != null && subject.scenario().system().isExternal()
+                ? SIMILAR_RUNS_OF_A_PROGRAM
+                : SimilarRuns.DEFAULT_RUNS;
     }
 }

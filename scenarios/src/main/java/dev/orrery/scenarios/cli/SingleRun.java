@@ -10,6 +10,7 @@ import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.folder.TracedRun;
+import dev.orrery.scenarios.run.Breakpoint;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
@@ -18,6 +19,7 @@ import dev.orrery.sim.random.Seed;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The way in which {@code orrery run} runs a scenario and writes the folder of the run.
@@ -28,6 +30,7 @@ import java.util.List;
  * @param paranoid whether the scenario runs twice, with all events compared
  * @param blind whether checks use only the clients' observations
  * @param charts whether the charts are also written as files
+ * @param breakAt the step before which a debugger can stop; null for none
  */
 record SingleRun(
         CommandOutput output,
@@ -36,7 +39,8 @@ record SingleRun(
         boolean keepGoing,
         boolean paranoid,
         boolean blind,
-        boolean charts) {
+        boolean charts,
+        @Nullable Long breakAt) {
 
     /** Returns the options without which the result may be different. */
     List<String> options() {
@@ -67,10 +71,13 @@ record SingleRun(
                 .paranoid(paranoid)
                 .blind(blind)
                 .progress(interruption.cancelling(display.ofRun()));
+        if (breakAt != null) {
+            options = options.observer(new Breakpoint(breakAt, output::report));
+        }
         TracedRun traced = new TracedRun(subject, seed, options, folder);
         FinishedRun run;
         try {
-            run = paranoid ? traced.twice() : trace ? traced.always() : traced.ifItFails();
+            run = paranoid ? traced.twice() : trace || breakAt != null ? traced.always() : traced.ifItFails();
         } finally {
             display.end();
         }

@@ -70,20 +70,20 @@ final class ExplainRunTest {
         String text = orrery("explain", file.toString(), "--seed", "1", "--points", "2", "--tries", "1")
                 .out();
         assertTrue(text.contains("c1 wrote too late"), text);
-        assertTrue(text.matches("(?s).*n4 receives WriteCells [^\n]* from c1\n.*"), text);
+        assertTrue(text.matches("(?s).*n4 receives WriteCells [^\n]* from c1;.*"), text);
     }
 
     @Test
     void runIsExplainedFromItsFolder() throws IOException {
         orrery("run", scenario("all-of-it"), "--seed", "7", "--out", folder.toString(), "-q");
-        Outcome explained =
-                orrery("explain", folder.resolve("brittle-all-of-it/0x7").toString(), "--points", "3", "--tries", "4");
+        Outcome explained = orrery(
+                "explain", folder.resolve("brittle-all-of-it/0x7").toString(), "--points", "3", "--tries", "4", "-v");
         assertEquals(0, explained.exitCode(), explained.err());
         assertTrue(explained.out().contains("n1 is broken\n      Nothing is broken.\n"), explained.out());
         assertTrue(explained.out().contains("  f1  unnecessary  100ms pause: "), explained.out());
         assertTrue(explained.out().contains("  f2  necessary  210ms kill: "), explained.out());
         assertTrue(explained.out().contains("of 4 runs with the same events up to each"), explained.out());
-        assertTrue(explained.out().contains("event         0  "), explained.out());
+        assertTrue(explained.out().contains("step         0  "), explained.out());
     }
 
     @Test

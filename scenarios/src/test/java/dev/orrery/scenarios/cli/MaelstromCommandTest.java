@@ -322,7 +322,7 @@ final class MaelstromCommandTest {
         assertTrue(orrery("replay", run).out().replaceAll("\\s+", " ").contains(change));
         Outcome explained = orrery("explain", run);
         assertTrue(explained.err().contains(change), explained::toString);
-        assertTrue(explained.out().contains(") of 4 runs"), explained::toString);
+        assertTrue(explained.out().contains("(4 reruns"), explained::toString);
         assertTrue(explained.out().contains("body: {type: \"echo\""), explained::toString);
     }
 

@@ -44,9 +44,7 @@ final class MutantsCommandTest {
         Path kept = folder.resolve("mutants/P02.yaml");
         assertTrue(Files.exists(kept));
         Outcome again = orrery("run", kept.toString(), "--out", folder.toString());
-        assertTrue(
-                again.out().contains("EXPECTED FAILURE  promise-monotonic failed, as the scenario expects"),
-                again::out);
+        assertTrue(again.out().contains("FAILED  promise-monotonic failed"), again::out);
     }
 
     @Test

@@ -34,7 +34,7 @@ final class ShrinkCommandTest {
         assertTrue(shrunk.out().contains(" decisions to 5, in "), shrunk.out());
         assertTrue(shrunk.err().contains(" reduced: faults"), shrunk.err());
         String smallest = run.resolve("shrunk.yaml").toString();
-        assertEquals(0, orrery("run", smallest, "--out", runs, "-q").exitCode());
+        assertEquals(1, orrery("run", smallest, "--out", runs, "-q").exitCode());
         assertEquals(1, orrery("replay", smallest).exitCode());
     }
 
@@ -99,7 +99,7 @@ final class ShrinkCommandTest {
         }
         Outcome fixed = orrery("replay", cases.toString());
         assertEquals(0, fixed.exitCode(), fixed.out());
-        assertTrue(fixed.out().contains("brittle-throw.yaml  fixed: no-exception holds"), fixed.out());
+        assertTrue(fixed.out().contains("brittle-throw.yaml  no longer fails no-exception"), fixed.out());
     }
 
     @Test

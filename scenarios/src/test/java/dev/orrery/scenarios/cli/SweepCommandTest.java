@@ -179,7 +179,7 @@ final class SweepCommandTest {
                 .replaceFirst("  case *", "");
         assertFalse(Files.readString(Path.of(saved)).contains("hunt"));
         assertEquals(
-                0,
+                1,
                 orrery("run", saved, "--out", folder.resolve("again").toString())
                         .exitCode());
     }

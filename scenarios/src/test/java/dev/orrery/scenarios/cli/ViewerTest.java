@@ -90,6 +90,18 @@ final class ViewerTest {
     }
 
     @Test
+    void stepHasTheNumberOfTheTrace() {
+        JsonNode arrival = events.stream()
+                .filter(event -> event.path("k").asString("").equals("recv"))
+                .skip(50)
+                .findFirst()
+                .orElseThrow();
+        open(run, "#step=" + arrival.path("s").asLong());
+        untilSelected(arrival.path("i").asLong());
+        assertTrue(text("#place").contains("step " + arrival.path("s").asLong() + " "), () -> text("#place"));
+    }
+
+    @Test
     void causesMatchTheTrace() {
         until("document.querySelectorAll('.why button').length > 3");
 

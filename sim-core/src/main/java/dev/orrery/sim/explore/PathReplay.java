@@ -82,6 +82,7 @@ public final class PathReplay {
     /** Creates the nodes with their processes, which have not started. */
     public PathReplay(Model model) {
         List<ProcessFactory> factories = model.processes().get();
+        recorder.numberSteps(() -> steps);
         for (NodeId id : model.nodes()) {
             recorder.joined(id);
             nodes.add(new UntimedNode(id, factories.get(id.index()), reporter));

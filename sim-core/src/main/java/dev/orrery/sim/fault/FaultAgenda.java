@@ -43,7 +43,7 @@ final class FaultAgenda {
     }
 
     private void plan(long at, int phase, int fault, Runnable action) {
-        entries.add(new Entry(at, phase, fault, planned++, action));
+        entries.add(new Entry(at, phase, fault, planned++, simulation.keepingCause(action)));
         simulation.at(at, this::runDueActions);
     }
 

@@ -68,4 +68,10 @@ public record NetworkConfig(
         }
         return latency;
     }
+
+    /** Returns this network with other explicit deliveries. */
+    @API(status = API.Status.INTERNAL)
+    public NetworkConfig withDeliveries(List<Delivery> other) {
+        return new NetworkConfig(latency, loss, duplicate, distances, other);
+    }
 }

@@ -16,6 +16,7 @@ public final class Dispatch implements EventLoop.Handler {
     private final InvariantChecker invariants;
     final EventLimits limits;
     private final RunFailure.Factory failures;
+    private @Nullable StepListener steps;
     /** A sum that nothing uses, so that the compiler does not remove the reads of {@link #prefetch}. */
     long prefetched;
 
@@ -96,7 +97,9 @@ public final class Dispatch implements EventLoop.Handler {
     private void handle(
             long sequence, Incarnation running, long head, long identity, long tag, long number, Object payload) {
         EventKind kind = EventKind.of(head);
-        if (callHandler(kind, running, identity, tag, number, payload)) {
+        // A timer that was set again has nothing to handle.
+        if (kind != EventKind.TIMER || ((HostTimer) payload).isDue((int) identity, scheduler.now())) {
+            callHandler(kind, running, tag, number, payload);
             Node node = running.node;
             node.handled();
             digest.event(scheduler.now(), sequence, head, identity + node.fingerprint());
@@ -144,35 +147,43 @@ public final class Dispatch implements EventLoop.Handler {
         }
     }
 
-    /** Calls the process's handler. Returns false if there was nothing to handle, such as a timer that was set again. */
-    private boolean callHandler(
-            EventKind kind, Incarnation running, long identity, long tag, long number, Object payload) {
+    /** Sets the listener for the calls of handlers. */
+    public void listen(StepListener listener) {
+        steps = listener;
+    }
+
+    void beforeHandler(Node node) {
+        if (steps != null) {
+            steps.before(digest.events() + 1, node.id);
+        }
+    }
+
+    void afterHandler() {
+        if (steps != null) {
+            steps.after();
+        }
+    }
+
+    private void callHandler(EventKind kind, Incarnation running, long tag, long number, Object payload) {
+        beforeHandler(running.node);
         try {
-            return switch (kind) {
-                case MESSAGE -> {
-                    router.deliver(running, tag, number, (Message) payload);
-                    yield true;
-                }
+            switch (kind) {
+                case MESSAGE -> router.deliver(running, tag, number, (Message) payload);
                 case SERVED -> {
                     router.deliver(running, tag, number, (Message) payload);
                     running.served();
-                    yield true;
                 }
-                case REFUSAL -> {
-                    router.deliverRefusal(running, tag, number, (MessageRouter.Refused) payload);
-                    yield true;
-                }
-                case DAMAGE, LINK, WAKING -> false;
-                case TIMER -> ((HostTimer) payload).ring((int) identity, scheduler.now());
-                case COMPLETION -> {
-                    ((Runnable) payload).run();
-                    yield true;
-                }
-            };
+                case REFUSAL -> router.deliverRefusal(running, tag, number, (MessageRouter.Refused) payload);
+                case TIMER -> ((HostTimer) payload).fire();
+                case COMPLETION -> ((Runnable) payload).run();
+                case DAMAGE, LINK, WAKING -> throw new IllegalStateException(kind + " has no handler");
+            }
         } catch (RunFailure already) {
             throw already;
         } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
             throw failures.thrown(running.node.id, kind.describe(payload), thrown);
+        } finally {
+            afterHandler();
         }
     }
 }

@@ -80,19 +80,15 @@ final class HostTimer implements Timer {
         }
     }
 
-    /** Handles an event of the timer; returns whether it fired. */
-    boolean ring(int eventGeneration, long now) {
-        if (!isDue(eventGeneration, now)) {
-            return false;
-        }
+    /** Runs the action of a timer that is due. */
+    void fire() {
         deadline = NEVER;
         incarnation.traceFiring(name, setting);
         action.run();
-        return true;
     }
 
     /** Returns whether the timer fires now. Schedules an event that came too early again. */
-    private boolean isDue(int eventGeneration, long now) {
+    boolean isDue(int eventGeneration, long now) {
         if (eventGeneration != generation) {
             return false;
         }

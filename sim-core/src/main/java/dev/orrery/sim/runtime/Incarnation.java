@@ -287,7 +287,7 @@ final class Incarnation implements Host {
     void traceState() {
         TraceRecorder recorder = services.recorder();
         if (snapshot != null && recorder != null) {
-            StateChanges changes = snapshot.update(process);
+            StateChanges changes = snapshot.update(process, recorder.stateReader());
             if (changes != null) {
                 recorder.shows(services.scheduler().now(), node.id, changes);
             }

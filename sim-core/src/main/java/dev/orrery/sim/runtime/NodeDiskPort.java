@@ -2,6 +2,7 @@ package dev.orrery.sim.runtime;
 
 import dev.orrery.sim.disk.DiskPort;
 import dev.orrery.sim.metrics.Counter;
+import dev.orrery.sim.trace.DiskEvent;
 import dev.orrery.sim.trace.TraceRecorder;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,10 @@ final class NodeDiskPort implements DiskPort {
 
     @Override
     public void happened(String what, String file, long offset, long length) {
+        TraceRecorder recorder = services.recorder();
+        if (recorder != null) {
+            recorder.disk(now(), node.id, new DiskEvent(what, file, offset, length));
+        }
         if (what.equals("write")) {
             node.wrote();
         }

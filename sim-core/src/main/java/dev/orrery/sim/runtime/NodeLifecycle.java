@@ -11,6 +11,7 @@ import dev.orrery.sim.node.ProcessExit;
 import dev.orrery.sim.random.Mix;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.time.Durations;
+import dev.orrery.sim.trace.DiskEvent;
 import dev.orrery.sim.trace.TraceRecorder;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -88,12 +89,15 @@ public final class NodeLifecycle {
         int number = nodes.nextIncarnation(node.index);
         node.remains = null;
         try {
+            dispatch.beforeHandler(node);
             Incarnation booted = new Incarnation(services, this, node, number);
             node.incarnation = booted;
             invariants.booted(booted);
             booted.process.start();
         } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
             throw failures.thrown(node.id, "startup", thrown);
+        } finally {
+            dispatch.afterHandler();
         }
         node.handled();
         touch("boot", node);
@@ -111,6 +115,9 @@ public final class NodeLifecycle {
             }
             end(node, "kill", policy == CrashPolicy.KEEP);
             node.crashDisk(policy);
+            if (recorder != null && policy == CrashPolicy.WIPE) {
+                recorder.disk(loop.now(), node.id, new DiskEvent("wipe", "", 0, 0));
+            }
             touch("kill", node);
         }
         if (policy != CrashPolicy.KEEP) {
@@ -221,16 +228,16 @@ public final class NodeLifecycle {
     public void pause(Node node) {
         if (node.incarnation != null && !node.isPaused()) {
             backlog(node).pause();
-            touch("pause", node);
             note(node, "paused");
+            touch("pause", node);
         }
     }
 
     /** Lets a paused node handle the events held back. */
     public void resume(Node node) {
         if (node.isPaused()) {
-            touch("resume", node);
             note(node, "resumed");
+            touch("resume", node);
             backlog(node).resume();
         }
     }
@@ -318,9 +325,12 @@ public final class NodeLifecycle {
         }
         boolean acts;
         try {
+            dispatch.beforeHandler(node);
             acts = running.process.operate(command, subject);
         } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
             throw failures.thrown(node.id, "the command " + command, thrown);
+        } finally {
+            dispatch.afterHandler();
         }
         node.handled();
         touch(command, node);

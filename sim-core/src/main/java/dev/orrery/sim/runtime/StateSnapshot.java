@@ -6,6 +6,7 @@ import dev.orrery.sim.trace.StateChanges;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The state that a process has shown last, from which its changes are computed. */
@@ -23,10 +24,10 @@ final class StateSnapshot implements StatePanel {
 
     /** Asks a process for its state; returns the differences from the last time, or null if there are none. */
     @Nullable
-    StateChanges update(Process process) {
+    StateChanges update(Process process, BiConsumer<Process, StatePanel> reader) {
         changes = null;
         updates++;
-        process.describe(this);
+        reader.accept(process, this);
         for (Iterator<Map.Entry<String, Entry>> all = entries.entrySet().iterator(); all.hasNext(); ) {
             Map.Entry<String, Entry> entry = all.next();
             if (entry.getValue().lastUpdate != updates) {

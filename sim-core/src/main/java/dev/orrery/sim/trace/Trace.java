@@ -110,6 +110,12 @@ public final class Trace {
         return log.time(requireHeld(id));
     }
 
+    /** Returns the steps of the events in memory. */
+    @API(status = API.Status.INTERNAL)
+    public List<TraceStep> steps() {
+        return new StepReader(log).read();
+    }
+
     /** Returns the ID of the event that caused an event in memory, or 0 if there is none. */
     public long cause(long id) {
         return log.cause(requireHeld(id));

@@ -23,6 +23,9 @@ public final class TraceLine {
         }
         out.raw(",\"k\":\"").raw(kind.word()).raw('"');
         writeRest(log, id, kind, object, out);
+        if (log.hasSteps) {
+            out.raw(",\"s\":").number(log.step(id));
+        }
         out.raw(",\"cause\":").number(log.cause(id)).raw("}\n");
     }
 
@@ -80,6 +83,9 @@ public final class TraceLine {
             }
         } else if (object instanceof Operation operation) {
             writeOperation(log.kind(id), operation, out);
+        } else if (object instanceof DiskEvent disk) {
+            text("event", disk.text(), out);
+            text("disk", disk.what(), out);
         } else if (object instanceof TracedFault fault) {
             writeFault(fault, out);
         } else if (object instanceof TraceRecorder.Violation violation) {

@@ -4,10 +4,11 @@ import dev.orrery.sim.node.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest events of a run in memory, in chunks of arrays with four numbers and an object per event.
+ * The latest events of a run in memory, in chunks of arrays with five numbers and an object per event.
  *
  * <p>Ids begin at 1 and have no gaps. When all chunks are full, the oldest one is removed. Its events are forgotten, or given to the
  * listener as a log of their own, which nothing changes any more.
@@ -30,10 +31,18 @@ final class TraceLog {
     /** The arrays of the newest chunk. */
     private long[] numbers = {};
 
+    private long[] steps = {};
+
     private @Nullable Object[] objects = {};
     private int used = EVENTS_PER_CHUNK;
     private long next = 1;
     private long first = 1;
+
+    /** The step to which the next event belongs. */
+    LongSupplier currentStep = () -> 0;
+
+    /** Whether lines contain the numbers of steps, and the events of disks are recorded. */
+    boolean hasSteps;
 
     /**
      * Creates an empty log.
@@ -46,7 +55,8 @@ final class TraceLog {
     }
 
     /** Creates a log of the events in one full chunk. */
-    private TraceLog(Chunk chunk, long first, List<NodeId> nodes) {
+    private TraceLog(Chunk chunk, long first, List<NodeId> nodes, boolean hasSteps) {
+        this.hasSteps = hasSteps;
         maxChunks = 1;
         chunks.add(chunk);
         this.nodes = nodes;
@@ -57,6 +67,7 @@ final class TraceLog {
     /** The numbers of event e of a chunk are at 4e (time), 4e + 1 (kind, node, peer), 4e + 2 (cause) and 4e + 3. */
     private static final class Chunk {
         final long[] numbers = new long[4 * EVENTS_PER_CHUNK];
+        final long[] steps = new long[EVENTS_PER_CHUNK];
         final @Nullable Object[] objects = new @Nullable Object[EVENTS_PER_CHUNK];
     }
 
@@ -85,6 +96,7 @@ final class TraceLog {
         numbers[at + 1] = (long) kind.code() << (2 * INDEX_BITS) | (long) (node + 1) << INDEX_BITS | (peer + 1);
         numbers[at + 2] = cause;
         numbers[at + 3] = number;
+        steps[used] = currentStep.getAsLong();
         objects[used++] = object;
         return next++;
     }
@@ -95,13 +107,14 @@ final class TraceLog {
             chunks.add(new Chunk());
         } else {
             if (listener != null) {
-                listener.accept(new TraceLog(chunks.get(place), first, presentNodes()));
+                listener.accept(new TraceLog(chunks.get(place), first, presentNodes(), hasSteps));
                 chunks.set(place, new Chunk());
             }
             first += EVENTS_PER_CHUNK;
         }
         Chunk chunk = chunks.get(place);
         numbers = chunk.numbers;
+        steps = chunk.steps;
         objects = chunk.objects;
         used = 0;
     }
@@ -143,6 +156,15 @@ final class TraceLog {
 
     int peer(long id) {
         return ((int) number(id, 1) & INDEX_MASK) - 1;
+    }
+
+    long step(long id) {
+        return chunk(id).steps[(int) (id - 1) & (EVENTS_PER_CHUNK - 1)];
+    }
+
+    /** Assigns the latest event to a step that has already ended. */
+    void moveLatestTo(long step) {
+        steps[used - 1] = step;
     }
 
     long cause(long id) {

@@ -4,8 +4,12 @@ import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.Process;
+import dev.orrery.sim.node.StatePanel;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 
 /**
  * Records the events of a run. Each event gets the next id, from 1, and as its cause the id of the event that was being handled; 0 if there
@@ -15,6 +19,7 @@ public final class TraceRecorder implements History.Listener {
     private final TraceLog log;
     private final Trace trace;
     private long cause;
+    private BiConsumer<Process, StatePanel> stateReader = Process::describe;
     /** By operation, the id of the event that completed it, or 0. */
     private long[] completions = new long[64];
 
@@ -26,6 +31,43 @@ public final class TraceRecorder implements History.Listener {
     public TraceRecorder(int limit) {
         log = new TraceLog(limit);
         trace = new Trace(log);
+    }
+
+    /** Sets the source of the current step's number. */
+    public void numberSteps(LongSupplier currentStep) {
+        log.currentStep = currentStep;
+    }
+
+    /**
+     * Starts recording the numbers of steps and the events of disks.
+     *
+     * @param reader shows the state of a process
+     */
+    public void recordSteps(BiConsumer<Process, StatePanel> reader) {
+        log.hasSteps = true;
+        stateReader = reader;
+    }
+
+    /** Returns whether {@link #recordSteps} was called. */
+    public boolean hasSteps() {
+        return log.hasSteps;
+    }
+
+    /** Returns the function that shows the state of a process. */
+    public BiConsumer<Process, StatePanel> stateReader() {
+        return stateReader;
+    }
+
+    /** Assigns the latest event to a step that has already ended. */
+    public void moveLatestTo(long step) {
+        log.moveLatestTo(step);
+    }
+
+    /** Records an event of a node's disk, if steps are recorded. Successful reads change nothing, and are omitted. */
+    public void disk(long at, NodeId node, DiskEvent event) {
+        if (log.hasSteps && !event.what().equals("read")) {
+            log.append(at, TraceKind.NOTE, node.index(), TraceLog.NO_NODE, cause, 0, event);
+        }
     }
 
     /** Returns the recorded trace. */
@@ -41,6 +83,15 @@ public final class TraceRecorder implements History.Listener {
     /** Sets the event that causes the following actions. */
     public void during(long event) {
         cause = event;
+    }
+
+    /** Returns an action whose cause is the current event, whenever it runs. */
+    public Runnable keepingCause(Runnable action) {
+        long planned = cause;
+        return () -> {
+            cause = planned;
+            action.run();
+        };
     }
 
     /** Adds a node. Nodes must be added in the order of their indices. */
@@ -98,9 +149,10 @@ public final class TraceRecorder implements History.Listener {
         log.append(at, TraceKind.STATE, node.index(), TraceLog.NO_NODE, cause, value, name);
     }
 
-    /** Records changes of the state that a node shows. */
+    /** Records the changes of a node's state in the step that has just ended. */
     public void shows(long at, NodeId node, StateChanges changes) {
         log.append(at, TraceKind.SHOWS, node.index(), TraceLog.NO_NODE, cause, 0, changes);
+        log.moveLatestTo(log.currentStep.getAsLong() - 1);
     }
 
     /** Records an event reported by a node; {@code field} is empty if it has no number. */

@@ -23,7 +23,8 @@ final class TraceWords {
         return Durations.format(log.time(id)) + " " + what(id);
     }
 
-    private String what(long id) {
+    /** Describes an event without its time. */
+    String what(long id) {
         Object object = log.object(id);
         String node = log.node(id) == TraceLog.NO_NODE ? "" : name(log.node(id));
         return switch (log.kind(id)) {
@@ -49,6 +50,8 @@ final class TraceWords {
             return node + (note.isOutput() ? " " : " notes ") + note.event() + number;
         } else if (object instanceof Operation operation) {
             return operation(log.kind(id), operation);
+        } else if (object instanceof DiskEvent disk) {
+            return node + " " + disk.text();
         } else if (object instanceof TracedFault fault) {
             return "fault " + fault.id() + ", " + fault.op() + ": " + fault.what();
         } else if (object instanceof TraceRecorder.Violation violation) {

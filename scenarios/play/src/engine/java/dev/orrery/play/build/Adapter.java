@@ -5,6 +5,7 @@ import static java.util.Map.entry;
 import dev.orrery.play.standin.AtomicReferenceArray;
 import dev.orrery.play.standin.CRC32C;
 import dev.orrery.play.standin.ConcurrentLinkedDeque;
+import dev.orrery.play.standin.DescribedState;
 import dev.orrery.play.standin.DirectCheck;
 import dev.orrery.play.standin.DirectTraceExecutor;
 import dev.orrery.play.standin.Fdlibm;
@@ -93,6 +94,7 @@ final class Adapter {
                         + "Ldev/orrery/sim/history/History;Ldev/orrery/sim/check/Witness;Ldev/orrery/sim/Progress;)",
                 DirectCheck.class);
         METHODS.put("dev/orrery/scenarios/input/TextStream.decompressed(Ljava/io/InputStream;)", PlainFile.class);
+        METHODS.put("dev/orrery/scenarios/run/FieldState.reader()", DescribedState.class);
     }
 
     private Adapter() {}

@@ -1,8 +1,13 @@
 package dev.orrery.scenarios.corpus;
 
+import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.document.Codec;
+import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.language.keys.Catalog;
+import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
+import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.Recording;
 import dev.orrery.scenarios.run.RunOptions;
@@ -13,14 +18,17 @@ import dev.orrery.sim.Progress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of running a saved case again.
  *
  * @param outcome whether the case still fails
  * @param reason the reason for the outcome, or the first difference from the saved run; may be empty
+ * @param similar a similar scenario that still fails, with its seed; null if none was found
  */
-public record CaseReplay(Outcome outcome, String reason) {
+public record CaseReplay(
+        Outcome outcome, String reason, @Nullable Scenario similar) {
     private static final int MAX_EVENTS = 1 << 20;
 
     /** The state of a case in this version. */
@@ -29,46 +37,79 @@ public record CaseReplay(Outcome outcome, String reason) {
         STILL_FAILS,
         /** The same failure occurs, but some events are different. */
         STILL_FAILS_WITH_OTHER_EVENTS,
-        /** All faults and messages that the case names occurred, and nothing fails. */
+        /** The case passes, but a neighbour or a seed of its original scenario fails the same check. */
+        STILL_FAILS_IN_A_SIMILAR_RUN,
+        /** The case throws an exception, or has another violation. */
+        FAILS_DIFFERENTLY,
+        /** Neither the case nor a similar run fails. */
         FIXED,
-        /**
-         * A fault or message that the case names did not occur, or another failure did: the state of the bug is
-         * unknown.
-         */
-        NO_LONGER_APPLIES
+        /** A fault or message that the case names did not occur, or the similar runs did not decide: the state of the bug is unknown. */
+        NO_LONGER_APPLIES;
+
+        /** Returns the verdict on a regression test with this outcome. */
+        public Verdict verdict() {
+            return this == FIXED ? Verdict.PASS : this == NO_LONGER_APPLIES ? Verdict.INCONCLUSIVE : Verdict.FAIL;
+        }
     }
 
     /**
-     * Runs a case again.
+     * Runs a case again and, if it does not fail, similar runs.
      *
-     * @param progress receives the progress of the run; if it cancels the run, the state of the bug is unknown
+     * @param similarRuns the maximum number of neighbours, and of seeds of the original scenario
+     * @param progress receives the number of runs; if it cancels them, the state of the bug is unknown
      */
-    public static CaseReplay of(SavedCase saved, Progress progress) {
+    public static CaseReplay of(SavedCase saved, int similarRuns, Progress progress) {
         Subject subject = saved.subject();
         if (subject == null) {
-            return new CaseReplay(Outcome.NO_LONGER_APPLIES, saved.problem());
+            return new CaseReplay(Outcome.NO_LONGER_APPLIES, saved.problem(), null);
         }
+        Progress cancelling = Progress.NONE.cancelledWhen(progress::isCancelled);
         FinishedRun run = Runs.run(
                 subject,
                 saved.seed(),
-                RunOptions.DEFAULT.recording(new Recording.Last(MAX_EVENTS)).progress(progress));
+                RunOptions.DEFAULT.recording(new Recording.Last(MAX_EVENTS)).progress(cancelling));
         Optional<Signature> signature = Signature.of(run.result());
-        String difference =
-                Story.difference(saved.story(), Story.of(run.trace())).orElse("");
-        if (signature.isPresent() && isSame(signature.get(), saved)) {
-            String digest = Codec.hexadecimal(run.result().extent().digest());
-            return digest.equals(saved.digest())
-                    ? new CaseReplay(Outcome.STILL_FAILS, "")
-                    : new CaseReplay(Outcome.STILL_FAILS_WITH_OTHER_EVENTS, difference);
+        if (signature.isEmpty()) {
+            Catalog catalog = Catalog.of(subject.scenario());
+            SimilarRuns.Runner runner = (text, seed) -> {
+                Scenario similar = ScenarioReader.read("similar", text, Overrides.NONE, catalog)
+                        .scenario();
+                return similar == null
+                        ? null
+                        : Runs.run(Subject.of(similar, text), seed, RunOptions.LEAN.progress(cancelling));
+            };
+            return ofPassed(subject, run, new SimilarRuns(saved.signature().check(), similarRuns, runner, progress));
+        } else if (!isSame(signature.get(), saved)) {
+            return new CaseReplay(Outcome.FAILS_DIFFERENTLY, "a different failure: " + signature.get(), null);
+        } else if (Codec.hexadecimal(run.result().extent().digest()).equals(saved.digest())) {
+            return new CaseReplay(Outcome.STILL_FAILS, "", null);
         }
-        List<String> reasons = new ArrayList<>();
-        signature.ifPresent(other -> reasons.add("a different failure: " + other));
-        reasons.addAll(missing(run));
-        boolean fixed = reasons.isEmpty();
-        if (!difference.isEmpty()) {
-            reasons.add(difference);
+        return new CaseReplay(
+                Outcome.STILL_FAILS_WITH_OTHER_EVENTS,
+                Story.difference(saved.story(), Story.of(run.trace())).orElse(""),
+                null);
+    }
+
+    /**
+     * Judges a case whose own run did not fail.
+     *
+     * @param saved the case's scenario, with the text of its file
+     */
+    public static CaseReplay ofPassed(Subject saved, FinishedRun run, SimilarRuns similar) {
+        FinishedRun failed = similar.search(
+                saved.text(), saved.scenario(), run.result().source().seed());
+        if (failed != null) {
+            return new CaseReplay(Outcome.STILL_FAILS_IN_A_SIMILAR_RUN, similar.describe(), failed.executedScenario());
         }
-        return new CaseReplay(fixed ? Outcome.FIXED : Outcome.NO_LONGER_APPLIES, String.join("; ", reasons));
+        List<String> reasons = missing(run);
+        // A fix often changes the messages that a case pins, but the original scenario still tests the bug.
+        boolean isFixed = (reasons.isEmpty() || similar.hasOriginPassed()) && !similar.isUndecided();
+        if (run.result().outcome().verdict() != Verdict.PASS) {
+            reasons.add("the saved run is inconclusive");
+            isFixed &= similar.hasPassed();
+        }
+        reasons.add(similar.describe());
+        return new CaseReplay(isFixed ? Outcome.FIXED : Outcome.NO_LONGER_APPLIES, String.join("; ", reasons), null);
     }
 
     /** Returns whether a failure is that of a case. Another version may report the same violation in other words. */

@@ -5,6 +5,7 @@ import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.language.Problem;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.shrink.ShrinkResult;
@@ -13,20 +14,21 @@ import dev.orrery.sim.random.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A failing run in a file: its scenario, preceded by comments that describe the failure.
+ * A failing run in a file: its scenario, between comments that describe the failure and its {@link Origin}.
  *
  * <pre>
- * # A failing run, as small as `orrery shrink` makes it. `orrery replay` says whether it still fails.
  * # check: leader-completeness
  * # signature: &lt;node&gt; leads term &lt;n&gt; without the entry of term &lt;n&gt; at index &lt;n&gt;
  * # digest: 0x1A2B3C4D5E6F7081 (81 events, orrery 0.1.0)
- * # story:
- * #   1ms fault f1, partition: n4 is cut off from n1 and n2
  * name: raft-vote-without-log-check-shrunk
+ * …
+ * # last events:
+ * #   1ms fault f1, partition: n4 is cut off from n1 and n2
  * </pre>
  *
  * @param subject the scenario; null if it is not valid in this version
@@ -45,6 +47,7 @@ public record SavedCase(
         String digest,
         String version,
         List<String> story) {
+    private static final int STORY_LINES = 4;
     private static final String COMMENT = "# ";
     private static final String STORY_LINE = "#   ";
     private static final String TITLE =
@@ -66,10 +69,17 @@ public record SavedCase(
                 Codec.hexadecimal(shrunk.run().result().extent().digest()) + " ("
                         + shrunk.run().result().extent().events() + " events, orrery "
                         + Version.current().stamp() + ")");
-        text.append(COMMENT).append("story:\n");
-        Story.of(shrunk.run().trace())
+        text.append(shrunk.subject().text()).append(COMMENT).append("last events:\n");
+        List<String> story = Story.of(shrunk.run().trace());
+        story.subList(Math.max(0, story.size() - STORY_LINES), story.size())
                 .forEach(line -> text.append(STORY_LINE).append(line).append('\n'));
-        return text.append(shrunk.subject().text()).toString();
+        Origin origin = Origin.in(shrunk.original().text())
+                .filter(Origin::isCurrent)
+                .orElseGet(() -> new Origin(
+                        ScenarioWriter.write(shrunk.original().scenario().withExpectedFailure(Optional.empty())),
+                        shrunk.originalSeed(),
+                        true));
+        return text.append(origin.comments(shrunk.subject().text())).toString();
     }
 
     private static void comment(StringBuilder text, String key, String value) {
@@ -89,11 +99,11 @@ public record SavedCase(
     public static SavedCase read(String name, String text) throws InvalidCaseException {
         Map<String, String> fields = new TreeMap<>();
         List<String> story = new ArrayList<>();
-        for (String line : text.lines().takeWhile(line -> line.startsWith("#")).toList()) {
+        for (String line : text.lines().filter(line -> line.startsWith("#")).toList()) {
             int colon = line.indexOf(": ");
             if (line.startsWith(STORY_LINE)) {
                 story.add(Story.inPresentWords(line.substring(STORY_LINE.length())));
-            } else if (colon > 0) {
+            } else if (colon > COMMENT.length()) {
                 fields.putIfAbsent(line.substring(COMMENT.length(), colon), line.substring(colon + 2));
             }
         }

@@ -1,7 +1,6 @@
 package dev.orrery.scenarios.corpus;
 
 import dev.orrery.sim.trace.Trace;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,53 +12,20 @@ import java.util.regex.Pattern;
  * notes and numbers are left out, so that runs of two versions have the same story if nothing important differs.
  */
 public final class Story {
-    /** The maximum number of lines. The beginning is kept, because the first difference between two runs matters. */
-    static final int MAX_LINES = 200;
-
     private static final String END = "no further event";
     private static final Pattern EARLIER_INVOCATION = Pattern.compile("(\\S+ \\S+) asks for (.*?)(?:, null)?");
-    private static final String OMITTED = "…";
 
     private Story() {}
 
     /** Returns one line for each important event, with its time. */
     public static List<String> of(Trace trace) {
         List<String> lines = new ArrayList<>();
-        for (long event = trace.first(); event <= trace.last() && lines.size() < MAX_LINES; event++) {
+        for (long event = trace.first(); event <= trace.last(); event++) {
             if (isImportant(trace, event)) {
                 lines.add(line(trace, event));
             }
         }
         return lines;
-    }
-
-    /**
-     * Returns the last lines of the story, which lead to the failure, after all faults before them. They include what ordinary programs have
-     * printed, which explains a run, but changes easily between versions.
-     *
-     * @param maxLines maximum number of lines, besides those of earlier faults
-     */
-    public static List<String> ending(Trace trace, int maxLines) {
-        ArrayDeque<String> lines = new ArrayDeque<>();
-        int omitted = 0;
-        for (long event = trace.last(); event >= trace.first() && lines.size() < MAX_LINES; event--) {
-            boolean isShown = lines.size() < maxLines
-                    ? isImportant(trace, event) || trace.isOutput(event)
-                    : isFault(trace, event);
-            if (isShown) {
-                if (omitted > 0) {
-                    lines.addFirst(OMITTED);
-                }
-                lines.addFirst(line(trace, event));
-                omitted = 0;
-            } else if (lines.size() >= maxLines && isImportant(trace, event)) {
-                omitted++;
-            }
-        }
-        if (omitted > 0) {
-            lines.addFirst(OMITTED);
-        }
-        return List.copyOf(lines);
     }
 
     private static String line(Trace trace, long event) {
@@ -68,15 +34,8 @@ public final class Story {
 
     private static boolean isImportant(Trace trace, long event) {
         return switch (trace.kind(event)) {
-            case INVOKE, OK, FAIL, INFO -> true;
+            case INVOKE, OK, FAIL, INFO, CRASH, RESTART, FAULT, HEAL -> true;
             case STATE -> trace.isRole(event);
-            default -> isFault(trace, event);
-        };
-    }
-
-    private static boolean isFault(Trace trace, long event) {
-        return switch (trace.kind(event)) {
-            case CRASH, RESTART, FAULT, HEAL -> true;
             default -> false;
         };
     }
@@ -91,17 +50,20 @@ public final class Story {
     }
 
     /**
-     * Returns the first line in which two stories differ, as text; empty if they are equal.
+     * Describes the first saved line that the new run lacks; empty if it has all of them.
      *
      * @param before the story of the saved case
      * @param now the story of the new run
      */
     static Optional<String> difference(List<String> before, List<String> now) {
-        for (int line = 0; line < Math.max(before.size(), now.size()); line++) {
-            String old = line < before.size() ? before.get(line) : END;
-            String current = line < now.size() ? now.get(line) : END;
-            if (!old.equals(current)) {
-                return Optional.of("before: " + old + "; now: " + current);
+        int start = before.isEmpty() ? 0 : now.indexOf(before.get(0));
+        if (start < 0) {
+            return Optional.of("no longer occurs: " + before.get(0));
+        }
+        for (int line = 0; line < before.size(); line++) {
+            String current = start + line < now.size() ? now.get(start + line) : END;
+            if (!before.get(line).equals(current)) {
+                return Optional.of("before: " + before.get(line) + "; now: " + current);
             }
         }
         return Optional.empty();

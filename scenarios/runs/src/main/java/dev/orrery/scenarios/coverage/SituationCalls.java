@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.coverage;
 
+import dev.orrery.scenarios.run.Project;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -10,9 +11,6 @@ import java.util.TreeSet;
 
 /** Finds the calls of {@link dev.orrery.sim.node.Host#sometimes} in the code of a system, whether a run reaches them or not. */
 public final class SituationCalls {
-    /** The number of leading components of a package name that identify a project, such as {@code com.example.shop}. */
-    private static final int SHARED = 3;
-
     /** The situations by class, since a campaign begins very many sweeps of one system. */
     private static final ClassValue<Set<String>> KNOWN = new ClassValue<>() {
         @Override
@@ -31,12 +29,12 @@ public final class SituationCalls {
     /** Returns the situations that some classes name, or other classes of their projects that they use. */
     public static Set<String> in(Collection<Class<?>> classes) {
         Set<String> situations = new TreeSet<>();
-        Set<String> projects = new LinkedHashSet<>();
+        Set<Project> projects = new LinkedHashSet<>();
         Set<String> seen = new LinkedHashSet<>();
         Deque<String> left = new ArrayDeque<>();
         ClassLoader loader = SituationCalls.class.getClassLoader();
         for (Class<?> each : classes) {
-            projects.add(project(each.getName()));
+            projects.add(Project.of(each.getName()));
             loader = each.getClassLoader() == null ? loader : each.getClassLoader();
             if (seen.add(each.getName())) {
                 left.add(each.getName());
@@ -47,23 +45,11 @@ public final class SituationCalls {
             situations.addAll(file.situations());
             for (String call : file.calls()) {
                 String owner = call.substring(0, call.lastIndexOf('.'));
-                if (projects.contains(project(owner)) && seen.add(owner)) {
+                if (projects.contains(Project.of(owner)) && seen.add(owner)) {
                     left.add(owner);
                 }
             }
         }
         return situations;
-    }
-
-    private static String project(String className) {
-        int end = -1;
-        for (int part = 0; part < SHARED; part++) {
-            int next = className.indexOf('.', end + 1);
-            if (next < 0) {
-                return className.substring(0, Math.max(0, end));
-            }
-            end = next;
-        }
-        return className.substring(0, end);
     }
 }

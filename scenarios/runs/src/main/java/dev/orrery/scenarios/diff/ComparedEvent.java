@@ -10,14 +10,17 @@ import dev.orrery.sim.time.Durations;
  * @param at virtual time in nanoseconds
  * @param content further details, as in the trace; may be empty
  * @param during the event that the node was handling; empty if that is unknown
+ * @param step the number of its step; 0 in a trace without steps
+ * @param isState whether it is a change of the state that a process shows, or of its disk
  */
-public record ComparedEvent(String identity, String node, long at, String content, String during) {
+public record ComparedEvent(
+        String identity, String node, long at, String content, String during, long step, boolean isState) {
     /** The end of a violation's identity. */
     static final String VIOLATED = " is violated";
 
     /** Returns this event without its message if it is a violation. */
     ComparedEvent withoutMessage() {
-        return identity.endsWith(VIOLATED) ? new ComparedEvent(identity, node, at, "", during) : this;
+        return identity.endsWith(VIOLATED) ? new ComparedEvent(identity, node, at, "", during, step, isState) : this;
     }
 
     /** Returns whether a message is sent, which is the first effect that other nodes can observe. */
@@ -32,6 +35,7 @@ public record ComparedEvent(String identity, String node, long at, String conten
 
     /** Returns the description with time and content. */
     public String words() {
-        return Durations.format(at) + " " + identity + (content.isEmpty() ? "" : ": " + content);
+        return (step == 0 ? "" : "step " + step + ", ") + Durations.format(at) + " " + identity
+                + (content.isEmpty() ? "" : ": " + content);
     }
 }

@@ -28,6 +28,8 @@ final class ComparedEventReader {
     private final Map<Long, String> causes = new TreeMap<>();
 
     private final List<ComparedEvent> events = new ArrayList<>();
+    private long currentStep;
+    private long firstOfStep;
 
     /** Reads the next line of a trace; the header and the last line are ignored. */
     void read(String line) {
@@ -69,9 +71,22 @@ final class ComparedEventReader {
             case "timer.fire" ->
                 add(line, node, numbered(node + "'s timer " + line.path("timer").asString() + " fires"), "");
             case "state" -> state(line, node);
-            case "shows" -> {} // Follows from other events.
+            case "shows" ->
+                line.path("d")
+                        .properties()
+                        .forEach(value -> add(
+                                line,
+                                node,
+                                numbered(node + "'s " + value.getKey() + " is updated"),
+                                value.getValue().isNull() ? "none" : text(line.path("d"), value.getKey())));
             case "note" ->
-                add(line, node, numbered(node + " notes " + line.path("event").asString()), text(line, "d"));
+                add(
+                        line,
+                        node,
+                        numbered(node
+                                + (line.has("disk") ? " " : " notes ")
+                                + line.path("event").asString()),
+                        text(line, "d"));
             case "fault" -> add(line, "", "fault " + line.path("id").asString() + " starts", text(line, "what"));
             case "heal" -> add(line, "", "fault " + line.path("id").asString() + " ends", "");
             case "violation" ->
@@ -142,6 +157,22 @@ final class ComparedEventReader {
     private void add(JsonNode line, String node, String identity, String content) {
         causes.putIfAbsent(line.path("i").asLong(), identity);
         String during = causes.getOrDefault(line.path("cause").asLong(), "");
-        events.add(new ComparedEvent(identity, node, line.path("t").asLong(), content, during));
+        long step = line.path("s").asLong(0);
+        if (step != currentStep) {
+            currentStep = step;
+            firstOfStep = line.path("i").asLong();
+        }
+        if (step > 0 && line.path("cause").asLong() < firstOfStep) {
+            // The cause belongs to an earlier step, such as the one that started a disk operation.
+            during = "";
+        }
+        events.add(new ComparedEvent(
+                identity,
+                node,
+                line.path("t").asLong(),
+                content,
+                during,
+                step,
+                line.has("disk") || line.path("k").asString("").equals("shows")));
     }
 }

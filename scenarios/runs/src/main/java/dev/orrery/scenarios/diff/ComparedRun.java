@@ -83,6 +83,21 @@ public record ComparedRun(
                 version);
     }
 
+    /** Returns whether the trace has steps, with all state and the events of disks. */
+    public boolean hasSteps() {
+        return events.stream().anyMatch(event -> event.step() > 0);
+    }
+
+    /** Returns this run without state and disks, for a comparison with a trace that has no steps. */
+    public ComparedRun withoutState() {
+        return new ComparedRun(
+                checks,
+                faults,
+                latency,
+                events.stream().filter(event -> !event.isState()).toList(),
+                version);
+    }
+
     /** Returns the parts of a stored result, with the events of a rerun that has a trace in memory. */
     public static ComparedRun of(RunResult result, FinishedRun run) {
         Trace trace = run.trace();

@@ -55,6 +55,20 @@ public record RunDifference(
      */
     public record EventDifference(
             @Nullable ComparedEvent first, @Nullable ComparedEvent second) {
+        /** Returns the event that occurs first. */
+        public @Nullable ComparedEvent earlier() {
+            return first == null || (second != null && second.at() < first.at()) ? second : first;
+        }
+
+        boolean precedes(EventDifference other) {
+            return at() < other.at() || (at() == other.at() && step() < other.step());
+        }
+
+        private long step() {
+            return Math.min(
+                    first == null ? Long.MAX_VALUE : first.step(), second == null ? Long.MAX_VALUE : second.step());
+        }
+
         long at() {
             long one = first == null ? Long.MAX_VALUE : first.at();
             long other = second == null ? Long.MAX_VALUE : second.at();
@@ -149,7 +163,7 @@ public record RunDifference(
         }
 
         private void keep(EventDifference difference, @Nullable ComparedEvent shown) {
-            if (earliest == null || difference.at() < earliest.at()) {
+            if (earliest == null || difference.precedes(earliest)) {
                 earliest = difference;
             }
             boolean isDifferent = difference.first() == null
@@ -162,7 +176,7 @@ public record RunDifference(
                 firstMessage = difference;
             }
             if (shown != null && !shown.node().isEmpty()) {
-                byNode.merge(shown.node(), difference, (known, next) -> next.at() < known.at() ? next : known);
+                byNode.merge(shown.node(), difference, (known, next) -> next.precedes(known) ? next : known);
             }
         }
     }

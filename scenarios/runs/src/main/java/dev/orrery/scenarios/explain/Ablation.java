@@ -4,6 +4,7 @@ import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.sim.fault.FaultPlan;
 import dev.orrery.sim.fault.PlannedFault;
+import dev.orrery.sim.network.Delivery;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,8 +14,9 @@ import java.util.List;
  * @param faults the faults in the order of their execution
  * @param pairs the pairs of which at least one fault is necessary, although either can be omitted
  * @param pairsTried whether pairs were tried; with many faults there are too many pairs
+ * @param deliveries the pinned deliveries without which the run does not fail
  */
-public record Ablation(List<Single> faults, List<Pair> pairs, boolean pairsTried) {
+public record Ablation(List<Single> faults, List<Pair> pairs, boolean pairsTried, List<Delivery> deliveries) {
     /** The maximum number of faults for which all pairs are tried. */
     static final int MAX_FOR_PAIRS = 16;
 
@@ -22,6 +24,7 @@ public record Ablation(List<Single> faults, List<Pair> pairs, boolean pairsTried
     public Ablation {
         faults = List.copyOf(faults);
         pairs = List.copyOf(pairs);
+        deliveries = List.copyOf(deliveries);
     }
 
     /**
@@ -53,7 +56,16 @@ public record Ablation(List<Single> faults, List<Pair> pairs, boolean pairsTried
                 }
             }
         }
-        return new Ablation(singles, pairs, tryPairs);
+        List<Delivery> necessary = executed.network().deliveries().stream()
+                .filter(delivery -> !failsWithout(executed, variations, delivery))
+                .toList();
+        return new Ablation(singles, pairs, tryPairs, necessary);
+    }
+
+    private static boolean failsWithout(Scenario executed, RunVariations variations, Delivery delivery) {
+        List<Delivery> left = new ArrayList<>(executed.network().deliveries());
+        left.remove(delivery);
+        return variations.fails(executed.withNetwork(executed.network().withDeliveries(left)), RunOptions.LEAN);
     }
 
     private static String id(int fault) {

@@ -5,6 +5,7 @@ import dev.orrery.scenarios.explore.PathTrace;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
+import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.sim.check.Check;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  *     and if it would take too long
  * @param probability the probability of the failure over time; null for a counterexample, which has no random choices, and if no check failed
  * @param runs the number of runs that the explanation took
+ * @param timeline the steps that led to the violation; null if no check failed
+ * @param skipped the analyses for which the time did not suffice
  */
 public record Explanation(
         Signature signature,
@@ -32,9 +35,26 @@ public record Explanation(
         @Nullable SlowOperations slow,
         @Nullable Ablation ablation,
         @Nullable FailureProbability probability,
-        int runs) {
+        int runs,
+        @Nullable Timeline timeline,
+        List<String> skipped) {
+    /** Returns the explanation of a run that did not fail, which consists of the operations that waited or were rejected. */
+    static Explanation ofWaiting(String name, String meaning, FinishedRun run, SlowOperations slow) {
+        return new Explanation(
+                new Signature(name, ""),
+                run.result(),
+                null,
+                meaning,
+                CausalPast.ofViolation(run.trace(), List.of()),
+                slow,
+                null,
+                null,
+                1,
+                null,
+                List.of());
+    }
 
-    /** Returns the explanation of a counterexample, which consists of its causal past only. */
+    /** Returns the explanation of a counterexample, which has no faults or random choices to vary. */
     public static Explanation of(Scenario scenario, PathTrace way, RunResult result) {
         Signature signature = Signature.of(result).orElseThrow();
         return new Explanation(
@@ -46,7 +66,9 @@ public record Explanation(
                 null,
                 null,
                 null,
-                0);
+                0,
+                Timeline.of(way.replay().trace(), scenario, result, signature.check(), null),
+                List.of());
     }
 
     static String meaning(Scenario scenario, Signature signature) {

@@ -7,17 +7,13 @@ import static dev.orrery.scenarios.document.Codec.TEXT;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.document.Keys;
-import dev.orrery.scenarios.run.FinishedRun;
-import dev.orrery.scenarios.run.Recording;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.RunOptions.Reseeding;
 import dev.orrery.sim.random.Mix;
 import dev.orrery.sim.random.Seed;
-import dev.orrery.sim.trace.Trace;
-import dev.orrery.sim.trace.TraceKind;
+import dev.orrery.sim.trace.TraceStep;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,27 +84,27 @@ public record FailureProbability(
      * @param count the number of points, at least 2
      * @param tries the number of runs for each
      */
-    static FailureProbability of(Scenario executed, long violated, int count, int tries, RunVariations variations) {
-        return new Estimator(executed, tries, variations).estimate(violated, count);
+    static FailureProbability of(
+            Scenario executed, long violated, int count, int tries, Timeline timeline, RunVariations variations) {
+        return new Estimator(executed, tries, timeline, variations).estimate(violated, count);
     }
 
     private static final class Estimator {
-        private static final int MAX_EVENTS = 1 << 20;
-        private static final Pattern CONTENT = Pattern.compile("\\{.*\\}");
-
+        private final Timeline timeline;
         private final Scenario executed;
         private final int tries;
         private final RunVariations variations;
         private final TreeMap<Long, Point> known = new TreeMap<>();
 
-        Estimator(Scenario executed, int tries, RunVariations variations) {
+        Estimator(Scenario executed, int tries, Timeline timeline, RunVariations variations) {
+            this.timeline = timeline;
             this.executed = executed;
             this.tries = tries;
             this.variations = variations;
         }
 
         FailureProbability estimate(long violated, int count) {
-            long last = violated - 1;
+            long last = Math.max(0, violated - 1);
             for (int point = 0; point < count; point++) {
                 point(last * point / (count - 1));
             }
@@ -131,7 +127,7 @@ public record FailureProbability(
                 Reseeding reseeding = new Reseeding(event, seed(number));
                 failing += variations.fails(executed, RunOptions.LEAN.reseeding(reseeding)) ? 1 : 0;
             }
-            return new Point(event, traced(event).at(), failing);
+            return new Point(event, timeline.upTo(event).map(TraceStep::at).orElse(0L), failing);
         }
 
         private Seed seed(int number) {
@@ -161,38 +157,14 @@ public record FailureProbability(
                     failing = middle;
                 }
             }
-            return new Turn(failing, passing.failing(), words(passing.event(), failing.event()));
+            return new Turn(failing, passing.failing(), words(failing.event()));
         }
 
-        /**
-         * Describes the first random choice after one event and up to another: the length of a timeout, or the latency of a message. If there was
-         * none, it describes the first traced event.
-         */
-        private String words(long after, long upTo) {
-            Traced before = traced(after);
-            Traced then = traced(upTo);
-            Trace trace = then.trace();
-            for (TraceKind drawn : List.of(TraceKind.TIMER_SET, TraceKind.SEND)) {
-                for (long event = before.last() + 1; event <= then.last(); event++) {
-                    if (trace.kind(event) == drawn) {
-                        return CONTENT.matcher(trace.words(event)).replaceFirst("{…}");
-                    }
-                }
-            }
-            return before.last() < then.last() ? trace.words(before.last() + 1) : "an event that is not in the trace";
-        }
-
-        private record Traced(Trace trace, long last, long at) {}
-
-        /** Returns the trace of the run up to an event. */
-        private Traced traced(long event) {
-            FinishedRun run = variations.run(
-                    executed,
-                    RunOptions.LEAN.recording(new Recording.Last(MAX_EVENTS)).reseeding(new Reseeding(event, seed(1))));
-            Trace trace = run.trace();
-            long last = run.tracedBeforeReseeding();
-            boolean held = last >= trace.first() && last > 0;
-            return new Traced(trace, last, held ? trace.time(last) : 0);
+        private String words(long number) {
+            return timeline.upTo(number)
+                    .filter(step -> step.number() == number)
+                    .map(step -> step.node() + " " + timeline.brief(step))
+                    .orElse("a step without a recorded effect");
         }
     }
 }

@@ -7,7 +7,6 @@ import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.FinishedRun;
-import dev.orrery.scenarios.run.Recording;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
@@ -17,7 +16,9 @@ import dev.orrery.sim.random.Seed;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Explains failed runs.
@@ -25,11 +26,9 @@ import java.util.Optional;
  * @param points the number of moments at which the probability of the failure is measured, at least 2
  * @param tries the number of runs for each of them, at least 1
  * @param thresholds whether the probability is also measured for a missed threshold, which takes long and rarely has a decisive moment
- * @param progress receives the progress of each run, and may cancel it
+ * @param progress receives the number of runs; if it cancels, the remaining analyses are skipped
  */
 public record RunExplainer(int points, int tries, boolean thresholds, Progress progress) {
-    private static final int MAX_EVENTS = 1 << 21;
-
     /** The minimum time, in virtual nanoseconds, by which a variation may fail later than the run. */
     private static final long MIN_EXTENSION = 1_000_000_000L;
 
@@ -38,6 +37,8 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
 
     /** The measure that stands in place of a failed check, as in thresholds. */
     private static final String UNAVAILABLE = "unavailable";
+
+    private static final String FAULTS = "necessary faults";
 
     /** Checks the numbers. */
     public RunExplainer {
@@ -48,7 +49,7 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
 
     /** Explains a run: its failure, otherwise its longest outage, otherwise its refused operations; returns empty if there is none. */
     public Optional<Explanation> explain(Subject subject, Seed seed) {
-        FinishedRun run = Runs.run(subject, seed, RunOptions.DEFAULT.recording(new Recording.Last(MAX_EVENTS)));
+        FinishedRun run = Runs.run(subject, seed, RunOptions.DEFAULT.recording(Timeline.RECORDING));
         RunResult result = run.result();
         Optional<Signature> signature = Signature.of(result);
         Optional<CheckVerdict> failed = signature.flatMap(failure -> result.checks().stream()
@@ -60,16 +61,7 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
             return Optional.of(missedThreshold(subject, run, signature.get()));
         }
         return longestOutage(result)
-                .map(outage -> new Explanation(
-                        new Signature(UNAVAILABLE, ""),
-                        result,
-                        null,
-                        "",
-                        CausalPast.ofViolation(run.trace(), List.of()),
-                        SlowOperations.during(outage, run),
-                        null,
-                        null,
-                        1))
+                .map(outage -> Explanation.ofWaiting(UNAVAILABLE, "", run, SlowOperations.during(outage, run)))
                 .or(() -> refusals(run, subject.scenario().system().provider().errors()));
     }
 
@@ -79,23 +71,21 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
         List<Operation> refused = refusals.operations();
         return refused.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Explanation(
-                        new Signature(Refusals.NAME, ""),
-                        run.result(),
-                        null,
-                        refusals.describe(),
-                        CausalPast.ofViolation(run.trace(), List.of()),
-                        SlowOperations.of(refused, run),
-                        null,
-                        null,
-                        1));
+                : Optional.of(Explanation.ofWaiting(
+                        Refusals.NAME, refusals.describe(), run, SlowOperations.of(refused, run)));
     }
 
     private Explanation violation(Subject subject, FinishedRun run, Signature signature, CheckVerdict verdict) {
         RunResult result = run.result();
-        RunVariations variations = new RunVariations(signature, result.source().seed(), progress);
+        RunVariations variations =
+                new RunVariations(signature.check(), result.source().seed(), progress);
         Scenario executed = extended(run.executedScenario(), result);
-        Long event = verdict.event();
+        Ablation ablation = variations.within(FAULTS, () -> Ablation.of(executed, variations));
+        SuspectLines suspects = subject.scenario().system().isExternal()
+                ? null
+                : variations.within("suspect lines", () -> SuspectLines.of(run, SystemCode.of(executed), variations));
+        Timeline timeline = Timeline.of(run.trace(), executed, result, signature.check(), suspects);
+        long step = Objects.requireNonNullElse(verdict.step(), result.extent().events());
         return new Explanation(
                 signature,
                 result,
@@ -103,16 +93,25 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
                 Explanation.meaning(subject.scenario(), signature),
                 CausalPast.ofViolation(run.trace(), verdict.operations()),
                 null,
-                Ablation.of(executed, variations),
-                FailureProbability.of(
-                        executed, event == null ? result.extent().events() : event, points, tries, variations),
-                variations.runs());
+                ablation,
+                probability(executed, step, timeline, variations),
+                variations.runs() + 1,
+                timeline,
+                variations.skipped());
+    }
+
+    private @Nullable FailureProbability probability(
+            Scenario executed, long step, Timeline timeline, RunVariations variations) {
+        return variations.within(
+                "failure probability",
+                () -> FailureProbability.of(executed, step, points, tries, timeline, variations));
     }
 
     /** Explains a missed threshold by the slowest operations, and by the faults without which it would have been kept. */
     private Explanation missedThreshold(Subject subject, FinishedRun run, Signature signature) {
         RunResult result = run.result();
-        RunVariations variations = new RunVariations(signature, result.source().seed(), progress);
+        RunVariations variations =
+                new RunVariations(signature.check(), result.source().seed(), progress);
         int faults = result.plan().steps().size();
         boolean quick = faults * (faults + 1L) / 2 * result.extent().events() <= MAX_REPEATED_EVENTS;
         return new Explanation(
@@ -122,12 +121,17 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
                 "",
                 CausalPast.ofViolation(run.trace(), List.of()),
                 slowest(subject.scenario(), run, signature),
-                quick ? Ablation.of(run.executedScenario(), variations) : null,
+                quick ? variations.within(FAULTS, () -> Ablation.of(run.executedScenario(), variations)) : null,
                 thresholds
-                        ? FailureProbability.of(
-                                run.executedScenario(), result.extent().events(), points, tries, variations)
+                        ? probability(
+                                run.executedScenario(),
+                                result.extent().events(),
+                                new Timeline(run.trace().steps(), List.of(), null),
+                                variations)
                         : null,
-                variations.runs() + 1);
+                variations.runs() + 1,
+                null,
+                variations.skipped());
     }
 
     private static SlowOperations slowest(Scenario scenario, FinishedRun run, Signature signature) {

@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.explain;
 
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.language.keys.ScenarioWriter;
+import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.RunOptions;
@@ -9,22 +9,28 @@ import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Runs variations of a failed run, and compares their failures with the original one. */
 final class RunVariations {
-    private final Signature wanted;
+    private final String check;
     private final Seed seed;
     private final Progress progress;
+    private final List<String> skipped = new ArrayList<>();
     private int runs;
 
     /**
      * Creates a counter of variations, none of which has run.
      *
-     * @param wanted the signature of the original failure
-     * @param progress may cancel a run, which then does not count as a failure
+     * @param check the check or threshold that the original run failed
+     * @param progress receives the number of runs, and may cancel them
      */
-    RunVariations(Signature wanted, Seed seed, Progress progress) {
-        this.wanted = wanted;
+    RunVariations(String check, Seed seed, Progress progress) {
+        this.check = check;
         this.seed = seed;
         this.progress = progress;
     }
@@ -33,16 +39,43 @@ final class RunVariations {
         return seed;
     }
 
-    /** Returns whether a scenario fails with the same signature. */
+    /** Returns the result of an analysis; null if one of its runs was cancelled, because that run would look like a pass. */
+    <T> @Nullable T within(String name, Supplier<T> analysis) {
+        try {
+            return analysis.get();
+        } catch (CancellationException cancelled) {
+            skipped.add(name);
+            return null;
+        }
+    }
+
+    /** Returns the names of the analyses that were cancelled. */
+    List<String> skipped() {
+        return List.copyOf(skipped);
+    }
+
+    /** Returns whether a scenario fails the same check. */
     boolean fails(Scenario scenario, RunOptions options) {
-        FinishedRun run = run(scenario, options);
-        return !run.result().outcome().interrupted()
-                && Signature.of(run.result()).filter(wanted::equals).isPresent();
+        return fails(run(scenario, options).result());
+    }
+
+    boolean fails(RunResult result) {
+        return Signature.fails(result, check);
     }
 
     FinishedRun run(Scenario scenario, RunOptions options) {
-        runs++;
-        return Runs.run(Subject.of(scenario, ScenarioWriter.write(scenario)), seed, options.progress(progress));
+        if (!progress.isCancelled()) {
+            Progress ofRun = (done, total) -> progress.report(runs, Integer.MAX_VALUE);
+            FinishedRun run = Runs.run(
+                    Subject.of(scenario, ""),
+                    scenario.seed().orElse(seed),
+                    options.progress(ofRun.cancelledWhen(progress::isCancelled)));
+            if (!run.result().outcome().interrupted()) {
+                runs++;
+                return run;
+            }
+        }
+        throw new CancellationException();
     }
 
     /** Returns the number of runs. */

@@ -7,6 +7,7 @@ import dev.orrery.scenarios.replay.UnreadableRunException;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.scenarios.run.Project;
 import dev.orrery.scenarios.run.Recording;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
@@ -80,6 +81,11 @@ public final class TracedRun {
         if (!second.result().outcome().interrupted()) {
             requireSame(first, second);
         }
+        if (!Project.of(subject.scenario().system().provider().getClass().getName())
+                .isOrrery()) {
+            folder.note(
+                    "the run was executed again for its trace, so anything that your system prints to System.out appears twice");
+        }
         return first;
     }
 
@@ -94,7 +100,7 @@ public final class TracedRun {
     }
 
     private FinishedRun lastOnly(int events) throws FolderException {
-        FinishedRun run = Runs.run(subject, seed, options.recording(new Recording.Last(events)));
+        FinishedRun run = Runs.run(subject, seed, options.recording(new Recording.Last(events, true)));
         folder.writeBytes(RunFolder.TRACE, run::writeTrace);
         folder.note("the trace contains only the last " + events + " events; --trace records all of them");
         return run;

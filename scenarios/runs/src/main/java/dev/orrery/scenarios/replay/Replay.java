@@ -92,7 +92,7 @@ public sealed interface Replay {
                     file.seed(),
                     RunOptions.DEFAULT
                             .keepGoing(file.keepGoing())
-                            .recording(new Recording.Stream(comparison))
+                            .recording(new Recording.Stream(comparison, false, file.steps()))
                             .maxEvents(maxEvents)
                             .progress(progress.cancelledWhen(comparison::isOver)));
             RunResult result = run.result();

@@ -24,6 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param sha256 the hash of the scenario's text, according to the trace
  * @param seed the seed of the run
  * @param keepGoing whether the run continued after violations
+ * @param steps whether the trace records steps, as it does from version 0.4.0 on
  * @param counterexample the path of a counterexample; null if the trace is that of a run
  * @param source the text of the scenario
  * @param end the last line; null if the file is truncated
@@ -35,6 +36,7 @@ public record TraceFile(
         String sha256,
         Seed seed,
         boolean keepGoing,
+        boolean steps,
         @Nullable RecordedPath counterexample,
         String source,
         @Nullable End end) {
@@ -81,6 +83,7 @@ public record TraceFile(
                     header.path("scenarioSha256").asString(),
                     Seed.parse(header.path("seed").asString()),
                     header.path("settings").path("keepGoing").asBoolean(),
+                    header.path("settings").path("steps").asBoolean(false),
                     RecordedPath.of(header.path("settings")),
                     header.path("source").asString(),
                     end(path));

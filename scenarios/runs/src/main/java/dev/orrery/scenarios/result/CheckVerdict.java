@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param operations the indices of the operations in the message, starting with the offending operation
  * @param certificate the proof that the history is linearizable, or that it is not; null for all other checks
  * @param notExercised the reason why a passing check was not exercised by the run; null if it was exercised, and for other verdicts
+ * @param step the step that shows the violation, as explanations, traces and the viewer number it; null if it is unknown
  */
 @API(status = STABLE, since = "0.3.0")
 public record CheckVerdict(
@@ -32,7 +33,8 @@ public record CheckVerdict(
         @Nullable Long at,
         List<Integer> operations,
         @Nullable Certificate certificate,
-        @Nullable String notExercised) {
+        @Nullable String notExercised,
+        @Nullable Long step) {
 
     /** Copies the list, and escapes control characters in the message, which may come from a user's system. */
     @API(status = INTERNAL)
@@ -61,6 +63,26 @@ public record CheckVerdict(
     /** Returns the reason why no order of the operations is legal, for a violation of linearizability. */
     public @Nullable Explanation explanation() {
         return certificate instanceof Explanation explanation ? explanation : null;
+    }
+
+    /** Returns this verdict with the step that shows its violation. */
+    @API(status = INTERNAL)
+    public CheckVerdict inStep(@Nullable Long number) {
+        return new CheckVerdict(name, verdict, message, event, at, operations, certificate, notExercised, number);
+    }
+
+    /** Creates a verdict without a step. */
+    @API(status = INTERNAL)
+    public CheckVerdict(
+            String name,
+            Verdict verdict,
+            String message,
+            @Nullable Long event,
+            @Nullable Long at,
+            List<Integer> operations,
+            @Nullable Certificate certificate,
+            @Nullable String notExercised) {
+        this(name, verdict, message, event, at, operations, certificate, notExercised, null);
     }
 
     /** Creates the verdict of a check that was exercised. */

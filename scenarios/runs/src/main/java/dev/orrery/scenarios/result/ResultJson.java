@@ -265,7 +265,8 @@ public final class ResultJson {
                 keys.nullable("at", CheckVerdict::at, NUMBER),
                 keys.key("operations", CheckVerdict::operations, list(INDEX)),
                 CertificateJson.certificate(keys, CheckVerdict::certificate),
-                keys.optional("notExercised", CheckVerdict::notExercised, TEXT));
+                keys.optional("notExercised", CheckVerdict::notExercised, TEXT),
+                keys.optional("step", CheckVerdict::step, NUMBER));
     }
 
     private static ZoneFigures zone(Keys<ZoneFigures> keys) {

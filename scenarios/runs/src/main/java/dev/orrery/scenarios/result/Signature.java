@@ -43,6 +43,16 @@ public record Signature(String check, String shape) implements Comparable<Signat
                 .or(() -> missed(result.thresholds()));
     }
 
+    /** Returns whether a run failed the check or missed the threshold with this name. */
+    public static boolean fails(RunResult result, String name) {
+        return result.checks().stream()
+                        .anyMatch(check ->
+                                check.verdict() == Verdict.FAIL && check.name().equals(name))
+                || result.thresholds().stream()
+                        .anyMatch(limit ->
+                                limit.verdict() == Verdict.FAIL && limit.name().equals(name));
+    }
+
     /** Returns the signature of an exception that ended a run: its class and the method that threw it. */
     public static Signature of(Throwable thrown) {
         return new Signature(CRASH, MessageShape.of(thrown));

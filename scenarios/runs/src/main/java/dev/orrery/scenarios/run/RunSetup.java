@@ -67,6 +67,7 @@ final class RunSetup {
     private final FaultInjector faults;
     private final @Nullable Stage scripted;
     final NodeLog log = new NodeLog();
+    final OperationSteps operationSteps;
     private List<NodeId> clients = List.of();
     private Map<Integer, Long> workStarts = Collections.emptyMap();
     private RetryLog retries = new RetryLog();
@@ -86,6 +87,13 @@ final class RunSetup {
                 new SimulationConfig(scenario.network(), scenario.disk(), stepBudget(scenario)),
                 scrutiny(options),
                 schedule(scenario));
+        if (options.recording().steps()) {
+            simulation.recordSteps(FieldState.reader());
+        }
+        operationSteps = new OperationSteps(simulation.digest());
+        if (options.reports() || options.recording().steps()) {
+            simulation.history().listen(operationSteps);
+        }
         latencyParts = options.reports() ? simulation.splitLatencies() : operation -> null;
         cluster = scenario.system().cluster();
         notes = new NoteCounter(scenario.goals(), scenario.thresholds());
@@ -116,7 +124,7 @@ final class RunSetup {
         Scrutiny scrutiny = options.keepGoing() ? Scrutiny.DEFAULT.goingOn() : Scrutiny.DEFAULT;
         scrutiny = options.paranoid() ? scrutiny.suspecting() : scrutiny;
         if (options.recording() instanceof Recording.Last last) {
-            return scrutiny.tracing(last.events());
+            return (last.steps() ? scrutiny.recordState() : scrutiny).tracing(last.events());
         }
         return options.recording() instanceof Recording.Stream
                 ? scrutiny.tracing(Recording.Stream.IN_MEMORY).portraying()

@@ -138,6 +138,9 @@ public final class Runs {
     private Map<String, ?> settings() {
         Map<String, Object> settings = new LinkedHashMap<>();
         settings.put("keepGoing", options.keepGoing());
+        if (options.recording().steps()) {
+            settings.put("steps", true);
+        }
         if (scenario.schedule() instanceof Schedule.Pct pct) {
             settings.put("scheduler", pct.name());
             settings.put("depth", pct.depth());
@@ -186,7 +189,12 @@ public final class Runs {
     private RunResult result(RunEnd end, long began, RequestMetrics requests, @Nullable LockUsage lock) {
         Simulation simulation = stage.simulation();
         Verdicts verdicts = new Verdicts(
-                simulation, stage.cluster(), end == RunEnd.INTERRUPTED, stage.witness(), options.progress());
+                simulation,
+                stage.cluster(),
+                end == RunEnd.INTERRUPTED,
+                stage.witness(),
+                stage.operationSteps,
+                options.progress());
         tellPlaces(simulation.history(), stage.witness());
         simulation.history().setProvenance(provenance());
         List<String> notices = new ArrayList<>(stage.reports().notices());

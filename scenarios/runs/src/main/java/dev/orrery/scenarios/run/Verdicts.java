@@ -27,10 +27,18 @@ final class Verdicts {
     private final Simulation simulation;
     private final Cluster cluster;
     private final Witness witness;
+    private final OperationSteps steps;
     private final Progress progress;
     private boolean interrupted;
 
-    Verdicts(Simulation simulation, Cluster cluster, boolean interrupted, Witness witness, Progress progress) {
+    Verdicts(
+            Simulation simulation,
+            Cluster cluster,
+            boolean interrupted,
+            Witness witness,
+            OperationSteps steps,
+            Progress progress) {
+        this.steps = steps;
         this.simulation = simulation;
         this.cluster = cluster;
         this.interrupted = interrupted;
@@ -48,7 +56,13 @@ final class Verdicts {
         for (Violation violation : simulation.violations()) {
             if (violation.invariant().equals(invariant.name())) {
                 return new CheckVerdict(
-                        check.name(), Verdict.FAIL, violation.message(), violation.event(), violation.at(), List.of());
+                                check.name(),
+                                Verdict.FAIL,
+                                violation.message(),
+                                violation.event(),
+                                violation.at(),
+                                List.of())
+                        .inStep(violation.event());
             }
         }
         return interrupted
@@ -88,7 +102,15 @@ final class Verdicts {
                 found.certificate(),
                 found.notExercised());
         if (verdict.verdict() == Verdict.FAIL) {
-            simulation.traceViolation(name, message, found.operations());
+            Long step = found.operations().isEmpty()
+                    ? null
+                    : steps.of(found.operations().get(0));
+            simulation.traceViolation(
+                    name,
+                    message,
+                    found.operations(),
+                    step == null ? simulation.digest().events() : step);
+            return verdict.inStep(step);
         }
         return verdict;
     }
@@ -112,8 +134,11 @@ final class Verdicts {
             // The exception describes a mistake outside Java, in its own words.
             message = thrown.toString();
         }
-        simulation.traceViolation(name, message, List.of());
-        return new CheckVerdict(name, Verdict.FAIL, message, simulation.digest().events(), simulation.now(), List.of());
+        // The digest does not count a step that throws.
+        long step = simulation.digest().events() + (thrown == null ? 0 : 1);
+        simulation.traceViolation(name, message, List.of(), step);
+        return new CheckVerdict(name, Verdict.FAIL, message, simulation.digest().events(), simulation.now(), List.of())
+                .inStep(step);
     }
 
     static CheckVerdict unknown(String name, String why) {

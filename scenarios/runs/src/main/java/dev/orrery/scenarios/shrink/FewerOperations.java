@@ -29,9 +29,21 @@ final class FewerOperations implements Reduction {
 
     @Override
     public Scenario reduce(Scenario scenario, Oracle oracle) {
+        if (mayBlock(scenario)) {
+            return scenario;
+        }
         List<PlannedOperation> planned =
                 DeltaDebugging.least(scenario.workload().planned(), some -> oracle.fails(withPlanned(scenario, some)));
         return reduceLoad(withPlanned(scenario, planned), oracle);
+    }
+
+    /** Returns whether removing an operation could cause the failure: a holder without its release blocks even a correct lock. */
+    static boolean mayBlock(Scenario scenario) {
+        return Neighbours.hasDeadline(scenario)
+                && scenario.workload()
+                                .provider()
+                                .exclusiveNanos(scenario.workload().options())
+                        > 0;
     }
 
     private static Scenario withPlanned(Scenario scenario, List<PlannedOperation> planned) {

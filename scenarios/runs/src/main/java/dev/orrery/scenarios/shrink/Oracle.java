@@ -35,11 +35,16 @@ final class Oracle {
     private final long maxEvents;
     private final boolean needsSoundMajority;
     private final int maxRuns;
+
+    /** Whether the original options have no warning. A new misconfiguration would look like the cause. */
+    private final boolean isSensible;
+
     private final Progress progress;
     /** The known results, by the hash of the scenario. */
     private final Map<String, Boolean> results = new TreeMap<>();
 
     private int runs;
+    private long events;
     private boolean endedEarly;
 
     /**
@@ -57,6 +62,8 @@ final class Oracle {
         this.maxEvents = MAX_GROWTH * original.result().extent().events() + ADDITIONAL_EVENTS;
         this.needsSoundMajority = original.hasSoundMajority();
         this.maxRuns = maxRuns;
+        SystemSpec system = original.executedScenario().system();
+        this.isSensible = system.provider().doubt(system.options()) == null;
         this.progress = progress;
     }
 
@@ -88,13 +95,14 @@ final class Oracle {
         return run(Subject.of(scenario, ScenarioWriter.write(scenario)));
     }
 
-    /** Runs a scenario that need not be valid as a file; null after the last run. */
+    /** Runs a scenario that need not be valid as a file; null if its system rejects it, and after the last run. */
     @Nullable
     FinishedRun tryOut(Scenario scenario) {
         if (!beginRun()) {
             return null;
         }
-        return run(Subject.of(scenario, ""));
+        Subject subject = Subject.of(scenario, "");
+        return isAccepted(subject) ? run(subject) : null;
     }
 
     /** Counts another run; returns false if there may be none. */
@@ -109,13 +117,17 @@ final class Oracle {
     }
 
     private FinishedRun run(Subject subject) {
-        return Runs.run(subject, subject.scenario().seed().orElse(seed), RunOptions.LEAN.maxEvents(maxEvents));
+        FinishedRun run =
+                Runs.run(subject, subject.scenario().seed().orElse(seed), RunOptions.LEAN.maxEvents(maxEvents));
+        events += run.result().extent().events();
+        return run;
     }
 
     /** Returns whether the system accepts these servers and options. */
-    private static boolean isAccepted(Subject subject) {
+    private boolean isAccepted(Subject subject) {
         SystemSpec system = subject.scenario().system();
-        if (system.providerForNodes().objection(system.nodes().size(), system.options()) != null) {
+        if (system.providerForNodes().objection(system.nodes().size(), system.options()) != null
+                || (isSensible && system.provider().doubt(system.options()) != null)) {
             return false;
         }
         try {
@@ -138,6 +150,11 @@ final class Oracle {
         return ScenarioReader.read("shrunk.yaml", subject.text(), Overrides.NONE, catalog)
                         .scenario()
                 != null;
+    }
+
+    /** Returns the number of events in all runs so far. */
+    long events() {
+        return events;
     }
 
     /** Returns the number of runs so far. */

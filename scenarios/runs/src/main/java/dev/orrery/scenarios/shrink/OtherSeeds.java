@@ -36,6 +36,9 @@ final class OtherSeeds {
         /** The number of seeds to try for each duration. */
         private static final int TRIES = 100;
 
+        /** The limit on the events of all runs with fewer servers. */
+        private static final long MAX_EVENTS = 3_000_000;
+
         private EarlierFailure() {}
 
         /** Returns whether the faults or their times depend on the seed. */
@@ -60,6 +63,17 @@ final class OtherSeeds {
                 }
             }
             return Optional.empty();
+        }
+
+        /** Returns a failing run of the original scenario on three servers, with the executed faults and its seed. */
+        static Optional<Scenario> withFewServers(Scenario origin, Seed seed, Oracle oracle) {
+            long limit = origin.system().isExternal() ? 0 : oracle.events() + MAX_EVENTS;
+            Optional<Scenario> found = Optional.empty();
+            for (int number = 0; number < TRIES && oracle.events() < limit && found.isEmpty(); number++) {
+                Seed other = new Seed(seed.value() + number);
+                found = failing(SimplerShapes.withFewServers(origin, 0), origin.duration(), other, oracle);
+            }
+            return found;
         }
 
         private static Optional<Scenario> failing(Scenario origin, long duration, Seed seed, Oracle oracle) {

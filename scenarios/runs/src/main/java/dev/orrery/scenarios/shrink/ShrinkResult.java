@@ -12,13 +12,15 @@ import java.util.List;
  * @param signature the failure, which is the same before and after
  * @param seed the seed of the minimal case; it differs from the original one if a smaller case was found with another
  *     seed
- * @param subject the smallest scenario that was found, which names the check that fails as expected
+ * @param subject the smallest scenario that was found
  * @param run the run of the minimal case, with its trace in memory
  * @param before the size of the original run
  * @param after the size of the minimal case
  * @param steps the reductions, in order
  * @param runs the number of runs that shrinking took
  * @param atFixedPoint whether no reduction makes the case smaller; false if the budget was spent before this was known
+ * @param original the scenario that was shrunk
+ * @param originalSeed the seed with which it failed
  */
 public record ShrinkResult(
         Signature signature,
@@ -29,7 +31,9 @@ public record ShrinkResult(
         RunSize after,
         List<Step> steps,
         int runs,
-        boolean atFixedPoint) {
+        boolean atFixedPoint,
+        Subject original,
+        Seed originalSeed) {
 
     /** Keeps a copy of the list. */
     public ShrinkResult {

@@ -125,6 +125,23 @@ public final class Shrinker {
                     .map(earlier -> record("another seed", earlier))
                     .orElse(all);
         }
+        least = reduceFully(least);
+        if (least.system().serverCount() > SimplerShapes.FEW_SERVERS
+                && OtherSeeds.EarlierFailure.hasRandomFaults(origin)) {
+            Scenario larger = least;
+            least = OtherSeeds.EarlierFailure.withFewServers(origin, seed, oracle)
+                    .map(fewer -> reduceFully(record("servers, under another seed", fewer)))
+                    .filter(fewer -> !oracle.endedEarly()
+                            && fewer.faults().faults().size()
+                                    <= larger.faults().faults().size() + 1)
+                    .orElse(larger);
+        }
+        return result(first, least, seed);
+    }
+
+    /** Applies the reductions until none of them succeeds. */
+    private Scenario reduceFully(Scenario scenario) {
+        Scenario least = scenario;
         Scenario before;
         do {
             before = least;
@@ -132,8 +149,11 @@ public final class Shrinker {
                 least = apply(reduction, least);
             }
             least = apply(new OtherSeeds.SmallerScenario(origin.network()), least);
+            if (least.equals(before)) {
+                least = apply(new SimplerShapes(), least);
+            }
         } while (!least.equals(before) && !oracle.endedEarly());
-        return result(first, least, seed);
+        return least;
     }
 
     private Scenario apply(Reduction reduction, Scenario scenario) {
@@ -160,6 +180,8 @@ public final class Shrinker {
                 RunSize.of(least, last),
                 steps,
                 oracle.runs(),
-                !oracle.endedEarly());
+                !oracle.endedEarly(),
+                original,
+                seed);
     }
 }

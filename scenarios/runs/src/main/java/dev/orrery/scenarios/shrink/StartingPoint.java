@@ -29,7 +29,7 @@ final class StartingPoint {
         FaultPlan plan = run.executedScenario().faults();
         FaultPlan unhealed = new FaultPlan(plan.faults(), null, null);
         Scenario checked = withOnly(check, origin);
-        Optional<String> expectedFailure = isThreshold(check, origin) ? Optional.empty() : Optional.of(check);
+        Optional<String> expectedFailure = origin.expectedFailure().filter(check::equals);
         return Stream.of(checked.withFaults(unhealed), checked.withFaults(plan), checked, origin)
                 .map(scenario -> scenario.withName(name(origin)).withSeed(seed).withExpectedFailure(expectedFailure))
                 .filter(oracle::fails)
@@ -52,11 +52,6 @@ final class StartingPoint {
             checks = checks.subList(0, Math.min(1, checks.size()));
         }
         return origin.withCriteria(checks, List.of(), thresholds);
-    }
-
-    private static boolean isThreshold(String check, Scenario origin) {
-        return origin.thresholds().stream()
-                .anyMatch(threshold -> threshold.name().equals(check));
     }
 
     private static String name(Scenario origin) {

@@ -34,7 +34,7 @@ final class CorpusTest {
     }
 
     private static CaseReplay replay(String text) throws InvalidCaseException {
-        return CaseReplay.of(SavedCase.read("case.yaml", text), Progress.NONE);
+        return CaseReplay.of(SavedCase.read("case.yaml", text), 10, Progress.NONE);
     }
 
     @Test
@@ -66,7 +66,9 @@ final class CorpusTest {
                 one.after(),
                 one.steps(),
                 one.runs(),
-                one.atFixedPoint());
+                one.atFixedPoint(),
+                one.original(),
+                one.originalSeed());
         corpus.save(one, "brittle");
         corpus.save(other, "brittle");
         assertEquals(2, corpus.files().size());
@@ -82,7 +84,7 @@ final class CorpusTest {
     @Test
     void unchangedCaseFailsAgainWithTheSameEvents() throws Exception {
         for (String flaw : List.of("all-of-it", "overtaking", "throw", "at-the-end", "always")) {
-            assertEquals(new CaseReplay(Outcome.STILL_FAILS, ""), replay(saved(flaw)), flaw);
+            assertEquals(new CaseReplay(Outcome.STILL_FAILS, "", null), replay(saved(flaw)), flaw);
         }
     }
 
@@ -114,7 +116,7 @@ final class CorpusTest {
     void caseWithAnotherFailureOrAnInvalidScenarioIsNotFixed() throws Exception {
         String text = saved("all-of-it");
         CaseReplay other = replay(text.replace("is broken", "is bent"));
-        assertEquals(Outcome.NO_LONGER_APPLIES, other.outcome());
+        assertEquals(Outcome.FAILS_DIFFERENTLY, other.outcome());
         assertTrue(other.reason().startsWith("a different failure: unbroken: <node> is broken"), other.reason());
         CaseReplay nothing = replay(text.replace("name: brittle,", "name: britle,"));
         assertEquals(Outcome.NO_LONGER_APPLIES, nothing.outcome());
@@ -124,18 +126,31 @@ final class CorpusTest {
     @Test
     void caseOfAnotherVersionMayWordItsFailureDifferently() throws Exception {
         String text = saved("all-of-it").replace("is broken", "is bent");
-        assertEquals(Outcome.NO_LONGER_APPLIES, replay(text).outcome(), "the same version uses the same words");
+        assertEquals(Outcome.FAILS_DIFFERENTLY, replay(text).outcome(), "the same version uses the same words");
         assertEquals(
                 Outcome.STILL_FAILS,
                 replay(text.replaceFirst("orrery \\S+\\)", "orrery 0.0.1)")).outcome());
     }
 
     @Test
-    void firstDifferenceOfAFixedCaseIsReported() throws Exception {
-        String text = saved("throw").replace("flaw: throw", "flaw: none");
-        CaseReplay fixed = replay(text.replaceFirst("c1 invokes", "c9 invokes"));
-        assertEquals(Outcome.FIXED, fixed.outcome());
-        assertTrue(fixed.reason().matches("before: .* c9 invokes .*; now: .* c1 invokes .*"), fixed.reason());
+    void editOfTheCaseAloneDoesNotDecide() throws Exception {
+        String text = saved("throw").replaceFirst("flaw: throw", "flaw: none");
+        assertTrue(Origin.in(text).orElseThrow().text().contains("flaw: throw"));
+        assertEquals(Outcome.NO_LONGER_APPLIES, replay(text).outcome());
+    }
+
+    @Test
+    void caseThatEndsJustBeforeItsFailureStillFails() throws Exception {
+        String text = saved("throw").replaceFirst("duration: .*", "duration: 1us");
+        assertEquals(Outcome.STILL_FAILS_IN_A_SIMILAR_RUN, replay(text).outcome());
+    }
+
+    @Test
+    void originSurvivesOtherLineEndsAndComments() throws Exception {
+        String text = saved("throw");
+        assertEquals(
+                Origin.in(text).orElseThrow(),
+                Origin.in("# A note.\r\n" + text.replace("\n", "\r\n")).orElseThrow());
     }
 
     @Test

@@ -119,7 +119,7 @@ final class ReplayTest {
         for (int length : List.of(bytes.length / 2, bytes.length - 1)) {
             Files.write(trace, Arrays.copyOf(bytes, length));
             assertNull(TraceFile.read(trace).end());
-            long whole = Files.readAllLines(trace).size() - 2L;
+            long whole = Files.readAllLines(trace).size() - (bytes[length - 1] == '\n' ? 1L : 2L);
             assertEquals(
                     whole, assertInstanceOf(Replay.Truncated.class, replay()).events());
         }

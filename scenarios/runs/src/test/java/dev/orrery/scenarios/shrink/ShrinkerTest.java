@@ -51,7 +51,6 @@ final class ShrinkerTest {
                   - kill: {target: {nodes: [n3]}}
                     at: 1ms
                 checks: [unbroken]
-                expect: unbroken
                 """.replaceAll("duration: .*|only: \\[[^]]*]", "…"),
                 shrunk.subject().text().replaceAll("duration: .*|only: \\[[^]]*]", "…"));
         assertEquals(5, shrunk.after().decisions());
@@ -153,7 +152,7 @@ final class ShrinkerTest {
         assertTrue(shrunk.before().faults() > 3, () -> "before: " + shrunk.before());
         assertNotEquals(new Seed(1), shrunk.seed());
         assertEquals(Optional.of(shrunk.seed()), shrunk.subject().scenario().seed());
-        assertTrue(shrunk.run().result().outcome().expected());
+        assertEquals(Optional.of(shrunk.signature()), Signature.of(shrunk.run().result()));
     }
 
     @Test
@@ -203,7 +202,7 @@ final class ShrinkerTest {
         RunResult result = Runs.run(again, again.scenario().seed().orElseThrow(), RunOptions.LEAN)
                 .result();
         assertEquals(shrunk.run().result().extent().digest(), result.extent().digest());
-        assertTrue(result.outcome().expected());
+        assertEquals(Optional.of(shrunk.signature()), Signature.of(result));
     }
 
     @Test
@@ -230,5 +229,23 @@ final class ShrinkerTest {
         try (InputStream in = Library.open(name)) {
             return Brittle.read(new String(in.readAllBytes(), StandardCharsets.UTF_8));
         }
+    }
+
+    @Test
+    void deadlockIsNotShrunkToAClientThatNeverReleases() {
+        Subject subject = Brittle.read("""
+                name: deadlock
+                system: {name: maekawa-lock, servers: 3, options: {mutant: L13}}
+                duration: 2s
+                workload: {name: critical-section, clients: 3, think: 20ms, timeout: 5s, options: {patience: 1s}}
+                checks: [deadlock-free]
+                """);
+        ShrinkResult shrunk =
+                Shrinker.shrink(subject, SEED, 300, Shrinker.Listener.NONE).orElseThrow();
+        Subject fixed = Brittle.read(shrunk.subject().text().replace("L13", "none"));
+        assertEquals(
+                Optional.empty(),
+                Signature.of(Runs.run(fixed, shrunk.seed(), RunOptions.LEAN).result()),
+                "seed 7");
     }
 }

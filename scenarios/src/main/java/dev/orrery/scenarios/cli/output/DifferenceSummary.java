@@ -74,9 +74,9 @@ public final class DifferenceSummary {
         return List.of("  a  " + text(event.first()), "  b  " + text(event.second()));
     }
 
-    /** Returns the event that the node was handling, which is the same in both runs. */
+    /** Returns the event that the node was handling, in the run in which the difference occurs first. */
     private static String cause(EventDifference event) {
-        ComparedEvent shown = event.first() == null ? event.second() : event.first();
+        ComparedEvent shown = event.earlier();
         return shown == null || shown.during().isEmpty() ? "" : ", while " + MessageFormatter.plain(shown.during());
     }
 
@@ -96,7 +96,8 @@ public final class DifferenceSummary {
         return text(first)
                 + (first.content().equals(second.content())
                         ? "; in b at " + Durations.format(second.at())
-                        : "; in b " + MessageFormatter.plain(second.content()));
+                        : "; in b " + (second.at() == first.at() ? "" : "at " + Durations.format(second.at()) + " ")
+                                + MessageFormatter.plain(second.content()));
     }
 
     private static <T> List<String> pairs(String heading, List<Pair<T>> pairs, Function<T, String> text) {
@@ -157,6 +158,7 @@ public final class DifferenceSummary {
         json.put("t", event.at());
         json.put("what", event.identity());
         json.put("content", event.content());
+        json.put("step", event.step());
         return json;
     }
 

@@ -12,6 +12,8 @@ import dev.orrery.scenarios.explain.Refusals;
 import dev.orrery.scenarios.explain.SlowOperations;
 import dev.orrery.scenarios.explain.SlowOperations.Request;
 import dev.orrery.scenarios.explain.SlowOperations.Waiting;
+import dev.orrery.scenarios.explain.SuspectLines;
+import dev.orrery.scenarios.explain.Timeline;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.ExecutedPlan.Step;
 import dev.orrery.scenarios.result.Outage;
@@ -20,15 +22,12 @@ import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.history.Keyword;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.time.Durations;
+import dev.orrery.sim.trace.TraceStep;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** The explanation of a failed run, as text and as JSON. */
@@ -36,8 +35,8 @@ public final class ExplanationSummary {
     private static final String INDENT = TextLayout.INDENT;
     private static final int BAR_LENGTH = 30;
 
-    /** The maximum number of kinds of messages that are listed. */
-    private static final int MAX_KINDS = 6;
+    /** The smallest rise of the failure probability that is shown by default, in percentage points. */
+    private static final int MIN_JUMP = 30;
 
     private static final long MIN_QUEUED_NANOS = 10_000_000;
 
@@ -54,16 +53,18 @@ public final class ExplanationSummary {
     }
 
     /** Returns the lines for people, with long texts wrapped at a width. */
-    public List<String> lines(StatusSymbols symbols, int width) {
-        return new Text(symbols, width).lines();
+    public List<String> lines(StatusSymbols symbols, int width, boolean verbose) {
+        return new Text(symbols, width, verbose).lines();
     }
 
     private final class Text {
         private final StatusSymbols symbols;
         private final int width;
+        private final boolean verbose;
         private final List<String> lines = new ArrayList<>();
 
-        Text(StatusSymbols symbols, int width) {
+        Text(StatusSymbols symbols, int width, boolean verbose) {
+            this.verbose = verbose;
             this.symbols = symbols;
             this.width = width;
         }
@@ -78,14 +79,18 @@ public final class ExplanationSummary {
             if (ablation != null) {
                 addFaults(ablation);
             }
-            if (slow == null) {
-                addPast(explanation.past());
+            Timeline timeline = explanation.timeline();
+            if (timeline != null) {
+                addSteps(timeline);
             }
             FailureProbability probability = explanation.probability();
             if (probability != null) {
                 addProbability(probability);
             }
-            if (explanation.verdict() != null && result.extent().events() > MANY_EVENTS && explanation.runs() > 0) {
+            if (explanation.verdict() != null
+                    && result.extent().events() > MANY_EVENTS
+                    && explanation.runs() > 0
+                    && !result.source().scenario().endsWith("-shrunk")) {
                 lines.add("");
                 lines.add("This run has " + Numbers.count(result.extent().events())
                         + " events. A smaller run is easier to understand: run orrery shrink, then orrery explain"
@@ -97,6 +102,10 @@ public final class ExplanationSummary {
                             ? "a counterexample from an exhaustive search, which has no planned faults or random"
                                     + " choices"
                             : "based on " + Numbers.count(explanation.runs(), "run")));
+            if (!explanation.skipped().isEmpty()) {
+                lines.add("skipped for lack of time: " + String.join(", ", explanation.skipped())
+                        + ". Raise --budget to see them.");
+            }
             return lines;
         }
 
@@ -105,16 +114,18 @@ public final class ExplanationSummary {
             lines.add(symbols.strong(result.source().scenario()) + "  seed "
                     + result.source().seed().brief());
             String when = verdict == null || verdict.at() == null ? "" : "  at " + Durations.brief(verdict.at());
-            String event = verdict == null || verdict.event() == null ? "" : ", event " + verdict.event();
+            String event = verdict == null || verdict.step() == null ? "" : ", step " + verdict.step();
             // An outage is explained for a run that passed too.
             boolean hasFailed = result.outcome().verdict() == Verdict.FAIL;
             String symbol = hasFailed ? symbols.fail() : symbols.unknown();
             lines.add(INDENT + symbol + " " + explanation.signature().check() + when + event);
-            String message = verdict == null ? measured() : verdict.message();
+            String message = verdict == null
+                    ? measured()
+                    : verbose || verdict.explanation() == null ? verdict.message() : verdict.brief();
             (verdict == null ? TextLayout.wrapAll(message, width - 6) : message)
                     .lines()
                     .forEach(line -> lines.add(INDENT.repeat(3) + line));
-            TextLayout.wrapAll(explanation.meaning(), width - 6)
+            TextLayout.wrapAll(verbose || verdict == null ? explanation.meaning() : "", width - 6)
                     .lines()
                     .forEach(line -> lines.add(INDENT.repeat(3) + symbols.faint(line)));
         }
@@ -190,52 +201,24 @@ public final class ExplanationSummary {
             };
         }
 
-        /** Adds landmarks and causes in the order of time, with a symbol before each cause. */
-        private void addPast(CausalPast past) {
-            addHeading("Causes");
-            if (past.leftOut() > 0) {
-                lines.add(INDENT.repeat(2) + symbols.faint("… " + Numbers.count(past.leftOut(), "earlier event")));
+        private void addSteps(Timeline timeline) {
+            boolean isAll = verbose || timeline.key().size() == timeline.all().size();
+            addHeading(isAll ? "Steps" : "Key steps (-v shows all)");
+            timeline.lines(verbose).forEach(line -> lines.add(INDENT + MessageFormatter.plain(line)));
+            SuspectLines suspects = timeline.suspects();
+            if (suspects != null) {
+                addHeading("Suspect lines (hints from similar runs)");
+                suspects.lines().forEach(line -> lines.add(INDENT + line));
             }
-            Map<Long, Event> events = new TreeMap<>();
-            NodeGrouping.group(past.landmarks()).forEach(landmark -> events.put(landmark.id(), landmark));
-            Set<Long> chain = new TreeSet<>();
-            for (Event cause : past.chain()) {
-                chain.add(cause.id());
-                events.put(cause.id(), cause);
-            }
-            events.forEach((id, event) -> {
-                String line = String.format(Locale.ROOT, "%9s  %s", Durations.brief(event.at()), text(event));
-                lines.add(INDENT + (chain.contains(id) ? symbols.cause() + symbols.strong(line) : " " + line));
-            });
-            lines.add(INDENT + symbols.faint("each event marked " + symbols.cause() + " caused the next marked event"));
-            lines.add(INDENT
-                    + symbols.faint(Numbers.count(past.influences()) + " of "
-                            + Numbers.count(past.events(), "traced event") + " may have contributed, on "
-                            + Numbers.count(past.nodes(), "node")
-                            + (past.messages().isEmpty() ? "" : ", with " + messages(past.messages()))));
-        }
-
-        /** Returns the text of an event; of the violation without its message, which is in the first lines. */
-        private String text(Event event) {
-            String violated = explanation.signature().check() + " is violated";
-            return event.text().startsWith(violated)
-                    ? violated
-                    : TextLayout.headline(MessageFormatter.plain(event.text()));
-        }
-
-        private static String messages(Map<String, Integer> messages) {
-            String most = messages.entrySet().stream()
-                    .sorted(Map.Entry.<String, Integer>comparingByValue(Comparator.reverseOrder()))
-                    .limit(MAX_KINDS)
-                    .map(kind -> kind.getValue() + " " + kind.getKey())
-                    .collect(Collectors.joining(", "));
-            return most + (messages.size() > MAX_KINDS ? " and others" : "");
         }
 
         private void addFaults(Ablation ablation) {
-            addHeading("Necessary faults");
-            if (ablation.faults().isEmpty()) {
-                lines.add(INDENT + "none: the run had no faults");
+            addHeading(ablation.deliveries().isEmpty() ? "Necessary faults" : "Necessary faults and deliveries");
+            if (!ablation.deliveries().isEmpty()) {
+                lines.add(INDENT
+                        + ablation.deliveries().stream().map(Object::toString).collect(Collectors.joining("; ")));
+            } else if (ablation.faults().isEmpty()) {
+                lines.add(INDENT + "none: no fault was injected");
             }
             for (int fault = 0; fault < ablation.faults().size(); fault++) {
                 Ablation.Single single = ablation.faults().get(fault);
@@ -263,12 +246,37 @@ public final class ExplanationSummary {
             List<Step> steps = result.plan().steps();
             return fault < steps.size()
                     ? Durations.brief(steps.get(fault).at()) + " "
-                            + steps.get(fault).kind() + ": " + steps.get(fault).what()
+                            + steps.get(fault).kind() + ": " + steps.get(fault).what() + until(steps.get(fault))
                     : "";
         }
 
+        private static String until(Step fault) {
+            Long until = fault.until();
+            return until == null || until <= fault.at() ? "" : ", until " + Durations.brief(until);
+        }
+
         private void addProbability(FailureProbability probability) {
-            addHeading("Failure probability");
+            addHeading("Failure probability (" + Numbers.count(probability.tries(), "rerun")
+                    + " with other random choices after a step)");
+            if (verbose) {
+                addBars(probability);
+            }
+            List<Point> points = probability.points();
+            List<String> jumps =
+                    new ArrayList<>(List.of(percent(points.get(0).failing(), probability) + " from the start"));
+            FailureProbability.Turn turn = probability.turn();
+            int shown = points.get(0).failing();
+            for (Point point : points) {
+                if ((point.failing() - shown) * 100 >= MIN_JUMP * probability.tries()
+                        || (turn != null && point.equals(turn.after()))) {
+                    shown = point.failing();
+                    jumps.add(percent(shown, probability) + " after step " + point.event());
+                }
+            }
+            lines.add(INDENT + String.join(", ", jumps) + (turn == null ? "" : ": " + turn.words()));
+        }
+
+        private void addBars(FailureProbability probability) {
             lines.addAll(TextLayout.wrapAll(
                             INDENT + "the percentage that fail (by " + Durations.brief(probability.horizon())
                                     + ") of "
@@ -281,26 +289,11 @@ public final class ExplanationSummary {
                 int length = point.failing() * BAR_LENGTH / probability.tries();
                 lines.add(String.format(
                         Locale.ROOT,
-                        "    %8s  event %9s  %s %s",
+                        "    %8s  step %9s  %s %s",
                         Durations.brief(point.at()),
                         Numbers.count(point.event()),
                         symbols.bar(length, BAR_LENGTH),
                         percent(point.failing(), probability)));
-            }
-            FailureProbability.Turn turn = probability.turn();
-            if (turn == null) {
-                boolean always =
-                        probability.points().stream().allMatch(point -> point.failing() == probability.tries());
-                lines.add(INDENT
-                        + (always
-                                ? "the failure was inevitable from the start"
-                                : "no event made the failure inevitable"));
-            } else {
-                lines.add(INDENT
-                        + symbols.strong("inevitable after event "
-                                + Numbers.count(turn.after().event()))
-                        + " (" + percent(turn.failingBefore(), probability) + " before it): "
-                        + TextLayout.headline(MessageFormatter.plain(turn.words())));
             }
         }
 
@@ -335,6 +328,20 @@ public final class ExplanationSummary {
         FailureProbability probability = explanation.probability();
         json.put("likelihood", probability == null ? null : FailureProbability.CODEC.json(probability));
         json.put("runs", explanation.runs());
+        json.put(
+                "deliveries",
+                ablation == null
+                        ? List.of()
+                        : ablation.deliveries().stream().map(Object::toString).toList());
+        Timeline timeline = explanation.timeline();
+        json.put(
+                "steps",
+                timeline == null
+                        ? List.of()
+                        : timeline.key().stream().map(ExplanationSummary::json).toList());
+        SuspectLines suspects = timeline == null ? null : timeline.suspects();
+        json.put("suspects", suspects == null ? null : SuspectLines.CODEC.json(suspects));
+        json.put("skipped", explanation.skipped());
         return JsonText.line(json);
     }
 
@@ -354,6 +361,17 @@ public final class ExplanationSummary {
             operations.add(json);
         }
         return operations;
+    }
+
+    private static Map<String, Object> json(TraceStep step) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("step", step.number());
+        json.put("t", step.at());
+        json.put("node", step.node());
+        json.put("trigger", step.trigger());
+        json.put("changes", step.changes().stream().map(TraceStep.Change::text).toList());
+        json.put("effects", step.effects());
+        return json;
     }
 
     private static Map<String, Object> json(CausalPast past) {

@@ -269,7 +269,7 @@ final class RunSummary {
 
     private static String place(CheckVerdict check) {
         String at = check.at() == null ? "" : "at " + Durations.format(check.at());
-        String event = check.event() == null ? "" : "event " + check.event();
+        String event = check.step() == null ? "" : "step " + check.step();
         if (!at.isEmpty() || !event.isEmpty()) {
             return at.isEmpty() || event.isEmpty() ? at + event : at + ", " + event;
         }

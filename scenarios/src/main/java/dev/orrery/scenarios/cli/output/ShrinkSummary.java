@@ -41,7 +41,8 @@ public record ShrinkSummary(String scenario, ShrinkResult shrunk, Path file) {
         lines.addAll(table(symbols));
         lines.add(verdict);
         lines.add(TextLayout.field("scenario", file.toString()));
-        lines.add(TextLayout.field("reproduce", Reproduction.typed("run", file.toString())));
+        lines.add(TextLayout.field("reproduce", Reproduction.typed("replay", file.toString())));
+        lines.add(TextLayout.field("explain", Reproduction.typed("explain", file.toString())));
         return lines;
     }
 

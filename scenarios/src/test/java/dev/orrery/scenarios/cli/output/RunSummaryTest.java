@@ -36,12 +36,13 @@ final class RunSummaryTest {
     private static final CheckVerdict HELD =
             new CheckVerdict("election-safety", Verdict.PASS, "812 terms had a leader", null, null, List.of());
     private static final CheckVerdict BROKEN = new CheckVerdict(
-            "leader-completeness",
-            Verdict.FAIL,
-            "n4 leads term 3 without entry 7,\nwhich was committed in term 2",
-            4812L,
-            12_250_000L,
-            List.of());
+                    "leader-completeness",
+                    Verdict.FAIL,
+                    "n4 leads term 3 without entry 7,\nwhich was committed in term 2",
+                    4812L,
+                    12_250_000L,
+                    List.of())
+            .inStep(4812L);
     private static final CheckVerdict UNKNOWN =
             new CheckVerdict("linearizable", Verdict.INCONCLUSIVE, "gave up", null, null, List.of());
 
@@ -49,7 +50,7 @@ final class RunSummaryTest {
     void failedChecksComeFirst() {
         assertEquals(
                 List.of(
-                        "  ✗ leader-completeness  at 12.25ms, event 4812",
+                        "  ✗ leader-completeness  at 12.25ms, step 4812",
                         "      n4 leads term 3 without entry 7,",
                         "      which was committed in term 2",
                         "  ? linearizable         gave up",
@@ -98,7 +99,7 @@ final class RunSummaryTest {
     void asciiReplacesSymbols() {
         List<String> lines = RunSummary.body(result("pass", false, HELD, BROKEN), StatusSymbols.plain(), check -> true);
         assertEquals("  ok   election-safety      812 terms had a leader", lines.get(3));
-        assertEquals("  FAIL leader-completeness  at 12.25ms, event 4812", lines.get(0));
+        assertEquals("  FAIL leader-completeness  at 12.25ms, step 4812", lines.get(0));
         assertTrue(lines.stream().allMatch(StandardCharsets.US_ASCII.newEncoder()::canEncode), lines::toString);
     }
 

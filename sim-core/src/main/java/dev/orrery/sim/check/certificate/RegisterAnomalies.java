@@ -44,10 +44,24 @@ record RegisterAnomalies(Conflict conflict) {
                         + OperationText.value(other.output()) + whyNewer(earlier, read));
             }
         }
-        return latestChangeBefore(read)
-                .flatMap(later -> stale(answered + ", although " + OperationText.nameAndClient(later) + " had left "
-                        + left(later) + " before it started, and no operation can have changed it to "
-                        + value + " since"));
+        Optional<Interval> later = latestChangeBefore(read);
+        if (later.isEmpty()) {
+            return Optional.empty();
+        }
+        Operation change = later.get().operation();
+        if (conflict.writersUntil(value, conflict.illegal()).stream()
+                .allMatch(writer -> writer.precedes(later.get()))) {
+            return stale(answered + ", although " + OperationText.nameAndClient(change) + " had left " + left(change)
+                    + " before it started, and no operation can have changed it to " + value + " since");
+        }
+        // A concurrent write explains this read by itself, so the conflict is with what another operation saw.
+        Optional<Operation> other = conflict.answered().stream()
+                .map(Interval::operation)
+                .filter(each -> each.index() != read.index() && findsOneValue(each))
+                .findFirst();
+        return other.flatMap(seen -> stale(answered + " and " + OperationText.nameAndClient(seen) + " returned "
+                + OperationText.value(seen.output()) + ", but no order of " + OperationText.nameAndClient(change)
+                + " and the other operations explains all responses"));
     }
 
     /** The reason why the value that an operation found is newer than the one read now; empty if only the order of all tells it. */
@@ -133,11 +147,10 @@ record RegisterAnomalies(Conflict conflict) {
         return Optional.of(new Diagnosis(Anomaly.STALE_READ, sentence));
     }
 
-    private Optional<Operation> latestChangeBefore(Operation read) {
+    private Optional<Interval> latestChangeBefore(Operation read) {
         return conflict.answered().stream()
                 .filter(later -> replaces(later, read) && later.precedes(conflict.illegal()))
-                .max(Comparator.comparingInt(Interval::returned))
-                .map(Interval::operation);
+                .max(Comparator.comparingInt(Interval::returned));
     }
 
     private static String left(Operation later) {

@@ -126,8 +126,7 @@ final class RegisterDiagnosisTest {
         history.ok(1, "read", null, 2);
 
         assertEquals(
-                "read #3 by client 1 returned 2, although write #2 by client 1 had left 1 before it"
-                        + " started, and no operation can have changed it to 2 since",
+                "read #3 by client 1 returned 2 and read #1 by client 1 returned 2, but no order of write #2 by client 1 and the other operations explains all responses",
                 history.sentence("cas-register"));
     }
 

@@ -58,6 +58,18 @@ public final class Catalog {
         return ON_CLASS_PATH;
     }
 
+    /** Returns the catalog of the class path, with the providers that another loader defines. */
+    public static Catalog of(ClassLoader loader) {
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        thread.setContextClassLoader(loader);
+        try {
+            return new Catalog();
+        } finally {
+            thread.setContextClassLoader(before);
+        }
+    }
+
     /** Returns the catalog for the file that is being read. */
     static Catalog in(Scope scope) {
         return scope.known(Facts.CATALOG).orElse(ON_CLASS_PATH);

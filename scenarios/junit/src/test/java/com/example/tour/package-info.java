@@ -1,5 +1,5 @@
 /** The code of the guided tour in the manual. */
 @NullMarked
-package dev.orrery.junit.tour;
+package com.example.tour;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package dev.orrery.junit.tour;
+package com.example.tour;
 
 import dev.orrery.junit.ScenarioTest;
 import dev.orrery.junit.SimulationTest;

@@ -1,4 +1,4 @@
-package dev.orrery.junit.tour;
+package com.example.tour;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -35,7 +35,7 @@ final class TourTest {
 
     @Test
     void theCodeOnThePageIsCompiled() throws IOException {
-        String source = withoutIndentation(Files.readString(Path.of("src/test/java/dev/orrery/junit/tour/Tour.java")));
+        String source = withoutIndentation(Files.readString(Path.of("src/test/java/com/example/tour/Tour.java")));
         for (String block : blocks("java")) {
             assertTrue(source.contains(withoutIndentation(block)), () -> "not in Tour.java:\n" + block);
         }

@@ -1,0 +1,64 @@
+package com.example.debugging;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.orrery.junit.Launched;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The way from a failing seed of a user's system, seed 0, to the faulty line and a regression test. */
+final class DebuggingTest {
+    private static String failure = "";
+
+    @BeforeAll
+    static void findAndShrinkTheBug() {
+        failure = Launched.run(Cache.Trials.class, "search", "orrery.shrink", "60s")
+                .failure();
+    }
+
+    private static Launched regression(String edit, int similar) {
+        return Launched.run(
+                Cache.Trials.class, "regression", "edit", edit, "orrery.similar", "" + similar, "orrery.shrink", "0s");
+    }
+
+    @Test
+    void failureShowsTheOldAndNewValuesOfFields() {
+        assertTrue(
+                Pattern.compile("writes: 2 → 3; values\\[\\d+]: \\d+ → none")
+                        .matcher(failure)
+                        .find(),
+                failure);
+    }
+
+    @Test
+    void faultyLineIsASuspect() throws IOException {
+        List<String> source = Files.readAllLines(Path.of("src/test/java/com/example/debugging/Cache.java"));
+        int line = source.stream().map(String::strip).toList().indexOf("evict();") + 1;
+        assertTrue(failure.contains("Cache.java:" + line + " "), failure);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"slow", "rarer"})
+    void caseStillFailsAfterAnEditThatOnlyHidesTheBug(String edit) {
+        assertFalse(
+                regression(edit, 0).thrown().orElse(null) instanceof AssertionError, "the case alone misses the bug");
+        assertEquals(
+                AssertionError.class,
+                regression(edit, 20).thrown().orElseThrow().getClass());
+    }
+
+    @Test
+    void casePassesAfterTheFix() {
+        assertEquals(Optional.empty(), regression("fix", 20).thrown());
+    }
+}

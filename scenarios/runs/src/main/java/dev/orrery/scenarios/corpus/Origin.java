@@ -1,0 +1,50 @@
+package dev.orrery.scenarios.corpus;
+
+import dev.orrery.scenarios.document.Codec;
+import dev.orrery.sim.random.Mix;
+import dev.orrery.sim.random.Seed;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The run from which a case was shrunk, which the case keeps in comments.
+ *
+ * @param text the original scenario
+ * @param seed the seed with which it failed
+ * @param isCurrent false if the case's scenario was edited after it was saved. The edit may be the fix, which the original lacks
+ */
+record Origin(String text, Seed seed, boolean isCurrent) {
+    private static final String LINE = "# | ";
+    private static final Pattern HEADING =
+            Pattern.compile("(?m)^# shrunk from: seed (0x\\p{XDigit}{1,16}), case (\\w+)");
+
+    /** Reads the origin from the text of a case; empty if it has none. */
+    static Optional<Origin> in(String savedCase) {
+        Matcher heading = HEADING.matcher(savedCase);
+        if (!heading.find()) {
+            return Optional.empty();
+        }
+        String text = savedCase
+                .lines()
+                .filter(line -> line.startsWith(LINE))
+                .map(line -> line.substring(LINE.length()) + "\n")
+                .collect(Collectors.joining());
+        return Optional.of(
+                new Origin(text, Seed.parse(heading.group(1)), heading.group(2).equals(hash(savedCase))));
+    }
+
+    /** Returns the comments that store this origin in a case with the given scenario. */
+    String comments(String scenario) {
+        return "# shrunk from: seed " + seed.brief() + ", case " + hash(scenario) + "\n"
+                + text.lines().map(line -> LINE + line + "\n").collect(Collectors.joining());
+    }
+
+    /** Hashes the lines that could contain a fix. */
+    private static String hash(String scenario) {
+        return Codec.hexadecimal(
+                Mix.hash(scenario.replaceAll("(?m)^(\\s*#|name:|description:|expect:|duration:|seed:).*", "")
+                        .replaceAll("\\s", "")));
+    }
+}

@@ -1,0 +1,136 @@
+package dev.orrery.scenarios.shrink;
+
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.sim.check.Check;
+import dev.orrery.sim.fault.PlannedFault;
+import dev.orrery.sim.fault.Timing;
+import dev.orrery.sim.network.Delivery;
+import dev.orrery.sim.random.Mix;
+import dev.orrery.sim.random.RandomStream;
+import dev.orrery.sim.random.Seed;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * A generator of scenarios that differ slightly from a case. A minimal case has no slack, so a harmless change of the code can make it
+ * pass while its neighbours still fail. A neighbour never has more faults or a longer fault than the case.
+ */
+public final class Neighbours {
+    private static final long MIN_EXTENSION_NANOS = 200_000_000;
+    private static final long MICROSECOND = 1_000;
+    private static final long MAX_TIMEOUT_NANOS = 1_000_000_000;
+
+    private final Scenario base;
+    private final RandomStream random;
+
+    private Neighbours(Scenario base, RandomStream random) {
+        this.base = base;
+        this.random = random;
+    }
+
+    /**
+     * Returns a neighbour, which contains its seed. It need not be valid as a file.
+     *
+     * @param number the neighbour's number, from 0. The first neighbour only lasts longer
+     */
+    public static Scenario of(Scenario scenario, Seed seed, int number) {
+        RandomStream random = new RandomStream(Mix.combine(seed.key("neighbour"), number));
+        if (!scenario.thresholds().isEmpty()) {
+            // A threshold is chosen for one load, duration and fault plan.
+            return scenario.withSeed(new Seed(random.next()));
+        }
+        long extension = Math.max(MIN_EXTENSION_NANOS, scenario.duration() / 4);
+        Scenario longer =
+                scenario.withSeed(seed).withDuration(Math.min(Scenario.MAX_DURATION, scenario.duration() + extension));
+        if (number == 0) {
+            return longer;
+        }
+        Scenario changed = new Neighbours(longer, random).change();
+        return number % 2 == 0 ? changed : changed.withSeed(new Seed(random.next()));
+    }
+
+    private Scenario change() {
+        List<Supplier<Scenario>> changes = new ArrayList<>();
+        changes.add(() -> base.withSeed(new Seed(random.next())));
+        List<PlannedFault> faults = base.faults().faults();
+        if (!faults.isEmpty()) {
+            changes.add(() -> FewerFaults.with(base, withoutOne(faults)));
+            if (!hasDeadline(base)) {
+                long from = ScenarioEdits.time(random.pick(faults));
+                changes.add(() -> withMovedFaults(from, near(from) - from));
+                changes.add(() -> withAllOperations(withMovedFaults(from, near(from) - from)));
+                changes.add(() -> withAllOperations(withMovedFaults(0, near(MIN_EXTENSION_NANOS))));
+            }
+        }
+        if (!base.workload().only().isEmpty()) {
+            if (!FewerOperations.mayBlock(base)) {
+                changes.add(() -> base.withWorkload(
+                        base.workload().withOnly(withoutOne(base.workload().only()))));
+            }
+            changes.add(() -> withAllOperations(base));
+        }
+        List<Delivery> deliveries = base.network().deliveries();
+        if (!deliveries.isEmpty()) {
+            changes.add(() -> withDeliveries(withoutOne(deliveries)));
+            changes.add(() ->
+                    withDeliveries(deliveries.stream().map(this::perhapsDelayed).toList()));
+        }
+        return random.pick(changes).get();
+    }
+
+    /** Returns whether a correct system may fail if a fault comes later. */
+    static boolean hasDeadline(Scenario scenario) {
+        return scenario.faults().heal() != null
+                || scenario.checks().stream()
+                        .anyMatch(check -> check instanceof Check.OnHistory history
+                                && history.make().get().hasDeadline());
+    }
+
+    /** Restores the whole load, with time for the clients whose requests a fault interrupts. */
+    private static Scenario withAllOperations(Scenario scenario) {
+        return scenario.withWorkload(scenario.workload().withOnly(List.of()))
+                .withDuration(scenario.duration() + Math.min(scenario.workload().timeout(), MAX_TIMEOUT_NANOS));
+    }
+
+    /** Moves the faults that start at or after a time. Both values are in nanoseconds. */
+    private Scenario withMovedFaults(long from, long shift) {
+        return ScenarioEdits.withFaults(
+                        base,
+                        base.faults().faults().stream()
+                                .map(fault -> fault.timing() instanceof Timing.At at && at.time() >= from
+                                        ? ScenarioEdits.at(fault, at.time() + shift)
+                                        : fault)
+                                .toList())
+                .withDuration(base.duration() + Math.max(0, shift));
+    }
+
+    private Delivery perhapsDelayed(Delivery delivery) {
+        Long after = delivery.after();
+        return after == null || random.below(2) == 0
+                ? delivery
+                : new Delivery(
+                        delivery.from(),
+                        delivery.to(),
+                        delivery.kind(),
+                        delivery.number(),
+                        near(after),
+                        delivery.again());
+    }
+
+    private Scenario withDeliveries(List<Delivery> deliveries) {
+        return base.withNetwork(base.network().withDeliveries(deliveries));
+    }
+
+    /** Returns a time between half and twice the given nanoseconds, and usually much closer. */
+    private long near(long nanos) {
+        long range = nanos / MICROSECOND / random.pick(List.of(1, 10, 100));
+        return nanos + (random.below(range + range / 2 + 1) - range / 2) * MICROSECOND;
+    }
+
+    private <T> List<T> withoutOne(List<T> all) {
+        List<T> rest = new ArrayList<>(all);
+        rest.remove(random.below(rest.size()));
+        return rest;
+    }
+}
