@@ -71,7 +71,8 @@ public final class TableClock implements GroupMember.Service {
 
     private void tick() {
         long now = host.clock().monotonic();
-        commands.propose(LockTable.TICK, 0L, Math.min(now - proposedAt, slack(interval)), answer -> {});
+        // A retried tick could follow a newer keep-alive in the log, and would end that lease too early.
+        commands.proposeOrDrop(LockTable.TICK, 0L, Math.min(now - proposedAt, slack(interval)));
         proposedAt = now;
         tick.set(interval);
     }

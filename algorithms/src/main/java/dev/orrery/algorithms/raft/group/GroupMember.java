@@ -61,6 +61,9 @@ public final class GroupMember<S extends GroupMember.Service> {
          */
         void propose(String f, @Nullable Object key, @Nullable Object value, Consumer<@Nullable Object> then);
 
+        /** Appends a command to the log immediately, or drops it if the log accepts no commands, as during a leadership transfer. */
+        void proposeOrDrop(String f, @Nullable Object key, @Nullable Object value);
+
         /** Runs an action when a majority has confirmed that this server still led at the time of this call; otherwise never. */
         default void confirm(Runnable then) {
             propose(CONFIRM, null, null, answer -> then.run());
@@ -170,6 +173,13 @@ public final class GroupMember<S extends GroupMember.Service> {
             unanswered.put(sequenceNum, proposal);
             if (firstRefused == Long.MAX_VALUE) {
                 raft.receive(host.self(), proposal.request());
+            }
+        }
+
+        @Override
+        public void proposeOrDrop(String f, @Nullable Object key, @Nullable Object value) {
+            if (firstRefused == Long.MAX_VALUE) {
+                raft.receive(host.self(), new ClientRequest(new Command(session, ++sequenceNum, f, key, value)));
             }
         }
 
