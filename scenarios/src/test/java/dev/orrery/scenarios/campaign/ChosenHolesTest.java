@@ -6,19 +6,42 @@ import dev.orrery.algorithms.mutant.Mutants;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.WorkloadSpec;
 import dev.orrery.scenarios.coverage.Coverage;
+import dev.orrery.scenarios.hunt.Variation;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.DriverKeys;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.result.FaultFamily;
+import dev.orrery.scenarios.result.Signature;
+import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.scenarios.run.RunOptions;
+import dev.orrery.scenarios.run.Runs;
+import dev.orrery.sim.Observer;
+import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.fault.Nemesis;
+import dev.orrery.sim.fault.PlannedFault;
+import dev.orrery.sim.fault.Timing;
+import dev.orrery.sim.fault.Trigger;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,14 +57,21 @@ final class ChosenHolesTest {
     /** The packages of the examples and of the systems for tests, which no campaign needs. */
     private static final List<String> EXAMPLES = List.of("com.example.", "dev.orrery.scenarios.");
 
+    /** The number of seeds of each scenario in the first three rounds of a campaign. */
+    private static final int FIRST_SEEDS = 20;
+
+    private static final Map<MutantFamily, Map<String, Scenario>> PARSED = new ConcurrentHashMap<>();
+
     private static boolean isExample(Object provider) {
         return EXAMPLES.stream().anyMatch(provider.getClass().getName()::startsWith);
     }
 
     private static List<Scenario> scenarios(MutantFamily family) {
-        return family.scenarios().stream()
-                .map(name -> Campaign.subject(name, Mutants.NONE).scenario())
-                .toList();
+        return List.copyOf(scenariosByName(family).values());
+    }
+
+    private static Map<String, Scenario> scenariosByName(MutantFamily family) {
+        return new LinkedHashMap<>(PARSED.computeIfAbsent(family, Campaign::scenarios));
     }
 
     private static List<Scenario> all() {
@@ -140,5 +170,144 @@ final class ChosenHolesTest {
         missing.removeIf(
                 kind -> ChosenHoles.isChosen(family, FaultFamily.of(kind).words(), kind));
         assertEquals(Set.of(), missing, "no scenario of the campaign has them");
+    }
+
+    /** Checks each system separately, because systems that share an option use it in different code. */
+    @ParameterizedTest
+    @EnumSource(names = {"RAFT", "LOCK", "STORAGE"})
+    void eachOptionOfEachSystemTakesSeveralValues(MutantFamily family) {
+        Set<String> constant = new TreeSet<>();
+        for (SystemProvider system : systems(family)) {
+            Map<Option<?>, Set<Object>> open = new HashMap<>();
+            system.options().stream()
+                    .filter(option -> !ChosenHoles.isChosen(family, "changed options", option.name()))
+                    .forEach(option -> open.put(option, new HashSet<>()));
+            Iterator<Run> runs = firstRuns(family, system).iterator();
+            while (!open.isEmpty() && runs.hasNext()) {
+                Options options = runs.next().scenario().system().options();
+                open.forEach((option, values) -> {
+                    if (option.ignoredBecauseOf(options).isEmpty()) {
+                        values.add(options.get(option));
+                    }
+                });
+                open.entrySet().removeIf(entry -> isVaried(entry.getKey(), entry.getValue()));
+            }
+            open.forEach((option, values) -> constant.add(option + " of " + system.name() + " is only " + values));
+        }
+
+        assertEquals(
+                Set.of(), constant, "set another value in a campaign scenario, or give a reason in chosen-holes.txt");
+    }
+
+    private static boolean isVaried(Option<?> option, Set<Object> values) {
+        return option.form() instanceof Option.Form.Choice choice
+                ? values.containsAll(choice.words())
+                : values.size() > 1;
+    }
+
+    /** Executes the runs, because a planned crash tests nothing if its event does not occur before the heal. */
+    @ParameterizedTest
+    @EnumSource(names = {"RAFT", "LOCK", "STORAGE"})
+    void reporterCrashesImmediatelyAfterEachEvent(MutantFamily family) {
+        Set<String> missing = new TreeSet<>();
+        for (SystemProvider system : systems(family)) {
+            Set<String> open = new TreeSet<>();
+            system.events().forEach(event -> open.add(event.name()));
+            open.removeIf(event -> needsNoCrash(family, system, event));
+            Iterator<Run> runs = firstRuns(family, system).iterator();
+            while (!open.isEmpty() && runs.hasNext()) {
+                Run run = runs.next();
+                Set<String> planned = eventsThatTriggerKills(run.scenario());
+                if (!Collections.disjoint(planned, open)) {
+                    eventsBeforeCrashes(run).stream().filter(planned::contains).forEach(open::remove);
+                }
+            }
+            open.forEach(event -> missing.add(event + " of " + system.name()));
+        }
+
+        assertEquals(
+                Set.of(),
+                missing,
+                "kill the reporter in a campaign scenario that reaches the event, or give a reason in chosen-holes.txt");
+    }
+
+    private static Set<String> eventsThatTriggerKills(Scenario scenario) {
+        Set<String> events = new TreeSet<>();
+        for (PlannedFault planned : scenario.faults().faults()) {
+            if (planned.fault().kind().equals("kill")
+                    && planned.timing() instanceof Timing.When when
+                    && when.trigger().source() == Trigger.Source.EVENT) {
+                events.add(when.trigger().name());
+            }
+        }
+        return events;
+    }
+
+    /** Executes a run, which must not fail, and returns the events whose reporter was killed 1 ns later, the earliest possible time. */
+    private static Set<String> eventsBeforeCrashes(Run run) {
+        record Report(NodeId node, long at) {}
+        Map<Report, Set<String>> reported = new HashMap<>();
+        Observer observer = new Observer() {
+            @Override
+            public void note(NodeId node, String event, String field, long value, long at) {
+                reported.computeIfAbsent(new Report(node, at), report -> new HashSet<>())
+                        .add(event);
+            }
+        };
+        FinishedRun finished = Runs.run(
+                Campaign.subject(run.scenario(), Mutants.NONE), run.seed(), RunOptions.LEAN.observer(observer));
+        assertEquals(Optional.empty(), Signature.of(finished.result()), run::toString);
+
+        Set<String> events = new TreeSet<>();
+        for (ExecutedFault fault : finished.faults()) {
+            if (fault.planned().fault().kind().equals("kill")) {
+                fault.nodes()
+                        .forEach(node ->
+                                events.addAll(reported.getOrDefault(new Report(node, fault.at() - 1), Set.of())));
+            }
+        }
+        return events;
+    }
+
+    private static boolean needsNoCrash(MutantFamily family, SystemProvider system, String event) {
+        return Stream.of(event, event + " of " + system.name())
+                .anyMatch(name -> ChosenHoles.isChosen(family, "crashes after events", name));
+    }
+
+    private static Collection<SystemProvider> systems(MutantFamily family) {
+        Map<String, SystemProvider> systems = new TreeMap<>();
+        scenarios(family).stream()
+                .map(scenario -> scenario.system().provider())
+                .forEach(system -> systems.put(system.name(), system));
+        return systems.values();
+    }
+
+    /** A run of a campaign. Its variation is generated on demand, because the tests need only a few variations. */
+    private record Run(Scenario written, Seed seed) {
+        Scenario scenario() {
+            return Variation.of(written, seed);
+        }
+
+        @Override
+        public String toString() {
+            return written.name() + ", seed " + seed.brief() + (written.hunt() ? ", variation" : "");
+        }
+    }
+
+    /** Returns a system's runs in the first rounds of its campaign, with the variations last. */
+    private static List<Run> firstRuns(MutantFamily family, SystemProvider system) {
+        Map<String, Scenario> scenarios = scenariosByName(family);
+        scenarios
+                .values()
+                .removeIf(scenario -> !scenario.system().provider().name().equals(system.name()));
+        List<Run> runs = new ArrayList<>();
+        for (int seed = 0; seed < FIRST_SEEDS; seed++) {
+            for (Search.Turn turn : Search.MIXED.turns(scenarios.keySet())) {
+                Scenario scenario = Objects.requireNonNull(scenarios.get(turn.scenario()));
+                runs.add(new Run(scenario.withHunt(turn.varied()), new Seed(seed)));
+            }
+        }
+        runs.sort(Comparator.comparing(run -> run.written().hunt()));
+        return runs;
     }
 }

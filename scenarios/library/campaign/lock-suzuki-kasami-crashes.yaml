@@ -1,0 +1,56 @@
+# yaml-language-server: $schema=../../orrery-scenario.schema.json
+name: lock-suzuki-kasami-crashes
+description: >
+  Peers that pass a token, their clients and the resource crash immediately after each event that they report.
+system:
+  name: suzuki-kasami-lock
+  servers: 4
+  options: {token-timeout: 100ms, lease: 300ms, drift-bound-ppm: 50000, fencing: true, reentrant: true, client-retry: 30ms}
+duration: 8s
+network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%}
+disk: {sync: 500us..3ms}
+workload: {name: critical-section, clients: 4, think: 20ms, timeout: 2s, options: {length: 10ms..80ms, reentry: true, patience: 3s}}
+faults:
+  # The holder loses its lease, and its write arrives late.
+  - clog: {target: {role: holder}}
+    every: {period: 700ms..1s, times: 7}
+    for: 600ms
+  - reorder: {percent: 20%, by: 50ms..300ms}
+    at: 4s
+    for: 2s
+  # A server with a corrupt disk halts, so these faults come last.
+  - disk-read-error: {target: {nodes: [n1]}, percent: 100%}
+    at: 7100ms
+    for: 60ms
+  - kill: {target: {nodes: [n1]}, restart-after: 1ms}
+    at: 7100ms
+  - disk-bit-rot: {target: {nodes: [n1]}, bits: 1}
+    at: 7900ms
+  - kill: {target: {nodes: [n1]}, restart-after: 1ms}
+    at: 7900ms
+  - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
+    when: {event: lock-acquired, times: 2}
+  - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
+    when: {event: lock-released, times: 2}
+  - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
+    when: {event: lock-lost}
+  - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
+    when: {event: write-refused, times: 2}
+  - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
+    when: {event: disk-failed, times: 2}
+  - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
+    when: {event: log-damaged}
+  - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
+    when: {event: requested}
+  - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
+    when: {event: entered}
+  - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
+    when: {event: left}
+  - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
+    when: {event: lease-expired}
+  - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
+    when: {event: token-missed}
+  - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
+    when: {event: token-refused}
+  - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
+    when: {event: token-regenerated}
