@@ -76,7 +76,9 @@ final class LeadershipTransfer {
 
     private void timeoutNow(Progress progress) {
         reads.giveUpLeases();
-        server.outbox().now(progress.follower, new TimeoutNow(server.currentTerm(), server.commitIndex()));
+        // A stopping leader cannot wait for its successor, whose entries after the match index may conflict.
+        long commit = Math.min(server.commitIndex(), progress.matchIndex());
+        server.outbox().now(progress.follower, new TimeoutNow(server.currentTerm(), commit));
     }
 
     /**

@@ -99,7 +99,7 @@ public sealed interface RaftMessage extends Message {
      * elapsed (dissertation §3.10).
      *
      * @param term the leader's term
-     * @param leaderCommit the leader's {@code commitIndex}, valid for the receiver too, since it has the leader's whole log
+     * @param leaderCommit the leader's {@code commitIndex}, limited to the entries that the receiver is known to have
      */
     record TimeoutNow(long term, long leaderCommit) implements RaftMessage {
         /** Refuses negative numbers. */
