@@ -25,14 +25,14 @@ faults:
   - disk-sync-error: {target: {mode: one}, percent: 50%}
     every: 1s..2s
     for: 100ms
-  # Only one bit flips, because more can make the last record look like an unfinished write.
+  # One bit and a clean stop, because more bits or a torn write can make a corrupt last record look unfinished.
   - disk-bit-rot: {target: {nodes: [n3]}, bits: 1, file: raft-log}
     at: 6600ms
-  - kill: {target: {nodes: [n3]}, restart-after: 1ms}
+  - stop: {target: {nodes: [n3]}, restart-after: 1ms}
     at: 6600ms
   - disk-bit-rot: {target: {nodes: [n3]}, bits: 1, file: raft-snapshot}
     at: 6800ms
-  - kill: {target: {nodes: [n3]}, restart-after: 1ms}
+  - stop: {target: {nodes: [n3]}, restart-after: 1ms}
     at: 6800ms
   - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
     when: {event: lock-acquired, times: 2}

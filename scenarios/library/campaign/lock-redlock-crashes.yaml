@@ -28,7 +28,7 @@ faults:
     at: 5100ms
   - disk-bit-rot: {target: {nodes: [n1]}, bits: 1}
     at: 5900ms
-  - kill: {target: {nodes: [n1]}, restart-after: 1ms}
+  - stop: {target: {nodes: [n1]}, restart-after: 1ms}
     at: 5900ms
   - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
     when: {event: lock-acquired, times: 2}

@@ -25,7 +25,7 @@ faults:
     at: 6100ms
   - disk-bit-rot: {target: {nodes: [n1]}, bits: 1}
     at: 6900ms
-  - kill: {target: {nodes: [n1]}, restart-after: 1ms}
+  - stop: {target: {nodes: [n1]}, restart-after: 1ms}
     at: 6900ms
   - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
     when: {event: lock-acquired, times: 2}

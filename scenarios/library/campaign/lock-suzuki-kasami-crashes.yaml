@@ -26,7 +26,7 @@ faults:
     at: 7100ms
   - disk-bit-rot: {target: {nodes: [n1]}, bits: 1}
     at: 7900ms
-  - kill: {target: {nodes: [n1]}, restart-after: 1ms}
+  - stop: {target: {nodes: [n1]}, restart-after: 1ms}
     at: 7900ms
   - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
     when: {event: lock-acquired, times: 2}

@@ -12,14 +12,14 @@ network: {latency: {distribution: lognormal, median: 1ms, p99: 10ms}, loss: 1%, 
 disk: {sync: 500us..3ms}
 workload: {name: register, clients: 4, think: {distribution: exponential, mean: 10ms}, keys: {count: 60}, timeout: 300ms}
 faults:
-  # Only one bit flips, because more can make the last record look like an unfinished write.
+  # One bit and a clean stop, because more bits or a torn write can make a corrupt last record look unfinished.
   - disk-bit-rot: {target: {nodes: [n4]}, bits: 1, file: raft-log}
     at: 1200ms
-  - kill: {target: {nodes: [n4]}, restart-after: 1ms}
+  - stop: {target: {nodes: [n4]}, restart-after: 1ms}
     at: 1200ms
   - disk-bit-rot: {target: {nodes: [n5]}, bits: 1, file: raft-snapshot}
     at: 1500ms
-  - kill: {target: {nodes: [n5]}, restart-after: 1ms}
+  - stop: {target: {nodes: [n5]}, restart-after: 1ms}
     at: 1500ms
   - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
     when: {event: log-damaged, times: 2}

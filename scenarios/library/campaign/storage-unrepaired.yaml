@@ -18,7 +18,7 @@ faults:
     for: 50ms..350ms
   - disk-bit-rot: {target: {nodes: [n6]}, bits: 1}
     at: 2000ms
-  - kill: {target: {nodes: [n6]}, restart-after: 1ms}
+  - stop: {target: {nodes: [n6]}, restart-after: 1ms}
     at: 2000ms
   - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
     when: {event: log-damaged, times: 2}
