@@ -174,7 +174,7 @@ final class ReplayCommand implements Callable<Integer> {
     /** Returns the saved cases of the argument; an empty list if it is a run. */
     private List<Path> cases() throws IOException {
         if (Files.isRegularFile(run)) {
-            return run.toString().endsWith(".yaml") ? List.of(run) : List.of();
+            return Corpus.isYaml(run) ? List.of(run) : List.of();
         }
         boolean isRun = Files.exists(run.resolve(RunFolder.RESULT)) || Files.exists(run.resolve(RunFolder.TRACE));
         return isRun ? List.of() : new Corpus(run).files();

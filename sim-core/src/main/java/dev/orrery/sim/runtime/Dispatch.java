@@ -181,6 +181,8 @@ public final class Dispatch implements EventLoop.Handler {
         } catch (RunFailure already) {
             throw already;
         } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
+            // Describing the event calls code of the system that is not a part of the handler.
+            afterHandler();
             throw failures.thrown(running.node.id, kind.describe(payload), thrown);
         } finally {
             afterHandler();

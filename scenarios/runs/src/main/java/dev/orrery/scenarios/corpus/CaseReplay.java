@@ -102,12 +102,11 @@ public record CaseReplay(
             return new CaseReplay(Outcome.STILL_FAILS_IN_A_SIMILAR_RUN, similar.describe(), failed.executedScenario());
         }
         List<String> reasons = missing(run);
-        // A fix often changes the messages that a case pins, but the original scenario still tests the bug.
-        boolean isFixed = (reasons.isEmpty() || similar.hasOriginPassed()) && !similar.isUndecided();
         if (run.result().outcome().verdict() != Verdict.PASS) {
             reasons.add("the saved run is inconclusive");
-            isFixed &= similar.hasPassed();
         }
+        // A fix often changes the messages that a case pins, but the original scenario still tests the bug.
+        boolean isFixed = (reasons.isEmpty() || similar.hasOriginPassed()) && !similar.isUndecided();
         reasons.add(similar.describe());
         return new CaseReplay(isFixed ? Outcome.FIXED : Outcome.NO_LONGER_APPLIES, String.join("; ", reasons), null);
     }

@@ -102,6 +102,11 @@ public final class Corpus {
                         .isPresent();
     }
 
+    /** Returns whether a file has the name of a scenario. */
+    public static boolean isYaml(Path file) {
+        return file.toString().matches("(?is).*\\.ya?ml");
+    }
+
     /** Returns the files of the cases, ordered by name. */
     public List<Path> files() throws IOException {
         if (!Files.isDirectory(folder)) {
@@ -110,7 +115,7 @@ public final class Corpus {
         try (Stream<Path> files = Files.list(folder)) {
             return files.filter(file -> {
                         String name = String.valueOf(file.getFileName());
-                        return name.endsWith(YAML) && !name.startsWith(".");
+                        return isYaml(file) && !name.startsWith(".");
                     })
                     .sorted()
                     .toList();

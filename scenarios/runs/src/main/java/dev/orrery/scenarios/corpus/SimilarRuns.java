@@ -34,7 +34,7 @@ public final class SimilarRuns {
     private @Nullable FinishedRun failure;
     private String failureSource = "";
     private int started;
-    private int passed;
+
     private boolean hasOriginPassed;
 
     /** Whether the original scenario fails, but may only lack a fix that was made in the case's file. */
@@ -83,18 +83,18 @@ public final class SimilarRuns {
         if (origin == null) {
             tried.add("the case does not contain its original scenario");
         } else if (failure == null) {
-            int ofNeighbours = passed;
-            search("seed", " of the original scenario", number -> {
+            hasOriginPassed = search("seed", " of the original scenario", number -> {
                 Seed next = new Seed(origin.seed().value() + number);
                 return new Candidate("seed " + next.brief() + " of the original scenario", origin.text(), next);
             });
-            hasOriginPassed = passed > ofNeighbours;
+
             isEditUntested = failure != null && !origin.isCurrent();
         }
         return isEditUntested ? null : failure;
     }
 
-    private void search(String noun, String suffix, IntFunction<Candidate> candidates) {
+    /** Runs candidates until one fails, and returns whether any passed. */
+    private boolean search(String noun, String suffix, IntFunction<Candidate> candidates) {
         Map<String, Integer> results = new TreeMap<>();
         long events = 0;
         int number = 0;
@@ -106,13 +106,14 @@ public final class SimilarRuns {
             results.merge(run == null ? "invalid" : judge(candidate, run), 1, Integer::sum);
         }
         int passing = results.getOrDefault("passed", 0);
-        passed += passing;
+
         results.remove("passed");
         List<String> others = results.entrySet().stream()
                 .map(each -> each.getValue() + " " + each.getKey())
                 .toList();
         tried.add((others.isEmpty() ? "" : passing + " of ") + Counted.of(number, noun) + suffix + " passed"
                 + (others.isEmpty() ? "" : " (" + String.join(", ", others) + ")"));
+        return passing > 0;
     }
 
     private String judge(Candidate candidate, FinishedRun run) {
@@ -131,11 +132,6 @@ public final class SimilarRuns {
     /** Returns whether the search was cancelled, or found a failure that may or may not come from the same bug. */
     boolean isUndecided() {
         return isEditUntested || !otherFailures.isEmpty() || progress.isCancelled();
-    }
-
-    /** Returns whether any run passed. */
-    boolean hasPassed() {
-        return passed > 0;
     }
 
     boolean hasOriginPassed() {

@@ -1,8 +1,10 @@
 package dev.orrery.scenarios.shrink;
 
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.fault.PlannedFault;
+import dev.orrery.sim.fault.Target;
 import dev.orrery.sim.fault.Timing;
 import dev.orrery.sim.network.Delivery;
 import dev.orrery.sim.random.Mix;
@@ -61,6 +63,10 @@ public final class Neighbours {
                 changes.add(() -> withMovedFaults(from, near(from) - from));
                 changes.add(() -> withAllOperations(withMovedFaults(from, near(from) - from)));
                 changes.add(() -> withAllOperations(withMovedFaults(0, near(MIN_EXTENSION_NANOS))));
+                if (base.system().serverCount() > 1
+                        && faults.stream().noneMatch(planned -> planned.fault().isPermanent())) {
+                    changes.add(this::withOtherTargets);
+                }
             }
         }
         if (!base.workload().only().isEmpty()) {
@@ -103,6 +109,28 @@ public final class Neighbours {
                                         : fault)
                                 .toList())
                 .withDuration(base.duration() + Math.max(0, shift));
+    }
+
+    /** Rotates the servers that the faults hit, because a change of the code may give them other roles. */
+    private Scenario withOtherTargets() {
+        List<String> servers = base.system().nodes().stream()
+                .limit(base.system().serverCount())
+                .map(SystemSpec.Node::name)
+                .toList();
+        int offset = 1 + random.below(servers.size() - 1);
+        List<PlannedFault> faults = new ArrayList<>();
+        for (PlannedFault planned : base.faults().faults()) {
+            String[] targets = planned.fault().target().nodes().stream()
+                    .map(node -> servers.contains(node)
+                            ? servers.get((servers.indexOf(node) + offset) % servers.size())
+                            : node)
+                    .toArray(String[]::new);
+            faults.add(
+                    targets.length == 0
+                            ? planned
+                            : ScenarioEdits.replacing(planned, planned.fault().aimedAt(Target.nodes(targets))));
+        }
+        return ScenarioEdits.withFaults(base, faults);
     }
 
     private Delivery perhapsDelayed(Delivery delivery) {

@@ -42,6 +42,9 @@ public final class Shrinker {
             new SimplerNetwork(),
             new ExplicitDeliveries());
 
+    /** The reductions for a missed threshold. With other servers, options or load, even a fixed system could miss it. */
+    private static final List<Reduction> FOR_THRESHOLDS = List.of(new ShorterRun(), new FewerFaults());
+
     private static final int MAX_EVENTS = 1 << 20;
 
     private final Oracle oracle;
@@ -126,7 +129,8 @@ public final class Shrinker {
                     .orElse(all);
         }
         least = reduceFully(least);
-        if (least.system().serverCount() > SimplerShapes.FEW_SERVERS
+        if (!isThreshold()
+                && least.system().serverCount() > SimplerShapes.FEW_SERVERS
                 && OtherSeeds.EarlierFailure.hasRandomFaults(origin)) {
             Scenario larger = least;
             least = OtherSeeds.EarlierFailure.withFewServers(origin, seed, oracle)
@@ -145,15 +149,22 @@ public final class Shrinker {
         Scenario before;
         do {
             before = least;
-            for (Reduction reduction : REDUCTIONS) {
+            for (Reduction reduction : isThreshold() ? FOR_THRESHOLDS : REDUCTIONS) {
                 least = apply(reduction, least);
             }
-            least = apply(new OtherSeeds.SmallerScenario(origin.network()), least);
+            if (!isThreshold()) {
+                least = apply(new OtherSeeds.SmallerScenario(origin.network()), least);
+            }
             if (least.equals(before)) {
                 least = apply(new SimplerShapes(), least);
             }
         } while (!least.equals(before) && !oracle.endedEarly());
         return least;
+    }
+
+    private boolean isThreshold() {
+        return origin.thresholds().stream()
+                .anyMatch(threshold -> threshold.label().equals(oracle.wanted().check()));
     }
 
     private Scenario apply(Reduction reduction, Scenario scenario) {

@@ -157,4 +157,10 @@ final class CorpusTest {
     void scenarioWithoutCommentsIsNotASavedCase() {
         assertThrows(InvalidCaseException.class, () -> SavedCase.read("scenario.yaml", Brittle.text("throw")));
     }
+
+    @Test
+    void caseMayHaveTheShortExtension() throws Exception {
+        Path file = Files.writeString(folder.resolve("case.yml"), "");
+        assertEquals(List.of(file), new Corpus(folder).files());
+    }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.brittle.Brittle;
 import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.result.RunResult;
@@ -192,7 +193,7 @@ final class ShrinkerTest {
                 .orElseThrow();
         assertEquals(10, shrunk.runs());
         assertFalse(shrunk.atFixedPoint());
-        assertTrue(shrunk.run().result().outcome().expected());
+        assertEquals(Optional.of(shrunk.signature()), Signature.of(shrunk.run().result()));
     }
 
     @Test
@@ -235,10 +236,10 @@ final class ShrinkerTest {
     void deadlockIsNotShrunkToAClientThatNeverReleases() {
         Subject subject = Brittle.read("""
                 name: deadlock
-                system: {name: maekawa-lock, servers: 3, options: {mutant: L13}}
-                duration: 2s
-                workload: {name: critical-section, clients: 3, think: 20ms, timeout: 5s, options: {patience: 1s}}
-                checks: [deadlock-free]
+                system: {name: maekawa-lock, servers: 2, options: {mutant: L13}}
+                duration: 3s
+                workload: {name: critical-section, clients: 2, think: 20ms, timeout: 20s}
+                heal: {at: 1s, converge-within: 1s}
                 """);
         ShrinkResult shrunk =
                 Shrinker.shrink(subject, SEED, 300, Shrinker.Listener.NONE).orElseThrow();
@@ -246,6 +247,28 @@ final class ShrinkerTest {
         assertEquals(
                 Optional.empty(),
                 Signature.of(Runs.run(fixed, shrunk.seed(), RunOptions.LEAN).result()),
+                "seed 7");
+    }
+
+    @Test
+    void missedThresholdIsMetAfterItsFix() {
+        Subject subject = Brittle.read("""
+                name: slow-election
+                system: {name: raft-kv, nodes: 3, options: {election-timeout: 1500ms..1600ms}}
+                duration: 6s
+                warm-up: 2500ms
+                workload: {name: register, clients: 2, rate: 20/s}
+                faults: [{kill: {target: {role: leader}, restart-after: 3s}, at: 3s}]
+                thresholds: {unavailable: "< 1200ms"}
+                """);
+        Scenario shrunk = Shrinker.shrink(subject, SEED, 300, Shrinker.Listener.NONE)
+                .orElseThrow()
+                .subject()
+                .scenario();
+        Subject fixed = subject.with(shrunk.withSystem(shrunk.system().with("election-timeout", "150ms..300ms")));
+        assertEquals(
+                Optional.empty(),
+                Signature.of(Runs.run(fixed, SEED, RunOptions.LEAN).result()),
                 "seed 7");
     }
 }
