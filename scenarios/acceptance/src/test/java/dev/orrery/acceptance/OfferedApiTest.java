@@ -81,6 +81,31 @@ final class OfferedApiTest {
         assertEquals("", String.join("\n", broken));
     }
 
+    /** A new constant or subtype would stop a user's exhaustive switch from compiling. */
+    @Test
+    void releasedEnumsAndSealedTypesHaveNoNewCases() {
+        List<String> added = new ArrayList<>();
+        RELEASED.forEach((name, released) -> {
+            Class<?> type = MARKED.get(name);
+            if (type.isEnum()) {
+                Stream.of(type.getEnumConstants())
+                        .map(constant -> "static " + name + " " + ((Enum<?>) constant).name())
+                        .filter(line -> !released.contains(line))
+                        .forEach(added::add);
+            } else if (type.isSealed()) {
+                List<String> subtypes = Stream.of(type.getPermittedSubclasses())
+                        .map(Class::getName)
+                        .toList();
+                if (subtypes.stream().anyMatch(RELEASED::containsKey)) {
+                    subtypes.stream()
+                            .filter(subtype -> !RELEASED.containsKey(subtype))
+                            .forEach(added::add);
+                }
+            }
+        });
+        assertEquals(List.of(), added);
+    }
+
     @Test
     void removedMethodAndNewAbstractMethodAreBreaks() {
         assertEquals(

@@ -177,12 +177,10 @@ final class ClientPace {
     /** Returns the time of the first operation after a boot. */
     long first(long now) {
         downSince = NEVER;
-        if (ordinal < 0
-                && load instanceof Load.Open open
-                && (open.arrival() == Load.Arrival.CONSTANT || open.arrival() == Load.Arrival.PAIRS)) {
+        if (ordinal < 0 && load instanceof Load.Open open && open.arrival() == Load.Arrival.CONSTANT) {
             // Spread the first operations of the clients, instead of invoking all at once.
             ordinal = 0;
-            int turn = open.arrival() == Load.Arrival.PAIRS ? client - client % 2 : client;
+            int turn = open.inPairs() ? client - client % 2 : client;
             intendedAt = open.after(now, open.at(now).rate().gap() * turn);
             arrivedAt = intendedAt;
             isPending = true;
@@ -245,7 +243,7 @@ final class ClientPace {
     private long gap(Load.Open open) {
         long mean = open.at(arrivedAt).rate().gap() * open.clients();
         return switch (open.arrival()) {
-            case CONSTANT, PAIRS -> mean;
+            case CONSTANT -> mean;
             case POISSON, STAGGER -> Distribution.exponential(mean).sample(drawGap());
         };
     }

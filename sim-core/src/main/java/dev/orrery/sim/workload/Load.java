@@ -36,9 +36,10 @@ public sealed interface Load {
      *
      * @param arrival spacing of the operations
      * @param stages stages in order, at least one; the rate of the last stage applies until the end
+     * @param inPairs whether constant arrivals come two at a time, so that clients contend even at a low rate
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
-    record Open(int clients, Arrival arrival, List<Stage> stages) implements Load {
+    record Open(int clients, Arrival arrival, List<Stage> stages, boolean inPairs) implements Load {
         /** The maximum time between two operations, in nanoseconds: more than 100 years. */
         private static final long MAX_GAP = Long.MAX_VALUE / 2;
 
@@ -48,6 +49,11 @@ public sealed interface Load {
             if (stages.isEmpty()) {
                 throw new IllegalArgumentException("an open loop needs at least one stage");
             }
+        }
+
+        /** Creates an open loop whose operations arrive one at a time. */
+        public Open(int clients, Arrival arrival, List<Stage> stages) {
+            this(clients, arrival, stages, false);
         }
 
         /** Returns whether all stages have ended at a time, in nanoseconds since the beginning. */
@@ -128,9 +134,7 @@ public sealed interface Load {
          * As {@link #POISSON}, but like Jepsen's {@code stagger}. A busy client builds no backlog, latency is measured from the actual start
          * of an operation, and the load ends with the last stage.
          */
-        STAGGER,
-        /** As {@link #CONSTANT}, but two clients at a time, so that they contend even at a low rate. */
-        PAIRS
+        STAGGER
     }
 
     private static void requireClients(int clients) {

@@ -552,9 +552,7 @@ final class RunSummary {
 
     /** Returns the rate of a lock's default load, which the scenario does not state; otherwise an empty string. */
     private static String pairedRate(Load load) {
-        return load instanceof Load.Open open
-                        && open.arrival() == Load.Arrival.PAIRS
-                        && open.stages().size() == 1
+        return load instanceof Load.Open open && open.inPairs() && open.stages().size() == 1
                 ? " at " + open.stages().get(0).rate()
                 : "";
     }

@@ -51,17 +51,23 @@ final class LoadKeys {
 
     private static final Form<List<Stage>> STAGE_LIST = new ListForm<>("a list of stages", STAGE, 1, false);
 
-    private static final Choice<Arrival> ARRIVALS = new Choice<Arrival>("arrival")
-            .word("constant", Arrival.CONSTANT, "Evenly.")
-            .word("poisson", Arrival.POISSON, "As a Poisson process, with exponentially distributed gaps.")
+    /** A value of the key {@code arrival}. */
+    record Spacing(Arrival arrival, boolean inPairs) {}
+
+    private static final Choice<Spacing> ARRIVALS = new Choice<Spacing>("arrival")
+            .word("constant", new Spacing(Arrival.CONSTANT, false), "Evenly.")
+            .word(
+                    "poisson",
+                    new Spacing(Arrival.POISSON, false),
+                    "As a Poisson process, with exponentially distributed gaps.")
             .word(
                     "stagger",
-                    Arrival.STAGGER,
+                    new Spacing(Arrival.STAGGER, false),
                     "As in Jepsen. Gaps are exponentially distributed, a busy client builds no backlog, latency is measured from the"
                             + " actual start of a request, and the load ends with the last stage.")
             .word(
                     "pairs",
-                    Arrival.PAIRS,
+                    new Spacing(Arrival.CONSTANT, true),
                     "Evenly, but two clients at a time, so that they contend for a lock even at a low rate.");
 
     static final Key<WorkloadSpec, Integer> CLIENTS = Key.<WorkloadSpec, Integer>of(
@@ -106,11 +112,12 @@ final class LoadKeys {
                     "[{rate: 100/s, for: 1s}, {rate: 20/s, for: 1s}]")
             .exampleSiblings("name: register");
 
-    static final Key<WorkloadSpec, Arrival> ARRIVAL = Key.<WorkloadSpec, Arrival>of(
+    static final Key<WorkloadSpec, Spacing> ARRIVAL = Key.<WorkloadSpec, Spacing>of(
                     "arrival",
                     ARRIVALS,
-                    workload -> workload.load() instanceof Load.Open open && open.arrival() != Arrival.CONSTANT
-                            ? open.arrival()
+                    workload -> workload.load() instanceof Load.Open open
+                                    && (open.arrival() != Arrival.CONSTANT || open.inPairs())
+                            ? new Spacing(open.arrival(), open.inPairs())
                             : null,
                     "The spacing of requests in an open loop.")
             .defaultDescription("constant, but pairs for critical-section at its default rate")
@@ -172,16 +179,18 @@ final class LoadKeys {
         if (think != null) {
             return new Load.Closed(clients, think);
         }
-        Arrival arrival = values.find(ARRIVAL);
+        Spacing spacing = values.has(ARRIVAL)
+                ? values.get(ARRIVAL)
+                : new Spacing(Arrival.CONSTANT, exclusiveNanos > 0 && isDefault(values));
         List<Stage> stages = values.find(STAGES);
-        Arrival usual = exclusiveNanos > 0 && isDefault(values) ? Arrival.PAIRS : Arrival.CONSTANT;
         return new Load.Open(
                 clients,
-                arrival == null ? usual : arrival,
+                spacing.arrival(),
                 stages == null
                         ? List.of(new Stage(
                                 values.has(RATE) ? values.get(RATE) : defaultRate(exclusiveNanos), WITHOUT_END))
-                        : stages);
+                        : stages,
+                spacing.inPairs());
     }
 
     static List<OperationId> only(Values values) {
