@@ -23,6 +23,7 @@
       maelstrom, native, algorithms, runs -> sim-core
       real -> algorithms, native
       reports -> runs
+      balance -> reports, algorithms
       bench, studies, junit -> algorithms, runs (junit also on reports, and studies on bench)
       programs -> junit, native
       scenarios, the command line -> all but junit and programs
@@ -36,6 +37,7 @@
     <module>algorithms/real</module>
     <module>scenarios/runs</module>
     <module>reports</module>
+    <module>reports/balance</module>
     <module>scenarios/bench</module>
     <module>scenarios/studies</module>
     <module>scenarios/junit</module>
@@ -173,6 +175,11 @@
       <dependency>
         <groupId>dev.orrery</groupId>
         <artifactId>reports</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.orrery</groupId>
+        <artifactId>balance</artifactId>
         <version>${project.version}</version>
       </dependency>
 

@@ -38,6 +38,8 @@ final class ArchitectureTest {
             .definedBy(module("runs"))
             .layer("reports")
             .definedBy(module("reports"))
+            .layer("balance")
+            .definedBy(module("balance"))
             .layer("bench")
             .definedBy(module("bench"))
             .layer("maelstrom")
@@ -71,11 +73,13 @@ final class ArchitectureTest {
             .whereLayer("bench")
             .mayOnlyBeAccessedByLayers("studies", "scenarios")
             .whereLayer("algorithms")
-            .mayOnlyBeAccessedByLayers("real", "bench", "studies", "scenarios")
+            .mayOnlyBeAccessedByLayers("real", "balance", "bench", "studies", "scenarios")
             .whereLayer("runs")
-            .mayOnlyBeAccessedByLayers("reports", "bench", "studies", "scenarios", "junit", "programs")
+            .mayOnlyBeAccessedByLayers("reports", "balance", "bench", "studies", "scenarios", "junit", "programs")
             .whereLayer("reports")
-            .mayOnlyBeAccessedByLayers("scenarios", "junit")
+            .mayOnlyBeAccessedByLayers("balance", "scenarios", "junit")
+            .whereLayer("balance")
+            .mayOnlyBeAccessedByLayers("scenarios")
             .ensureAllClassesAreContainedInArchitecture();
 
     @ArchTest

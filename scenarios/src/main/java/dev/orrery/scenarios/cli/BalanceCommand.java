@@ -1,10 +1,10 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.algorithms.hashing.Placement;
-import dev.orrery.scenarios.balance.BalanceAnalysis;
-import dev.orrery.scenarios.balance.BalanceInput;
-import dev.orrery.scenarios.balance.BalanceReport;
-import dev.orrery.scenarios.balance.Threshold;
+import dev.orrery.reports.balance.BalanceAnalysis;
+import dev.orrery.reports.balance.BalanceInput;
+import dev.orrery.reports.balance.BalanceReport;
+import dev.orrery.reports.balance.Threshold;
 import dev.orrery.scenarios.cli.options.ChosenPlacement;
 import dev.orrery.scenarios.cli.options.KeyOptions;
 import dev.orrery.scenarios.cli.options.OutputOptions;

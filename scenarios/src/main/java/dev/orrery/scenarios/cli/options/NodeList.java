@@ -2,13 +2,13 @@ package dev.orrery.scenarios.cli.options;
 
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.Members;
+import dev.orrery.reports.nodes.NodeFile;
+import dev.orrery.reports.nodes.NodeFileException;
+import dev.orrery.reports.nodes.NodeGroup;
+import dev.orrery.reports.nodes.PlainList;
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.input.TextDecoder;
-import dev.orrery.scenarios.nodes.NodeFile;
-import dev.orrery.scenarios.nodes.NodeFileException;
-import dev.orrery.scenarios.nodes.NodeGroup;
-import dev.orrery.scenarios.nodes.PlainList;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

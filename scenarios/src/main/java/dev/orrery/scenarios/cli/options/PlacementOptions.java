@@ -2,8 +2,8 @@ package dev.orrery.scenarios.cli.options;
 
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.Placement;
+import dev.orrery.reports.nodes.NodeGroup;
 import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.nodes.NodeGroup;
 import dev.orrery.sim.history.ControlCharacters;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.balance.BalanceReport;
+import dev.orrery.reports.balance.Threshold;
 import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.text.Format;
-import dev.orrery.scenarios.balance.BalanceReport;
-import dev.orrery.scenarios.balance.Threshold;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,0 +1,140 @@
+package dev.orrery.reports.balance;
+
+import dev.orrery.algorithms.hashing.Algorithm;
+import dev.orrery.algorithms.hashing.Member;
+import dev.orrery.algorithms.hashing.Members;
+import dev.orrery.algorithms.hashing.Placement;
+import dev.orrery.reports.balance.Assignment.Usage;
+import dev.orrery.scenarios.keys.KeyCounts;
+import dev.orrery.sim.Progress;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The measurements of a load-balance report: the current load, and the effect of changes, failures and other algorithms. */
+public final class BalanceAnalysis {
+    /** The maximum number of nodes, and of zones, whose failure is tried. Each failure places all keys again. */
+    static final int MAX_FAILURES = 32;
+
+    /** A change or a failure, with its effect. */
+    record WhatIf(String name, Movement movement) {}
+
+    final BalanceInput input;
+    final Assignment current;
+    final Load replicas;
+
+    /** The keys, merged if they have the same hashed part and therefore always share a node. */
+    final KeyCounts groups;
+
+    final Skew skew;
+    final List<WhatIf> changes = new ArrayList<>();
+
+    /** The failures, starting with the one that leaves a node with the highest load. */
+    final List<WhatIf> failures = new ArrayList<>();
+
+    /** The reasons why changes or failures were not tried. */
+    final List<String> untriedChanges = new ArrayList<>();
+
+    final List<String> untriedFailures = new ArrayList<>();
+    final @Nullable Ranking ranking;
+
+    /**
+     * Measures everything.
+     *
+     * @param rank whether to compare all algorithms, which takes most of the time
+     */
+    public BalanceAnalysis(BalanceInput input, boolean rank, Progress progress) {
+        this.input = input;
+        current = new Assignment(input.keys(), input.placement());
+        replicas = current.replicas(input.replicas(), input.acrossZones());
+        groups = input.keys().groupedBy(input.hashedPart());
+        skew = Skew.of(groups, current.nodes());
+        tryChanges();
+        tryFailures(rank ? (done, total) -> progress.report(done, 4 * total) : progress);
+        ranking =
+                rank ? Ranking.of(current, input, (done, total) -> progress.report(total + 3 * done, 4 * total)) : null;
+    }
+
+    boolean hasGroups() {
+        return groups.size() < input.keys().size();
+    }
+
+    Usage usage() {
+        return current.usage();
+    }
+
+    private void tryChanges() {
+        Placement then = input.then();
+        if (then != null) {
+            String name = NodeChange.between(current.nodes(), then.members()).name();
+            changes.add(new WhatIf(name, new Movement(current, new Assignment(input.keys(), then))));
+            return;
+        }
+        List<NodeChange> defaults = NodeChange.defaults(current.nodes());
+        // Kafka can add partitions, but not remove them.
+        for (NodeChange change : input.algorithm() == Algorithm.KAFKA ? defaults.subList(0, 1) : defaults) {
+            attempt(change.name(), () -> current.under(input.placement().with(change.next())), changes, untriedChanges);
+        }
+    }
+
+    private void tryFailures(Progress progress) {
+        Members nodes = current.nodes();
+        if (nodes.size() == 1) {
+            untriedFailures.add("only one node is active, so if it fails, all requests fail or go to a backup server");
+            return;
+        }
+        List<Member> busiestFirst = IntStream.range(0, nodes.size())
+                .boxed()
+                .sorted(Comparator.comparingLong(node -> -usage().requests().on(node)))
+                .map(nodes::get)
+                .toList();
+        List<Map.Entry<String, List<String>>> groups = new ArrayList<>();
+        busiestFirst.stream()
+                .limit(MAX_FAILURES)
+                .forEach(node -> groups.add(Map.entry(node.name(), List.of(node.name()))));
+        Map<String, List<String>> zones = new TreeMap<>();
+        for (Member node : nodes) {
+            if (!node.zone().isEmpty() && nodes.zones() > 1) {
+                zones.computeIfAbsent("zone " + node.zone(), zone -> new ArrayList<>())
+                        .add(node.name());
+            }
+        }
+        zones.entrySet().stream().limit(MAX_FAILURES).forEach(groups::add);
+        for (int i = 0; i < groups.size(); i++) {
+            progress.report(i, groups.size());
+            Map.Entry<String, List<String>> group = groups.get(i);
+            attempt(
+                    group.getKey(),
+                    () -> current.afterFailure(input.placement().failing(group.getValue())),
+                    failures,
+                    untriedFailures);
+        }
+        if (nodes.size() > MAX_FAILURES && !failures.isEmpty()) {
+            untriedFailures.add("only the " + MAX_FAILURES + " nodes with the most requests were tried"
+                    + (zones.size() > MAX_FAILURES ? ", and the first " + MAX_FAILURES + " zones" : ""));
+        }
+        failures.sort(Comparator.comparingDouble(failure -> -peak(failure.movement())));
+    }
+
+    /** Returns the highest load after a failure, relative to the fair share that the node had before it. */
+    double peak(Movement failure) {
+        return failure.after().requests().maxOverMean()
+                * current.nodes().weight()
+                / failure.after().nodes().weight();
+    }
+
+    private void attempt(String name, Supplier<Assignment> next, List<WhatIf> results, List<String> reasons) {
+        try {
+            results.add(new WhatIf(name, new Movement(current, next.get())));
+        } catch (IllegalArgumentException impossible) {
+            if (!reasons.contains(impossible.getMessage())) {
+                reasons.add(String.valueOf(impossible.getMessage()));
+            }
+        }
+    }
+}

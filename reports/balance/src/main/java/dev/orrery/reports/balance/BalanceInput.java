@@ -1,0 +1,32 @@
+package dev.orrery.reports.balance;
+
+import dev.orrery.algorithms.hashing.Algorithm;
+import dev.orrery.algorithms.hashing.Placement;
+import dev.orrery.scenarios.keys.KeyCounts;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The subject of a load-balance report.
+ *
+ * @param description the algorithm and its settings, such as {@code nginx (hash consistent)}
+ * @param then the placement after a planned change; null to try adding and removing one node
+ * @param hashedPart a function from a key to the part that decides its node, such as a hash tag
+ * @param assumed whether the nodes do not use this placement today
+ * @param replicas the number of nodes for each key
+ * @param acrossZones whether the replicas of a key are in as many zones as possible
+ */
+public record BalanceInput(
+        KeyCounts keys,
+        Algorithm algorithm,
+        String description,
+        Placement placement,
+        @Nullable Placement then,
+        UnaryOperator<byte[]> hashedPart,
+        boolean assumed,
+        int replicas,
+        boolean acrossZones) {
+
+    /** The maximum number of nodes, for which a from/to table still fits in memory. */
+    public static final int MAX_NODES = 2_000;
+}

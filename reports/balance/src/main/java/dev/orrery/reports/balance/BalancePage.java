@@ -1,0 +1,205 @@
+package dev.orrery.reports.balance;
+
+import static dev.orrery.reports.balance.Figures.percent;
+import static dev.orrery.reports.balance.Figures.times;
+
+import dev.orrery.reports.balance.BalanceAnalysis.WhatIf;
+import dev.orrery.reports.figure.Figure;
+import dev.orrery.reports.page.PlainPage;
+import dev.orrery.reports.plot.Plot;
+import dev.orrery.reports.text.Format;
+import dev.orrery.reports.text.Markup;
+import dev.orrery.scenarios.version.Version;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The HTML report: conclusions first, then the evidence, and the inputs last. */
+final class BalancePage {
+    private static final int MAX_ROWS = 32;
+    private static final int MAX_DETAIL_ROWS = 30;
+
+    private final PlainPage page = new PlainPage("Load-balance report");
+    private final BalanceReport report;
+    private final BalanceAnalysis analysis;
+    private final Findings findings;
+    private final BalanceTables tables;
+    private final BalancePlots plots;
+
+    BalancePage(BalanceReport report, BalanceAnalysis analysis) {
+        this.report = report;
+        this.analysis = analysis;
+        findings = new Findings(analysis);
+        tables = new BalanceTables(analysis);
+        plots = new BalancePlots(analysis);
+    }
+
+    String html() {
+        summary();
+        load();
+        hotKeys();
+        changes();
+        failures();
+        algorithms();
+        page.section("inputs", "Inputs");
+        paragraphs(report.origin().notes());
+        page.markup()
+                .open("div", "class", "copyable")
+                .element("pre", report.origin().command())
+                .close();
+        page.note("Computed by Orrery " + Version.current()
+                + " from these files. The report assumes that each request goes to the first node of its key.");
+        page.endSection();
+        return page.end();
+    }
+
+    private void summary() {
+        page.section("summary", findings.subject());
+        Markup markup = page.markup();
+        for (String warning : report.origin().warnings()) {
+            markup.open("p")
+                    .element("span", "warning", "class", "badge")
+                    .text(" " + warning)
+                    .close();
+        }
+        markup.element("p", findings.balance(), "class", "headline");
+        paragraphs(findings.otherImbalances());
+        markup.open("p")
+                .element("strong", "Recommendation: ")
+                .text(report.recommendation())
+                .close();
+        for (Threshold.Verdict verdict : report.verdicts()) {
+            markup.open("p")
+                    .element(
+                            "span",
+                            verdict.passed() ? "passed" : "failed",
+                            "class",
+                            verdict.passed() ? "badge pass" : "badge fail")
+                    .text(" " + verdict.text())
+                    .close();
+        }
+        markup.open("dl", "class", "tiles");
+        tables.loads()
+                .forEach((name, load) -> page.tile(
+                        name + ", max/mean",
+                        times(load.maxOverMean()),
+                        "standard deviation " + percent(load.standardDeviation())));
+        analysis.changes.stream()
+                .findFirst()
+                .ifPresent(change ->
+                        page.tile("keys moved", percent(change.movement().fractionOfKeys()), change.name()));
+        analysis.failures.stream()
+                .findFirst()
+                .ifPresent(worst -> page.tile(
+                        "peak load in a failure",
+                        times(analysis.peak(worst.movement())),
+                        "if " + worst.name() + " fails"));
+        markup.close();
+        page.endSection();
+    }
+
+    private void load() {
+        page.section("load", "How balanced is the load?");
+        page.note("Load is the amount that a node receives, divided by its fair share by weight. At 1.00x, a node has"
+                + " exactly its fair share. Max/mean is the highest load of any node.");
+        chart(plots.load());
+        table(tables.nodes(MAX_ROWS), MAX_ROWS);
+        table(tables.balance(), MAX_ROWS);
+        page.endSection();
+    }
+
+    private void hotKeys() {
+        page.section("hot-keys", "How much of the imbalance do hot keys cause?");
+        paragraphs(List.of(String.join(" ", findings.hotKeys())));
+        if (analysis.input.keys().requests() > analysis.input.keys().size()) {
+            page.table(tables.hotKeys().table(10));
+        }
+        page.endSection();
+    }
+
+    private void changes() {
+        page.section("changes", "What moves when nodes change?");
+        page.note("A moved key means a cache miss or data to copy. The theoretical minimum is what a perfectly"
+                + " balanced placement must move, so a placement that gives a node less than its share can be below"
+                + " it.");
+        plots.moved().ifPresent(this::chart);
+        if (!analysis.changes.isEmpty()) {
+            table(tables.changes(), MAX_ROWS);
+        }
+        analysis.untriedChanges.forEach(reason -> page.note("Not tried: " + reason + "."));
+        for (WhatIf change : analysis.changes) {
+            details(
+                    "Moves between nodes: " + change.name(),
+                    BalanceTables.transfers("moves", "change", List.of(change)));
+        }
+        if (analysis.input.then() != null) {
+            page.markup().element("h3", "Load after the change");
+            table(tables.nodesAfter(analysis.changes.get(0), MAX_ROWS), MAX_ROWS);
+        }
+        page.endSection();
+    }
+
+    private void failures() {
+        page.section("failures", "Which nodes take the load after a failure?");
+        paragraphs(findings.failures());
+        plots.failure().ifPresent(this::chart);
+        if (!analysis.failures.isEmpty()) {
+            table(tables.failures(), MAX_ROWS);
+            page.note("Loads are relative to the fair share before the failure. failover.csv lists every recipient.");
+        }
+        page.endSection();
+    }
+
+    private void algorithms() {
+        Ranking ranking = analysis.ranking;
+        if (ranking == null) {
+            return;
+        }
+        page.section("algorithms", "Would another algorithm do better?");
+        page.note(
+                "Each algorithm placed the same keys on the same nodes, with its default settings. Differences between "
+                        + times(analysis.skew.low()) + " and " + times(analysis.skew.high())
+                        + " are due to chance and may reverse with other keys. A disruptive algorithm moves many"
+                        + " keys between nodes that did not change, and ranks last. HAProxy does so only if its"
+                        + " servers have no fixed id."
+                        + (analysis.current.size() > Assignment.SAMPLE
+                                ? " Moved keys were measured on the first " + Format.count(Assignment.SAMPLE)
+                                        + " distinct keys."
+                                : ""));
+        plots.algorithms().ifPresent(this::chart);
+        table(tables.algorithms(), MAX_ROWS);
+        if (!ranking.unsupported().isEmpty()) {
+            page.note("These algorithms do not support your nodes or their weights: "
+                    + ranking.unsupported().stream().map(Object::toString).collect(Collectors.joining(", ")) + ".");
+        }
+        page.endSection();
+    }
+
+    private void paragraphs(List<String> texts) {
+        texts.forEach(text -> page.markup().element("p", text));
+    }
+
+    private void chart(Plot plot) {
+        page.picture(plot, Figure.WIDTH);
+    }
+
+    private void details(String heading, Sheet<?> sheet) {
+        if (sheet.size() > 0) {
+            if (analysis.input.then() == null) {
+                page.markup().open("details");
+            } else {
+                page.markup().open("details", "open", "open");
+            }
+            page.markup().element("summary", heading);
+            table(sheet, MAX_DETAIL_ROWS);
+            page.markup().close();
+        }
+    }
+
+    private void table(Sheet<?> sheet, int maxRows) {
+        page.table(sheet.table(maxRows));
+        if (sheet.size() > maxRows) {
+            page.note((sheet.name().equals("nodes-after") ? "balance.json" : sheet.name() + ".csv") + " has all "
+                    + Format.count(sheet.size()) + " rows.");
+        }
+    }
+}

@@ -1,0 +1,221 @@
+package dev.orrery.reports.balance;
+
+import dev.orrery.reports.chart.PlotFiles;
+import dev.orrery.reports.figure.Figure;
+import dev.orrery.reports.plot.Table;
+import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.scenarios.folder.Draft;
+import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.OutputKind;
+import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.version.Version;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A load-balance report in all its forms: tables and sentences for the terminal, JSON, and files. */
+public final class BalanceReport {
+    private static final String JSON = "balance.json";
+
+    /**
+     * The source of a report.
+     *
+     * @param command the command that writes the report again
+     * @param notes what was detected in the input files
+     * @param warnings what was skipped or assumed
+     */
+    public record Origin(String command, List<String> notes, List<String> warnings) {}
+
+    private final BalanceAnalysis analysis;
+    private final Origin origin;
+    private final BalanceTables tables;
+    private final Findings findings;
+    private final List<Threshold.Verdict> verdicts = new ArrayList<>();
+    private final String recommendation;
+
+    /**
+     * Checks the thresholds and works out a recommendation.
+     *
+     * @throws IllegalArgumentException if the input does not provide the metric of a threshold
+     */
+    public BalanceReport(BalanceAnalysis analysis, List<Threshold> thresholds, Origin origin) {
+        this.analysis = analysis;
+        this.origin = origin;
+        tables = new BalanceTables(analysis);
+        findings = new Findings(analysis);
+        thresholds.forEach(threshold -> verdicts.addAll(threshold.check(analysis)));
+        recommendation = Recommendation.of(
+                analysis,
+                thresholds.stream()
+                        .filter(threshold -> threshold.metric().equals(Threshold.REQUESTS))
+                        .mapToDouble(Threshold::limit)
+                        .min()
+                        .orElse(Recommendation.DEFAULT_TARGET),
+                verdicts);
+    }
+
+    /** Returns the source of the report. */
+    public Origin origin() {
+        return origin;
+    }
+
+    /** Returns the algorithm and the size of the input, in one line. */
+    public String subject() {
+        return findings.subject();
+    }
+
+    /** Returns the main result, in one sentence. */
+    public String headline() {
+        return findings.balance();
+    }
+
+    /** Returns the advice, in one sentence. */
+    public String recommendation() {
+        return recommendation;
+    }
+
+    /** Returns the outcomes of the thresholds. */
+    public List<Threshold.Verdict> verdicts() {
+        return List.copyOf(verdicts);
+    }
+
+    /** Returns whether no threshold is exceeded. */
+    public boolean passed() {
+        return verdicts.stream().allMatch(Threshold.Verdict::passed);
+    }
+
+    /** Returns the number of nodes. */
+    public int nodeCount() {
+        return analysis.current.nodes().size();
+    }
+
+    /** Returns the table of all nodes, or of the most loaded nodes if there are more than a limit. */
+    public Table nodes(int limit) {
+        return tables.nodes(limit).table(limit);
+    }
+
+    /** Returns the table of max/mean and standard deviation. */
+    public Table balance() {
+        return tables.balance().table(Integer.MAX_VALUE);
+    }
+
+    /** Returns the table of algorithms, best first. It has no rows if they were not ranked. */
+    public Table algorithms() {
+        return tables.algorithms().table(Integer.MAX_VALUE);
+    }
+
+    /** Returns the other results as lines of text, by subject. */
+    public Map<String, List<String>> findings() {
+        Map<String, List<String>> lines = new LinkedHashMap<>();
+        lines.put("uneven", findings.otherImbalances());
+        lines.put("hot keys", findings.hotKeys());
+        lines.put("changes", findings.changes());
+        lines.put("failures", findings.failures());
+        return lines;
+    }
+
+    /** Returns the report as a JSON document. */
+    public String json() {
+        Map<String, @Nullable Object> json = new LinkedHashMap<>();
+        json.put("format", "orrery-balance");
+        json.put("v", 1);
+        json.put("orrery", Version.current().toString());
+        json.put("algorithm", analysis.input.algorithm().toString());
+        json.put("description", analysis.input.description());
+        json.put("keys", analysis.input.keys().size());
+        json.put("requests", analysis.input.keys().requests());
+        json.put("nodes", tables.nodes(Integer.MAX_VALUE).json());
+        Map<String, Object> balance = new LinkedHashMap<>();
+        tables.balance().json().forEach(row -> balance.put(String.valueOf(row.remove("metric")), row));
+        json.put("balance", balance);
+        json.put("skew", skew());
+        json.put("hotKeys", tables.hotKeys().json());
+        List<Map<String, @Nullable Object>> changes = changes();
+        json.put("moved", changes.isEmpty() ? null : changes.get(0));
+        json.put("changes", changes);
+        json.put("failures", tables.failures().json());
+        json.put("algorithms", tables.algorithms().json());
+        json.put("recommendation", recommendation);
+        json.put("thresholds", thresholds().json());
+        json.put("passed", passed());
+        json.put("notes", origin.notes());
+        json.put("warnings", origin.warnings());
+        return JsonText.of(json);
+    }
+
+    private Map<String, @Nullable Object> skew() {
+        Map<String, @Nullable Object> skew = new LinkedHashMap<>();
+        skew.put("floor", Sheet.raw(analysis.skew.floor()));
+        skew.put("unavoidableFraction", Sheet.raw(findings.unavoidable()));
+        skew.put("idealHashLow", Sheet.raw(analysis.skew.low()));
+        skew.put("idealHashMedian", Sheet.raw(analysis.skew.typical()));
+        skew.put("idealHashHigh", Sheet.raw(analysis.skew.high()));
+        return skew;
+    }
+
+    private List<Map<String, @Nullable Object>> changes() {
+        List<Map<String, @Nullable Object>> changes = tables.changes().json();
+        for (int i = 0; i < changes.size(); i++) {
+            BalanceAnalysis.WhatIf change = analysis.changes.get(i);
+            List<Map<String, @Nullable Object>> moves =
+                    BalanceTables.transfers("moves", "change", List.of(change)).json();
+            moves.forEach(move -> move.remove("change"));
+            changes.get(i).put("moves", moves);
+            changes.get(i)
+                    .put("nodes", tables.nodesAfter(change, Integer.MAX_VALUE).json());
+        }
+        return changes;
+    }
+
+    private Sheet<Threshold.Verdict> thresholds() {
+        return new Sheet<>("thresholds", verdicts)
+                .column("subject", "", Sheet.Kind.TEXT, Threshold.Verdict::subject)
+                .column("value", "", Sheet.Kind.NUMBER, Threshold.Verdict::value)
+                .column("limit", "", Sheet.Kind.NUMBER, Threshold.Verdict::limit)
+                .column("passed", "", Sheet.Kind.TEXT, Threshold.Verdict::passed);
+    }
+
+    /** Checks that a report can be written to a directory, before the keys are read. */
+    public static void check(Path directory) throws FolderException {
+        Stream<String> tables = Stream.of(
+                        "nodes", "balance", "hot-keys", "changes", "moves", "failures", "failover", "algorithms")
+                .map(name -> name + ".csv");
+        Draft.check(
+                directory,
+                OutputKind.BALANCE,
+                Stream.concat(tables, Stream.of(JSON, RunFolder.REPORT)).toArray(String[]::new));
+    }
+
+    /**
+     * Writes all files into a directory, and removes the files of an earlier report that this one lacks.
+     *
+     * @param charts whether to write the charts as files too; the HTML report always has them
+     * @return the path of the HTML report
+     */
+    public Path write(Path directory, boolean charts) throws FolderException {
+        try (Draft draft = Draft.begin(directory, OutputKind.BALANCE)) {
+            for (Sheet<?> sheet : List.of(
+                    tables.nodes(Integer.MAX_VALUE),
+                    tables.balance(),
+                    tables.hotKeys(),
+                    tables.changes(),
+                    BalanceTables.transfers("moves", "change", analysis.changes),
+                    tables.failures(),
+                    BalanceTables.transfers("failover", "failed", analysis.failures),
+                    tables.algorithms())) {
+                draft.write(sheet.name() + ".csv", sheet.csv());
+            }
+            draft.write(JSON, json());
+            draft.write(RunFolder.REPORT, new BalancePage(this, analysis).html());
+            if (charts) {
+                PlotFiles.write(draft, PlotFiles.of(new BalancePlots(analysis).all(), Figure.WIDTH));
+            }
+            draft.replaceResult();
+        }
+        return directory.resolve(RunFolder.REPORT);
+    }
+}

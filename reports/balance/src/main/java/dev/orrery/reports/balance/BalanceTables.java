@@ -1,0 +1,222 @@
+package dev.orrery.reports.balance;
+
+import static dev.orrery.reports.balance.Sheet.Kind.BYTES;
+import static dev.orrery.reports.balance.Sheet.Kind.COUNT;
+import static dev.orrery.reports.balance.Sheet.Kind.FRACTION;
+import static dev.orrery.reports.balance.Sheet.Kind.KEY;
+import static dev.orrery.reports.balance.Sheet.Kind.NUMBER;
+import static dev.orrery.reports.balance.Sheet.Kind.RATIO;
+import static dev.orrery.reports.balance.Sheet.Kind.TEXT;
+
+import dev.orrery.algorithms.hashing.Members;
+import dev.orrery.reports.balance.Assignment.Usage;
+import dev.orrery.reports.balance.BalanceAnalysis.WhatIf;
+import dev.orrery.reports.balance.Movement.Transfer;
+import dev.orrery.scenarios.keys.KeyCounts;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The tables of a load-balance report. */
+record BalanceTables(BalanceAnalysis analysis) {
+    private static final int HOT_KEYS = 100;
+
+    /** Returns the indices of nodes in the given order, or the most loaded first if not all of them can be shown. */
+    static List<Integer> order(Members nodes, Load requests, int shown) {
+        return nodes.given().stream()
+                .map(node -> nodes.indexOf(node.name()))
+                .sorted(Comparator.comparingDouble(node -> nodes.size() > shown ? -requests.relative(node) : 0))
+                .toList();
+    }
+
+    /** Returns the loads that the input provides, by name. */
+    Map<String, Load> loads() {
+        Map<String, Load> loads = loads(analysis.usage());
+        if (analysis.input.replicas() > 1) {
+            loads.put("replicas", analysis.replicas);
+        }
+        return loads;
+    }
+
+    /** Returns the same loads without replicas, which are counted only for the current nodes. */
+    Map<String, Load> loads(Usage usage) {
+        Map<String, Load> loads = new LinkedHashMap<>();
+        loads.put("keys", usage.keys());
+        loads.put("requests", usage.requests());
+        if (usage.bytes().total() > 0) {
+            loads.put("bytes", usage.bytes());
+        }
+        return loads;
+    }
+
+    Sheet<Integer> nodes(int shown) {
+        Sheet<Integer> sheet = nodes("nodes", analysis.usage(), loads(), shown);
+        return analysis.input.replicas() > 1 ? sheet : sheet.column("replicas", "", COUNT, analysis.replicas::on);
+    }
+
+    Sheet<Integer> nodesAfter(WhatIf change, int shown) {
+        return nodes(
+                "nodes-after",
+                change.movement().after(),
+                loads(change.movement().after()),
+                shown);
+    }
+
+    private static Sheet<Integer> nodes(String name, Usage usage, Map<String, Load> loads, int shown) {
+        Members nodes = usage.nodes();
+        boolean weighted = nodes.list().stream().anyMatch(node -> node.weight() != 1);
+        Sheet<Integer> sheet = new Sheet<>(name, order(nodes, usage.requests(), shown))
+                .column("name", "node", TEXT, node -> nodes.get(node).name())
+                .column(
+                        "zone",
+                        nodes.zones() > 1 ? "zone" : "",
+                        TEXT,
+                        node -> nodes.get(node).zone())
+                .column(
+                        "weight",
+                        weighted ? "weight" : "",
+                        NUMBER,
+                        node -> nodes.get(node).weight())
+                .column("fairShare", weighted ? "fair share" : "", FRACTION, usage.keys()::fairShare);
+        loads.forEach((what, load) -> sheet.column(what, what, what.equals("bytes") ? BYTES : COUNT, load::on)
+                .column(what + "Load", what.substring(0, what.length() - 1) + " load", RATIO, load::relative));
+        return sheet;
+    }
+
+    Sheet<Map.Entry<String, Load>> balance() {
+        return new Sheet<>("balance", List.copyOf(loads().entrySet()))
+                .column("metric", "load of", TEXT, Map.Entry::getKey)
+                .column("total", "", COUNT, load -> load.getValue().total())
+                .column(
+                        "maxOverMean",
+                        "max/mean",
+                        RATIO,
+                        load -> load.getValue().maxOverMean())
+                .column(
+                        "minOverMean",
+                        "min/mean",
+                        RATIO,
+                        load -> load.getValue().minOverMean())
+                .column(
+                        "standardDeviation",
+                        "std dev",
+                        FRACTION,
+                        load -> load.getValue().standardDeviation())
+                .column(
+                        "mostLoaded",
+                        "most loaded",
+                        TEXT,
+                        load -> load.getValue().mostLoaded());
+    }
+
+    Sheet<Integer> hotKeys() {
+        KeyCounts keys = analysis.input.keys();
+        Assignment current = analysis.current;
+        Sheet<Integer> sheet = new Sheet<>(
+                        "hot-keys",
+                        Arrays.stream(keys.hottest(HOT_KEYS)).boxed().toList())
+                .column("key", "key", KEY, keys::text)
+                .column(
+                        "node",
+                        "node",
+                        TEXT,
+                        key -> current.nodes().get(current.owner(key)).name())
+                .column("requests", "requests", COUNT, key -> keys.requests(key))
+                .column("fraction", "of all requests", FRACTION, key -> (double) keys.requests(key) / keys.requests());
+        return keys.hasBytes() ? sheet.column("bytes", "bytes", BYTES, keys::bytes) : sheet;
+    }
+
+    Sheet<WhatIf> changes() {
+        return new Sheet<>("changes", analysis.changes)
+                .column("change", "change", TEXT, WhatIf::name)
+                .column("keys", "keys moved", COUNT, of(Movement::keys))
+                .column("fraction", "of all keys", FRACTION, of(Movement::fractionOfKeys))
+                .column("minimum", "theoretical minimum", FRACTION, of(Movement::minimum))
+                .column("requests", "", COUNT, of(Movement::requests))
+                .column("requestFraction", "requests moved", FRACTION, of(Movement::fractionOfRequests))
+                .column(
+                        "maxOverMean",
+                        "max/mean after",
+                        RATIO,
+                        of(moved -> moved.after().requests().maxOverMean()));
+    }
+
+    Sheet<WhatIf> failures() {
+        return new Sheet<>("failures", analysis.failures)
+                .column("failed", "failed", TEXT, WhatIf::name)
+                .column("keys", "", COUNT, of(Movement::keys))
+                .column("requests", "", COUNT, of(Movement::requests))
+                .column("requestFraction", "requests moved", FRACTION, of(Movement::fractionOfRequests))
+                .column(
+                        "largestRecipient",
+                        "largest recipient",
+                        TEXT,
+                        of(moved -> recipient(moved).map(Map.Entry::getKey).orElse(null)))
+                .column(
+                        "recipientFraction",
+                        "recipient's part",
+                        FRACTION,
+                        of(moved -> recipient(moved)
+                                .map(node -> (double) node.getValue() / Math.max(1, moved.requests()))
+                                .orElse(null)))
+                .column(
+                        "mostLoaded",
+                        "most loaded after",
+                        TEXT,
+                        of(moved -> moved.after().requests().mostLoaded()))
+                .column("peakLoad", "its load", RATIO, of(analysis::peak));
+    }
+
+    /** Returns the node that gains the most requests, with their number. */
+    private static Optional<Map.Entry<String, Long>> recipient(Movement movement) {
+        Map<String, Long> gained = new LinkedHashMap<>();
+        movement.transfers().forEach(transfer -> gained.merge(transfer.to(), transfer.requests(), Long::sum));
+        return gained.entrySet().stream().max(Comparator.comparingLong(Map.Entry::getValue));
+    }
+
+    private static Function<WhatIf, @Nullable Object> of(Function<Movement, @Nullable Object> value) {
+        return whatIf -> value.apply(whatIf.movement());
+    }
+
+    /** Returns the from/to table of changes or failures. */
+    static Sheet<Map.Entry<String, Transfer>> transfers(String name, String cause, List<WhatIf> whatIfs) {
+        List<Map.Entry<String, Transfer>> rows = whatIfs.stream()
+                .flatMap(whatIf ->
+                        whatIf.movement().transfers().stream().map(transfer -> Map.entry(whatIf.name(), transfer)))
+                .toList();
+        return new Sheet<>(name, rows)
+                .column(cause, "", TEXT, Map.Entry::getKey)
+                .column("from", "from", TEXT, row -> row.getValue().from())
+                .column("to", "to", TEXT, row -> row.getValue().to())
+                .column("keys", "keys", COUNT, row -> row.getValue().keys())
+                .column("requests", "requests", COUNT, row -> row.getValue().requests());
+    }
+
+    Sheet<Ranking.Entry> algorithms() {
+        List<Ranking.Entry> entries = analysis.ranking == null ? List.of() : analysis.ranking.entries();
+        return new Sheet<>("algorithms", entries)
+                .column("rank", "rank", TEXT, entry -> entries.indexOf(entry) + 1)
+                .column("algorithm", "algorithm", TEXT, Ranking.Entry::name)
+                .column("note", "note", TEXT, BalanceTables::note)
+                .column("requestsMaxOverMean", "requests max/mean", RATIO, Ranking.Entry::maxOverMean)
+                .column(
+                        "keysMaxOverMean",
+                        "keys max/mean",
+                        RATIO,
+                        entry -> entry.usage().keys().maxOverMean())
+                .column("movedOnAdd", "moved by add", FRACTION, Ranking.Entry::onAdding)
+                .column("movedOnRemove", "moved by remove", FRACTION, Ranking.Entry::onRemoving);
+    }
+
+    private static String note(Ranking.Entry entry) {
+        if (entry.isCurrent()) {
+            return entry.isDisruptive() ? "current, disruptive" : "current";
+        }
+        return entry.isDisruptive() ? "disruptive" : "";
+    }
+}

@@ -1,0 +1,102 @@
+package dev.orrery.reports.balance;
+
+import static dev.orrery.reports.balance.Figures.percent;
+import static dev.orrery.reports.balance.Figures.times;
+
+import dev.orrery.reports.balance.BalanceAnalysis.WhatIf;
+import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.keys.KeyCounts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The results of a load-balance report as sentences, which the terminal and the HTML report share. */
+record Findings(BalanceAnalysis analysis) {
+
+    String subject() {
+        KeyCounts keys = analysis.input.keys();
+        return analysis.input.description() + ", "
+                + Format.count(analysis.current.nodes().size(), "node") + ", "
+                + Format.count(keys.requests(), "request") + " for " + Format.count(keys.size(), "key");
+    }
+
+    String balance() {
+        Load requests = analysis.usage().requests();
+        return (analysis.input.assumed() ? "If these nodes used hashing, the" : "The") + " most loaded node, "
+                + requests.mostLoaded() + (analysis.input.assumed() ? ", would get " : ", gets ")
+                + times(requests.maxOverMean())
+                + " its fair share of requests.";
+    }
+
+    /** Points out imbalances of bytes and replicas that the headline would hide. */
+    List<String> otherImbalances() {
+        List<String> lines = new ArrayList<>();
+        Load bytes = analysis.usage().bytes();
+        if (bytes.maxOverMean() > 1.1 * analysis.usage().requests().maxOverMean()) {
+            lines.add("Bytes are more uneven than requests: " + bytes.mostLoaded() + " transfers "
+                    + times(bytes.maxOverMean()) + " its fair share.");
+        }
+        if (analysis.replicas.maxOverMean() > 1.1 * analysis.usage().keys().maxOverMean()) {
+            lines.add("Replicas are more uneven than keys: " + analysis.replicas.mostLoaded() + " stores "
+                    + times(analysis.replicas.maxOverMean()) + " its fair share."
+                    + (analysis.input.acrossZones() ? " Check that all zones have the same capacity." : ""));
+        }
+        return lines;
+    }
+
+    /** Returns the part of the highest load's excess over the fair share that no algorithm can remove, from 0 to 1. */
+    double unavoidable() {
+        double excess = analysis.usage().requests().maxOverMean() - 1;
+        return excess <= 0 ? 0 : Math.min(1, (analysis.skew.floor() - 1) / excess);
+    }
+
+    List<String> hotKeys() {
+        KeyCounts keys = analysis.groups;
+        Skew skew = analysis.skew;
+        int hottest = keys.hottest(1)[0];
+        return List.of(
+                keys.requests(hottest) == 1
+                        ? "Each key has one request, so the file does not show which keys are popular."
+                        : (analysis.hasGroups()
+                                        ? "Only a part of each key is hashed, so keys stay together in "
+                                                + Format.count(keys.size(), "group") + ". The hottest group, "
+                                        : "The hottest key, ")
+                                + Figures.key(keys.text(hottest)) + ", gets "
+                                + percent((double) keys.requests(hottest) / keys.requests()) + " of all requests.",
+                "With these keys, even an ideal hash function gives " + times(skew.low()) + " to " + times(skew.high())
+                        + " (90% of trials).",
+                skew.floor() > 1.005
+                        ? "No algorithm can get below " + times(skew.floor()) + ", which is " + percent(unavoidable())
+                                + " of the imbalance."
+                        : "Every key fits within the largest fair share, so the lower bound for any placement is 1.00x.");
+    }
+
+    List<String> changes() {
+        List<String> lines = new ArrayList<>();
+        for (WhatIf change : analysis.changes) {
+            Movement moved = change.movement();
+            lines.add(change.name() + ": " + percent(moved.fractionOfKeys()) + " of keys move (theoretical minimum "
+                    + percent(moved.minimum()) + "), then max/mean is "
+                    + times(moved.after().requests().maxOverMean()));
+        }
+        analysis.untriedChanges.forEach(reason -> lines.add("not tried: " + reason));
+        return lines;
+    }
+
+    /** Describes the worst failure of a node, and of a zone. */
+    List<String> failures() {
+        List<String> lines = new ArrayList<>();
+        for (boolean isNode : List.of(true, false)) {
+            Optional<WhatIf> worst = analysis.failures.stream()
+                    .filter(failure -> (analysis.current.nodes().indexOf(failure.name()) >= 0) == isNode)
+                    .findFirst();
+            worst.ifPresent(
+                    failure -> lines.add("Worst " + (isNode ? "node" : "zone") + " failure: without " + failure.name()
+                            + ", " + failure.movement().after().requests().mostLoaded() + " gets "
+                            + times(analysis.peak(failure.movement())) + " its current fair share of requests."));
+        }
+        analysis.untriedFailures.forEach(
+                reason -> lines.add(Character.toUpperCase(reason.charAt(0)) + reason.substring(1) + "."));
+        return lines;
+    }
+}

@@ -1,0 +1,83 @@
+package dev.orrery.reports.balance;
+
+import dev.orrery.algorithms.hashing.Members;
+import java.util.Arrays;
+
+/** An amount on each node, such as requests, compared with the node's fair share by weight. */
+final class Load {
+    private final Members nodes;
+    private final long[] amounts;
+    private final long total;
+    private final double totalWeight;
+
+    /** Takes the amounts in the order of the nodes. */
+    Load(Members nodes, long[] amounts) {
+        this.nodes = nodes;
+        this.amounts = amounts;
+        this.total = Arrays.stream(amounts).sum();
+        this.totalWeight = nodes.weight();
+    }
+
+    long total() {
+        return total;
+    }
+
+    long on(int node) {
+        return amounts[node];
+    }
+
+    /** Returns the fraction of the total that a node should have. */
+    double fairShare(int node) {
+        return nodes.get(node).weight() / totalWeight;
+    }
+
+    /** Returns a node's amount divided by its fair share of the total, so that 1 is fair. */
+    double relative(int node) {
+        return total == 0
+                ? 1
+                : amounts[node] * totalWeight / (total * nodes.get(node).weight());
+    }
+
+    double maxOverMean() {
+        return relative(highest());
+    }
+
+    double minOverMean() {
+        double min = relative(0);
+        for (int node = 1; node < amounts.length; node++) {
+            min = Math.min(min, relative(node));
+        }
+        return min;
+    }
+
+    /** Returns the name of the node with the highest relative load. */
+    String mostLoaded() {
+        return nodes.get(highest()).name();
+    }
+
+    private int highest() {
+        int highest = 0;
+        for (int node = 1; node < amounts.length; node++) {
+            highest = relative(node) > relative(highest) ? node : highest;
+        }
+        return highest;
+    }
+
+    /** Returns the root mean square of the relative loads' distance from 1. */
+    double standardDeviation() {
+        double squares = 0;
+        for (int node = 0; node < amounts.length; node++) {
+            squares += (relative(node) - 1) * (relative(node) - 1);
+        }
+        return Math.sqrt(squares / amounts.length);
+    }
+
+    /** Returns the fraction of the total that must go to other nodes so that no relative load exceeds a bound. */
+    double excessOver(double bound) {
+        double excess = 0;
+        for (int node = 0; node < amounts.length; node++) {
+            excess += Math.max(0, relative(node) - bound) * fairShare(node);
+        }
+        return excess;
+    }
+}

@@ -1,0 +1,114 @@
+package dev.orrery.reports.balance;
+
+import dev.orrery.reports.balance.BalanceAnalysis.WhatIf;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * An upper limit for a result of a load-balance report.
+ *
+ * @param metric {@code requests}, {@code keys}, {@code bytes} or {@code replicas} for that max/mean, or {@code moved}
+ * @param limit a max/mean, or the fraction of keys that may move
+ */
+public record Threshold(String metric, double limit) {
+    static final String REQUESTS = "requests";
+
+    private static final String MOVED = "moved";
+    private static final Pattern FORM =
+            Pattern.compile("(?:(requests|keys|bytes|replicas|moved)(?:=|<=))?(\\d+(?:\\.\\d+)?)([x%]?)");
+
+    /**
+     * The outcome of comparing one result with its limit.
+     *
+     * @param subject the result in words, such as {@code requests max/mean}
+     * @param text a line for people, with the value and the limit
+     */
+    public record Verdict(String subject, double value, double limit, String text) {
+        /** Returns whether the value is within the limit, allowing for floating-point rounding. */
+        public boolean passed() {
+            return value <= limit + 1e-12;
+        }
+    }
+
+    /**
+     * Parses a threshold such as {@code 1.25}, {@code keys=1.1} or {@code moved=10%}.
+     *
+     * @throws IllegalArgumentException if the text is invalid
+     */
+    public static Threshold parse(String text) {
+        Matcher form = FORM.matcher(text.replace(" ", ""));
+        if (form.matches()) {
+            String metric = form.group(1) == null ? REQUESTS : form.group(1);
+            double number = Double.parseDouble(form.group(2));
+            boolean isPercent = form.group(3).equals("%");
+            if (metric.equals(MOVED) ? isPercent : !isPercent && number >= 1) {
+                return new Threshold(metric, isPercent ? number / 100 : number);
+            }
+        }
+        throw new IllegalArgumentException(
+                "'" + text + "' is not a threshold. Use a max/mean of at least 1, such as 1.25 (for requests),"
+                        + " keys=1.1, bytes=1.5 or replicas=1.2, or a percentage of keys, such as moved=10%");
+    }
+
+    /**
+     * Compares the limit with the current placement, and with a planned change if there is one.
+     *
+     * @throws IllegalArgumentException if the input does not provide the metric
+     */
+    List<Verdict> check(BalanceAnalysis analysis) {
+        List<Verdict> verdicts = new ArrayList<>();
+        if (metric.equals(MOVED)) {
+            for (WhatIf change : analysis.changes) {
+                verdicts.add(verdict(
+                        "keys moved by '" + change.name() + "'",
+                        change.movement().fractionOfKeys(),
+                        100,
+                        "%"));
+            }
+        } else {
+            BalanceTables tables = new BalanceTables(analysis);
+            Load load = tables.loads().get(metric);
+            if (load != null) {
+                verdicts.add(verdict(metric + " max/mean", load.maxOverMean(), 1, "x"));
+            }
+            Load after = analysis.input.then() == null
+                    ? null
+                    : tables.loads(analysis.changes.get(0).movement().after()).get(metric);
+            if (after != null) {
+                verdicts.add(verdict(metric + " max/mean after the change", after.maxOverMean(), 1, "x"));
+            }
+        }
+        if (verdicts.isEmpty()) {
+            throw new IllegalArgumentException("the threshold on " + metric + " cannot be checked: "
+                    + switch (metric) {
+                        case MOVED -> "no change was tried; specify one with --then";
+                        case "bytes" -> "the key file has no sizes; specify their column with --bytes-field";
+                        default -> "each key has one node; add --replicas";
+                    });
+        }
+        return verdicts;
+    }
+
+    /** Prints as many decimals as it takes to tell the value from the limit. */
+    private Verdict verdict(String subject, double value, int scale, String unit) {
+        int decimals = scale == 1 ? 2 : 1;
+        while (decimals < 6
+                && value != limit
+                && shown(value * scale, decimals).equals(shown(limit * scale, decimals))) {
+            decimals++;
+        }
+        return new Verdict(
+                subject,
+                value,
+                limit,
+                subject + " is " + shown(value * scale, decimals) + unit + ", limit " + shown(limit * scale, decimals)
+                        + unit);
+    }
+
+    private static String shown(double number, int decimals) {
+        return String.format(Locale.ROOT, "%." + decimals + "f", number);
+    }
+}

@@ -1,0 +1,165 @@
+package dev.orrery.reports.nodes;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.orrery.algorithms.hashing.Algorithm;
+import dev.orrery.algorithms.hashing.Envoy;
+import dev.orrery.algorithms.hashing.Haproxy;
+import dev.orrery.algorithms.hashing.Nginx;
+import dev.orrery.algorithms.hashing.Placement;
+import dev.orrery.algorithms.hashing.RedisSlots;
+import dev.orrery.algorithms.hashing.ServerList;
+import dev.orrery.algorithms.hashing.Twemproxy;
+import dev.orrery.algorithms.hashing.TwemproxyHash;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToIntFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of nginx, HAProxy, twemproxy or Envoy that affect placement, in the product's own words.
+ *
+ * @param method one of {@link #methods}
+ * @param hash one of {@link #hashes}, or empty if the product has no choice
+ * @param hashTag twemproxy's {@code hash_tag}, or empty
+ * @param ejects twemproxy's {@code auto_eject_hosts}
+ */
+public record BalancerSettings(
+        Algorithm product, String method, String hash, String hashTag, boolean ejects, HashKey key) {
+    static final String CONSISTENT = "consistent";
+    static final String AVALANCHE = "+avalanche";
+
+    /**
+     * The key that a configuration hashes.
+     *
+     * @param field the matching field of an access log, or else the expression; null if the configuration does not say
+     * @param conversion a function from the field's value to the bytes that are hashed
+     * @param source whether this is HAProxy's {@code balance source}, which does not use the hash function
+     */
+    public record HashKey(@Nullable String field, UnaryOperator<byte[]> conversion, boolean source) {
+        static final HashKey UNKNOWN = of(null);
+
+        static HashKey of(@Nullable String field) {
+            return new HashKey(field, UnaryOperator.identity(), false);
+        }
+    }
+
+    /** Returns the methods of an algorithm, with the default first. The list is empty unless it is one of these products. */
+    public static List<String> methods(Algorithm algorithm) {
+        return switch (algorithm) {
+            case NGINX -> List.of(CONSISTENT, "plain", "ip_hash");
+            case HAPROXY -> List.of(CONSISTENT, "map-based");
+            case TWEMPROXY -> List.of("ketama", "modula");
+            case ENVOY -> List.of("ring-hash", "maglev");
+            default -> List.of();
+        };
+    }
+
+    /** Returns the hash functions that a product lets you choose. */
+    public static List<String> hashes(Algorithm product) {
+        return switch (product) {
+            case HAPROXY ->
+                Arrays.stream(Haproxy.Hash.values())
+                        .flatMap(function -> Stream.of(function.toString(), function + AVALANCHE))
+                        .toList();
+            case TWEMPROXY ->
+                Arrays.stream(TwemproxyHash.values()).map(Object::toString).toList();
+            default -> List.of();
+        };
+    }
+
+    /** Returns a product's settings for a method, with the default hash function of that method. */
+    static BalancerSettings of(Algorithm product, String method, HashKey key) {
+        String hash = hashes(product).stream().findFirst().orElse("");
+        boolean avalanche = product == Algorithm.HAPROXY && method.equals(CONSISTENT);
+        return new BalancerSettings(product, method, avalanche ? hash + AVALANCHE : hash, "", false, key);
+    }
+
+    /** Returns the settings that apply if neither a file nor an option says otherwise. */
+    public static BalancerSettings defaults(Algorithm product) {
+        return of(product, methods(product).get(0), HashKey.UNKNOWN);
+    }
+
+    /** Returns these settings with each argument that is not null. Another HAProxy method resets the hash function. */
+    public BalancerSettings override(@Nullable String newMethod, @Nullable String newHash, @Nullable String newTag) {
+        String chosen = newMethod == null ? method : newMethod;
+        boolean changed = !chosen.equals(method);
+        String kept = changed && product == Algorithm.HAPROXY
+                ? of(product, chosen, key).hash()
+                : hash;
+        return new BalancerSettings(
+                product,
+                chosen,
+                newHash == null ? kept : newHash,
+                newTag == null ? hashTag : newTag,
+                ejects,
+                chosen.equals("ip_hash") ? HashKey.of("client") : key);
+    }
+
+    /** Returns the part of a key that decides its server, as text. Keys with the same part always share a server. */
+    public byte[] hashedPart(byte[] whole) {
+        if (!hashTag.isEmpty()) {
+            return RedisSlots.tagged(whole, hashTag.charAt(0), hashTag.charAt(1));
+        }
+        if (method.equals("ip_hash")) {
+            return new String(whole, ISO_8859_1)
+                    .replaceFirst("^(\\d+\\.\\d+\\.\\d+)\\.\\d+$", "$1.0")
+                    .getBytes(ISO_8859_1);
+        }
+        return "client".equals(key.field()) ? whole : key.conversion().apply(whole);
+    }
+
+    /** Returns whether a string is valid as a hash tag. */
+    public static boolean isHashTag(String tag) {
+        return tag.matches("\\p{ASCII}{2}");
+    }
+
+    /** Returns a short description, such as {@code twemproxy (ketama, fnv1a_64)}. */
+    public String description() {
+        String details = switch (product) {
+            case NGINX -> method.equals(CONSISTENT) ? "hash consistent" : method.replace("plain", "plain hash");
+            case HAPROXY -> method + ", " + (key.source() ? hash.replaceFirst("\\w+", "source") : hash);
+            case TWEMPROXY -> method + ", " + hash + (hashTag.isEmpty() ? "" : ", hash tag " + hashTag);
+            default -> method;
+        };
+        return product + " (" + details + ")";
+    }
+
+    /**
+     * Creates the placement.
+     *
+     * @param size Envoy's ring or table size, or null for the default
+     * @throws IllegalArgumentException if the product does not accept these servers
+     */
+    public Placement place(ServerList servers, @Nullable Integer size) {
+        if (size != null && product != Algorithm.ENVOY) {
+            throw new IllegalArgumentException(product + " does not accept a size");
+        }
+        return switch (method) {
+            case "ring-hash" -> Envoy.ringHash(servers, size == null ? Envoy.RING_SIZE : size);
+            case "maglev" -> Envoy.maglev(servers, size == null ? Envoy.TABLE_SIZE : size);
+            case "ketama", "modula" -> {
+                TwemproxyHash function = TwemproxyHash.valueOf(hash.toUpperCase(Locale.ROOT));
+                yield Twemproxy.of(servers, new Twemproxy.Pool(method.equals("modula"), function, hashTag, ejects));
+            }
+            case "map-based" -> Haproxy.mapBased(servers, haproxyHash());
+            case "ip_hash" -> Nginx.ipHash(servers);
+            case "plain" -> Nginx.converting(Nginx.plain(servers), key.conversion());
+            default ->
+                product == Algorithm.HAPROXY
+                        ? Haproxy.consistent(servers, haproxyHash())
+                        : Nginx.converting(Nginx.consistent(servers), key.conversion());
+        };
+    }
+
+    private ToIntFunction<byte[]> haproxyHash() {
+        Haproxy.Hash function = Haproxy.Hash.valueOf(hash.replace(AVALANCHE, "").toUpperCase(Locale.ROOT));
+        ToIntFunction<byte[]> plain = key.source()
+                ? Haproxy::source
+                : bytes -> function.of(key.conversion().apply(bytes));
+        return hash.endsWith(AVALANCHE) ? bytes -> Haproxy.avalanche(plain.applyAsInt(bytes)) : plain;
+    }
+}

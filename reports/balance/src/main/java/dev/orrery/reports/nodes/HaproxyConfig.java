@@ -1,0 +1,226 @@
+package dev.orrery.reports.nodes;
+
+import dev.orrery.algorithms.hashing.Algorithm;
+import dev.orrery.algorithms.hashing.Haproxy;
+import dev.orrery.algorithms.hashing.IpAddress;
+import dev.orrery.algorithms.hashing.Server;
+import dev.orrery.reports.nodes.BalancerSettings.HashKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the backends of an HAProxy configuration, or the lines of one backend without its heading. */
+final class HaproxyConfig {
+    private static final Pattern FORMAT =
+            Pattern.compile("(server|server-template)\\s+\\S+\\s+\\S.*|(backend|frontend|listen)\\s+[^\\d\\s]\\S*");
+
+    private static final Pattern SECTION = Pattern.compile(
+            "global|defaults|frontend|backend|listen|peers|resolvers|ring"
+                    + "|userlist|mailers|cache|program|http-errors|log-forward|fcgi-app|crt-store|traces|acme|log-profile");
+
+    /** Directives that send some requests to a server other than the hashed one. */
+    private static final Pattern OVERRIDING =
+            Pattern.compile("(hash-balance-factor(?!\\s+0$)|hash-preserve-affinity(?!\\s+always)|cookie|use-server"
+                    + "|stick(?=\\s+(on|match))|persist|load-server-state-from-file(?!\\s+none))\\s.*");
+
+    /** Server options whose value can be any word. */
+    private static final Set<String> WITH_TEXT = Set.of("cookie", "track", "resolvers", "redir", "verifyhost", "guid");
+
+    private final NodeGroup group;
+    private final List<String> serverDefaults = new ArrayList<>();
+    private final Set<Integer> ids = new TreeSet<>();
+    private @Nullable Line balance;
+    private @Nullable Line hashType;
+    private boolean keyedById = true;
+    private int backups;
+    private int disabled;
+
+    private HaproxyConfig(String name) {
+        group = new NodeGroup(Algorithm.HAPROXY, name.isEmpty() ? "HAProxy server lines" : "HAProxy backend", name);
+    }
+
+    static boolean matches(List<Line> lines) {
+        return lines.stream().anyMatch(line -> FORMAT.matcher(line.text()).matches());
+    }
+
+    static List<NodeGroup> read(List<Line> lines) {
+        List<NodeGroup> groups = new ArrayList<>();
+        // The empty name stands for the most recent defaults section.
+        Map<String, List<Line>> defaults = new TreeMap<>();
+        for (int start = 0, end; start < lines.size(); start = end) {
+            end = start + 1;
+            while (end < lines.size() && !isHeading(lines.get(end))) {
+                end++;
+            }
+            Line heading = lines.get(start);
+            String kind = isHeading(heading) ? heading.word(0) : "";
+            int from = heading.words().indexOf("from");
+            List<Line> section = new ArrayList<>();
+            if (from > 0 || !kind.equals("defaults")) {
+                section.addAll(defaults.getOrDefault(from > 0 ? heading.word(from + 1) : "", List.of()));
+            }
+            section.addAll(lines.subList(start, end));
+            if (kind.equals("defaults")) {
+                defaults.put("", section);
+                defaults.put(heading.word(1), section);
+            } else if (kind.matches("backend|listen|")) {
+                groups.add(new HaproxyConfig(kind.isEmpty() ? "" : heading.word(1)).backend(heading, section));
+            }
+        }
+        groups.removeIf(NodeGroup::isEmpty);
+        return groups;
+    }
+
+    private static boolean isHeading(Line line) {
+        return SECTION.matcher(line.word(0)).matches();
+    }
+
+    private NodeGroup backend(Line heading, List<Line> lines) {
+        // In HAProxy, a comment can also start in the middle of a word.
+        lines.forEach(line ->
+                group.read(() -> directive(new Line(line.number(), line.text().replaceFirst("#.*", "")))));
+        if (!group.isEmpty()) {
+            group.read(this::settings);
+            group.read(() -> group.requireServer(heading));
+        }
+        group.ignored(backups, "backup server");
+        group.ignored(disabled, "disabled server");
+        return group;
+    }
+
+    private void directive(Line line) {
+        List<String> words = line.words();
+        switch (words.get(0)) {
+            case "balance" -> balance = line;
+            case "hash-type" -> hashType = line;
+            case "default-server" -> serverDefaults.addAll(words.subList(1, words.size()));
+            case "server" -> server(line, line.word(1), 3);
+            case "server-template" -> template(line);
+            case ".if", ".elif", ".else" ->
+                throw line.error("conditional blocks are not evaluated: keep only the lines that apply");
+            default -> {
+                if (OVERRIDING.matcher(line.text()).matches()) {
+                    group.warnings.add("'" + words.get(0) + "' on line " + line.number()
+                            + " is not modelled; it can send requests to different servers than shown here");
+                }
+            }
+        }
+    }
+
+    private void template(Line line) {
+        String range = line.word(2);
+        int dash = range.indexOf('-');
+        int first = dash < 0 ? 1 : line.integer("the first number", range.substring(0, dash), 0, 1_000_000);
+        int last = line.integer("the last number", range.substring(dash + 1), first, 1_000_000);
+        for (int number = first; number <= last; number++) {
+            server(line, line.word(1) + number, 4);
+        }
+        group.warnings.add("all servers of the template on line " + line.number()
+                + " are assumed to be up; HAProxy uses only the servers that have an address");
+    }
+
+    private void server(Line line, String name, int firstOption) {
+        List<String> words = line.words();
+        if (words.size() < firstOption) {
+            throw line.error("this server has no address: write 'server NAME ADDRESS'");
+        }
+        List<String> options = new ArrayList<>(serverDefaults);
+        options.addAll(words.subList(firstOption, words.size()));
+        options.add("");
+        int weight = 1;
+        int id = 0;
+        boolean backup = false;
+        boolean enabled = true;
+        for (int i = 0; i < options.size() - 1; i++) {
+            String option = options.get(i);
+            switch (option) {
+                case "weight" -> weight = line.integer("the weight", options.get(++i), 0, 256);
+                case "id" -> id = line.integer("the server ID", options.get(++i), 1, Integer.MAX_VALUE);
+                case "backup", "no-backup" -> backup = option.equals("backup");
+                case "enabled", "disabled" -> enabled = option.equals("enabled");
+                case "hash-key" -> keyedById &= options.get(++i).equals("id");
+                default -> {
+                    if (option.startsWith("weight")) {
+                        throw line.error("write the weight as 'weight N', not '" + option + "'");
+                    }
+                    i += WITH_TEXT.contains(option) ? 1 : 0;
+                }
+            }
+        }
+        if (id != 0 && !ids.add(id)) {
+            throw line.error("two servers have the ID " + id);
+        }
+        boolean up = !backup && enabled && weight > 0;
+        backups += backup ? 1 : 0;
+        disabled += up || backup ? 0 : 1;
+        group.add(line, new Server(name, weight, up, id, true));
+        group.addresses.put(name, words.get(firstOption - 1));
+    }
+
+    private void settings() {
+        if (balance == null && !group.name().isEmpty()) {
+            group.unhashed = "no balance directive, so HAProxy does not hash unless a defaults section sets one";
+        }
+        HashKey key = balance == null ? HashKey.UNKNOWN : key(balance);
+        if (key == null || (balance == null && hashType == null)) {
+            return;
+        }
+        String method = hashType == null ? "map-based" : hashType.word(1);
+        group.settings = BalancerSettings.of(Algorithm.HAPROXY, method, key);
+        if (hashType != null) {
+            String hash = hashType.word(2) + (hashType.word(3).isEmpty() ? "" : "+" + hashType.word(3));
+            if (!BalancerSettings.methods(Algorithm.HAPROXY).contains(method)
+                    || !(hash.isEmpty()
+                            || BalancerSettings.hashes(Algorithm.HAPROXY).contains(hash))) {
+                throw hashType.error(
+                        "this hash-type is not supported: use consistent or map-based, then optionally sdbm, djb2, wt6 or crc32,"
+                                + " then optionally avalanche");
+            }
+            group.settings = group.settings.override(null, hash.isEmpty() ? null : hash, null);
+        }
+        if (!keyedById && method.equals(BalancerSettings.CONSISTENT)) {
+            group.unsupported = "a hash-key other than id, which Orrery does not model";
+        }
+    }
+
+    /** Returns the key that a balance directive hashes, or null if it does not hash. */
+    private @Nullable HashKey key(Line line) {
+        String algorithm = line.word(1);
+        List<String> words = line.words();
+        if (algorithm.equals("uri")) {
+            boolean whole = words.contains("whole");
+            int length = limit(line, "len");
+            int depth = limit(line, "depth");
+            return words.contains("path-only")
+                    ? new HashKey("url", uri -> Haproxy.uriPart(Uris.withoutOrigin(uri), whole, length, depth), false)
+                    : new HashKey("target", uri -> Haproxy.uriPart(uri, whole, length, depth), false);
+        }
+        if (algorithm.equals("source")) {
+            return new HashKey("client", IpAddress::bytes, true);
+        }
+        if (algorithm.equals("hash")) {
+            return switch (line.word(2)) {
+                case "url" -> HashKey.of("target");
+                case "pathq" -> new HashKey("url", Uris::withoutOrigin, false);
+                case "path" -> new HashKey("url", uri -> Haproxy.uriPart(Uris.withoutOrigin(uri), false, 0, 0), false);
+                case "src" -> new HashKey("client", IpAddress::bytes, false);
+                default -> HashKey.of(line.word(2));
+            };
+        }
+        if (algorithm.matches("url_param|hdr\\(.*|rdp-cookie.*")) {
+            return HashKey.of(String.join(" ", words.subList(1, words.size())));
+        }
+        group.unsupported = "balance " + (algorithm.isEmpty() ? "roundrobin" : algorithm) + ", which does not hash";
+        return null;
+    }
+
+    private static int limit(Line line, String name) {
+        int index = line.words().indexOf(name);
+        return index < 0 ? 0 : line.integer(name, line.word(index + 1), 1, Integer.MAX_VALUE);
+    }
+}

@@ -1,0 +1,175 @@
+package dev.orrery.reports.nodes;
+
+import dev.orrery.algorithms.hashing.Algorithm;
+import dev.orrery.algorithms.hashing.IpAddress;
+import dev.orrery.algorithms.hashing.Server;
+import dev.orrery.reports.nodes.BalancerSettings.HashKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the upstream blocks of an nginx configuration, or the directives of one upstream without its braces. */
+final class NginxConfig {
+    /** A comment, a delimiter or a word. Braces inside quotes or in a variable belong to the word. */
+    private static final Pattern TOKEN = Pattern.compile("#.*|[;{}]|(?:\"[^\"]*+\"|'[^']*+'|\\$\\{\\w++}|[^\\s;{}])++");
+
+    private static final Pattern FORMAT =
+            Pattern.compile("upstream\\s+\\S+\\s*\\{.*|(http|stream|server|events)\\s*\\{.*|server\\s+\\S.*;");
+
+    private static final Map<String, String> FIELDS = Map.of(
+            "$host$request_uri", "host-url",
+            "$remote_addr", "client",
+            "$http_referer", "referer",
+            "$http_user_agent", "user-agent",
+            "$remote_user", "user");
+
+    /** Directives that do not affect which server is chosen. */
+    private static final Pattern HARMLESS = Pattern.compile("keepalive.*|zone|resolver.*|queue|ntlm|check.*|set");
+
+    private static final Set<String> NOT_HASHING = Set.of("least_conn", "least_time", "random", "fair");
+
+    private final NodeGroup group;
+    private int backups;
+    private int down;
+    private boolean hostNames;
+
+    private NginxConfig(String name) {
+        group = new NodeGroup(Algorithm.NGINX, name.isEmpty() ? "nginx server directives" : "nginx upstream", name);
+    }
+
+    static boolean matches(List<Line> lines) {
+        return lines.stream().anyMatch(line -> FORMAT.matcher(line.text()).matches());
+    }
+
+    static List<NodeGroup> read(List<Line> lines) {
+        List<Line> tokens = new ArrayList<>();
+        for (Line line : lines) {
+            Matcher token = TOKEN.matcher(line.text());
+            while (token.find() && !token.group().startsWith("#")) {
+                tokens.add(new Line(line.number(), token.group()));
+            }
+        }
+        List<NodeGroup> groups = new ArrayList<>();
+        for (int i = 0; i + 2 < tokens.size(); i++) {
+            if (tokens.get(i).text().equals("upstream")
+                    && tokens.get(i + 2).text().equals("{")) {
+                NginxConfig upstream = new NginxConfig(tokens.get(i + 1).word(0));
+                groups.add(upstream.block(tokens.get(i), tokens.subList(i + 3, tokens.size()), true));
+            }
+        }
+        if (tokens.stream().noneMatch(token -> token.text().equals("{"))) {
+            groups.add(new NginxConfig("").block(tokens.get(0), tokens, false));
+        }
+        return groups;
+    }
+
+    private NodeGroup block(Line start, List<Line> tokens, boolean braced) {
+        List<Line> words = new ArrayList<>();
+        boolean closed = !braced;
+        for (Line token : tokens) {
+            if (token.text().equals("}")) {
+                closed = true;
+                break;
+            } else if (!token.text().equals(";")) {
+                words.add(token);
+            } else if (!words.isEmpty()) {
+                String text = String.join(" ", words.stream().map(Line::text).toList());
+                group.read(() -> directive(new Line(words.get(0).number(), text)));
+                words.clear();
+            }
+        }
+        boolean complete = closed;
+        group.read(() -> finish(start, words, complete));
+        return group;
+    }
+
+    private void finish(Line start, List<Line> rest, boolean closed) {
+        if (!rest.isEmpty()) {
+            throw rest.get(0)
+                    .error(
+                            rest.stream().anyMatch(token -> token.text().equals("{"))
+                                    ? "this upstream contains a script or a template: use a file that lists the servers"
+                                    : "this directive does not end with ';'");
+        }
+        if (!closed) {
+            throw start.error("this upstream block does not end with '}'");
+        }
+        group.requireServer(start);
+        group.ignored(backups, "backup server");
+        group.ignored(down, "down server");
+        if (group.settings == null && !group.name().isEmpty()) {
+            group.unhashed = "no hash directive, so nginx uses round robin";
+        }
+        if (hostNames && group.settings != null && !group.settings.method().equals(BalancerSettings.CONSISTENT)) {
+            group.warnings.add(
+                    "each host name is assumed to resolve to one address; nginx counts every address as a server");
+        }
+    }
+
+    private void directive(Line line) {
+        String name = line.word(0);
+        switch (name) {
+            case "server" -> server(line);
+            case "hash" -> hash(line);
+            case "ip_hash" -> use("ip_hash", HashKey.of("client"));
+            case "include", "state" ->
+                throw line.error("the servers of this upstream are in another file: copy them into the block");
+            default -> {
+                if (NOT_HASHING.contains(name)) {
+                    group.settings = null;
+                    group.unsupported = name + ", which does not hash";
+                } else if (!HARMLESS.matcher(name).matches()) {
+                    group.unsupported = "'" + name + "', which Orrery does not model";
+                }
+            }
+        }
+    }
+
+    private void hash(Line line) {
+        Matcher hash =
+                Pattern.compile("hash (\"[^\"]*\"|'[^']*'|\\S+)( consistent)?").matcher(line.text());
+        if (!hash.matches()) {
+            throw line.error("write 'hash KEY;' or 'hash KEY consistent;'");
+        }
+        String expression = hash.group(1).replaceAll("^[\"']|[\"']$", "");
+        String variable = expression.replaceFirst("^\\$\\{(\\w+)}$", "\\$$1");
+        use(
+                hash.group(2) == null ? "plain" : BalancerSettings.CONSISTENT,
+                switch (variable) {
+                    case "$binary_remote_addr" -> new HashKey("client", IpAddress::bytes, false);
+                    case "$request_uri" -> new HashKey("url", Uris::withoutOrigin, false);
+                    case "$uri", "$document_uri" -> new HashKey("url", Uris::normalizedPath, false);
+                    default -> HashKey.of(FIELDS.getOrDefault(variable, expression));
+                });
+    }
+
+    private void use(String method, HashKey key) {
+        group.settings = BalancerSettings.of(Algorithm.NGINX, method, key);
+    }
+
+    private void server(Line line) {
+        List<String> flags = line.words().stream().skip(2).toList();
+        int weight = 1;
+        for (String word : flags) {
+            if (word.startsWith("weight=")) {
+                weight = line.integer("the weight", word.substring("weight=".length()), 1, Integer.MAX_VALUE);
+            } else if (word.startsWith("service=")) {
+                throw line.error("these servers come from DNS SRV records: list them with their addresses");
+            } else if (!word.matches("down|backup|drain|resolve|\\w+=.+")) {
+                throw line.error("'" + word + "' is not a parameter of an nginx server. Is a ';' missing before it?");
+            }
+        }
+        String address = line.word(1);
+        if (flags.contains("backup")) {
+            backups++;
+            return;
+        }
+        boolean up = !flags.contains("down") && !flags.contains("drain");
+        down += up ? 0 : 1;
+        hostNames |= !address.matches("(?i)unix:.*|\\[.*|[\\d.:]+");
+        group.add(line, new Server(address, weight, up));
+    }
+}

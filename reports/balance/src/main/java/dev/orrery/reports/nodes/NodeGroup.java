@@ -1,0 +1,191 @@
+package dev.orrery.reports.nodes;
+
+import dev.orrery.algorithms.hashing.Algorithm;
+import dev.orrery.algorithms.hashing.Members;
+import dev.orrery.algorithms.hashing.Placement;
+import dev.orrery.algorithms.hashing.Server;
+import dev.orrery.algorithms.hashing.ServerList;
+import dev.orrery.sim.check.Counted;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** A set of nodes and what their source says about them: a plain list, an upstream, a backend, a pool or a Redis cluster. */
+public final class NodeGroup {
+    private static final int MAX_SERVERS = 100_000;
+
+    private final String kind;
+    private final String name;
+    private final @Nullable Algorithm product;
+    private final List<Server> servers = new ArrayList<>();
+    private final Map<String, Integer> lineOf = new TreeMap<>();
+
+    // The reader of the format fills in these fields.
+    final List<String> remarks = new ArrayList<>();
+    final List<String> warnings = new ArrayList<>();
+    final List<String> ambiguities = new ArrayList<>();
+
+    /** The address of each server by its name, if the format has both. */
+    final Map<String, String> addresses = new TreeMap<>();
+
+    @Nullable
+    Members listed;
+
+    @Nullable
+    Placement slots;
+
+    @Nullable
+    BalancerSettings settings;
+
+    @Nullable
+    String unsupported;
+
+    @Nullable
+    String unhashed;
+
+    /** The first error. It is reported only if this group is used, so that other groups in the file stay usable. */
+    @Nullable
+    NodeFileException error;
+
+    NodeGroup(@Nullable Algorithm product, String kind, String name) {
+        this.product = product;
+        this.kind = kind;
+        this.name = name;
+    }
+
+    /** Runs a step of the reader and keeps its first error. */
+    void read(Runnable step) {
+        try {
+            step.run();
+        } catch (NodeFileException invalid) {
+            error = error == null ? invalid : error;
+        }
+    }
+
+    void add(Line line, Server server) {
+        if (server.name().matches(".*(\\$|\\{\\{|<%).*")) {
+            throw line.error("'" + server.name() + "' contains a variable: use the file with its variables filled in");
+        }
+        claim(line, server.name());
+        servers.add(server);
+        if (servers.size() > MAX_SERVERS) {
+            throw line.error("there are more than " + MAX_SERVERS + " servers, which is the limit");
+        }
+    }
+
+    /** Checks that a node's name is printable and has not occurred before. */
+    void claim(Line line, String node) {
+        if (node.isEmpty() || node.chars().anyMatch(Character::isISOControl)) {
+            throw line.error("'" + node + "' is not a valid name for a node");
+        }
+        Integer before = lineOf.putIfAbsent(node, line.number());
+        if (before != null) {
+            throw line.error(node + " is already defined on line " + before);
+        }
+    }
+
+    /** Checks that a server is up, and reports it at a line otherwise. */
+    void requireServer(Line line) {
+        if (servers.stream().noneMatch(Server::up)) {
+            throw line.error(title() + " has no server that receives requests");
+        }
+    }
+
+    /** Records how many entries receive no requests. */
+    void ignored(int count, String what) {
+        if (count > 0) {
+            remarks.add("ignored " + Counted.of(count, what));
+        }
+    }
+
+    boolean isEmpty() {
+        return servers.isEmpty() && error == null;
+    }
+
+    /** Returns the name of the upstream, backend or pool, or an empty string. */
+    public String name() {
+        return name;
+    }
+
+    /** Returns what the nodes are, such as {@code nginx upstream 'cache'}. */
+    public String title() {
+        return name.isEmpty() ? kind : kind + " '" + name + "'";
+    }
+
+    /** Returns what was detected, or null for a plain list with nothing to remark. */
+    public @Nullable String summary() {
+        if (product == null && remarks.isEmpty()) {
+            return null;
+        }
+        String unit = product == null ? "node" : product == Algorithm.REDIS ? "master" : "server";
+        return title() + ", " + Counted.of(members().size(), unit) + (remarks.isEmpty() ? "" : "; ")
+                + String.join("; ", remarks);
+    }
+
+    /** Returns the product that the format identifies, or null for a plain list. */
+    public @Nullable Algorithm product() {
+        return product;
+    }
+
+    /** Returns the nodes that receive requests. */
+    public Members members() {
+        return listed == null ? ServerList.of(servers).members() : listed;
+    }
+
+    /** Returns the nodes as a product sees them. Only the file's own product keeps IDs and the servers that are down. */
+    public ServerList servers(Algorithm balancer) {
+        return balancer == product ? ServerList.of(servers) : ServerList.of(members());
+    }
+
+    /**
+     * Returns this group's placement with each server under the name that its address has in an earlier group, so that a key moves
+     * exactly if its machine changes. Returns the argument if all names agree, or if addresses do not identify the servers.
+     */
+    public Placement namedAsIn(NodeGroup earlier, Placement placement) {
+        Map<String, String> earlierNames = new TreeMap<>();
+        earlier.addresses.forEach((server, address) -> earlierNames.put(address, server));
+        if (earlierNames.size() < earlier.addresses.size()
+                || addresses.values().stream().distinct().count() < addresses.size()) {
+            return placement;
+        }
+        Map<String, String> names = new TreeMap<>();
+        addresses.forEach((server, address) -> names.put(
+                server,
+                earlierNames.getOrDefault(
+                        address, earlier.addresses.containsKey(server) ? server + " (" + address + ")" : server)));
+        names.entrySet().removeIf(entry -> entry.getKey().equals(entry.getValue()));
+        return names.isEmpty() ? placement : new Renamed(placement, names);
+    }
+
+    /** Returns the actual slots of a Redis cluster, or null for any other source. */
+    public @Nullable Placement slots() {
+        return slots;
+    }
+
+    /** Returns the hashing settings, or null if the source has none. */
+    public @Nullable BalancerSettings settings() {
+        return settings;
+    }
+
+    /** Returns why the configured balancing cannot be computed, such as {@code least_conn, which does not hash}, or null. */
+    public @Nullable String unsupported() {
+        return unsupported;
+    }
+
+    /** Returns why a complete upstream or backend without a balancing directive does not hash, or null. */
+    public @Nullable String unhashed() {
+        return unhashed;
+    }
+
+    /** Returns the reasons why the real product may place keys differently. */
+    public List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    /** Returns the signs that the source may have been misread, each with its fix. */
+    public List<String> ambiguities() {
+        return List.copyOf(ambiguities);
+    }
+}

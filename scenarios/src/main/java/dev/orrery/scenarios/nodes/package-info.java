@@ -1,5 +1,0 @@
-/** Readers for the node lists and load balancer configurations that {@code place} and {@code balance} accept. */
-@NullMarked
-package dev.orrery.scenarios.nodes;
-
-import org.jspecify.annotations.NullMarked;
