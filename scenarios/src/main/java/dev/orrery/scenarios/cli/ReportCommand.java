@@ -15,7 +15,7 @@ import dev.orrery.scenarios.folder.FolderName;
 import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.history.TimedHistory;
-import dev.orrery.scenarios.measured.LatencyUnit;
+import dev.orrery.scenarios.input.LatencyUnit;
 import dev.orrery.scenarios.measured.MeasurementException;
 import java.io.IOException;
 import java.io.PrintWriter;

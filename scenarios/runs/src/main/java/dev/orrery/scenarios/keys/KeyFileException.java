@@ -1,5 +1,7 @@
 package dev.orrery.scenarios.keys;
 
+import dev.orrery.scenarios.input.InvalidLineException;
+
 /** A key file that is invalid, ambiguous or too large. The message gives the cause, without the file name and the line. */
 public final class KeyFileException extends Exception {
     private static final long serialVersionUID = 1;
@@ -9,6 +11,10 @@ public final class KeyFileException extends Exception {
 
     KeyFileException(long line, String cause) {
         this(line, cause, false);
+    }
+
+    KeyFileException(InvalidLineException invalid) {
+        this(invalid.line(), String.valueOf(invalid.getMessage()));
     }
 
     private KeyFileException(long line, String cause, boolean needsField) {

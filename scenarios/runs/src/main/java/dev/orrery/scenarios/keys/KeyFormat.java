@@ -1,5 +1,7 @@
 package dev.orrery.scenarios.keys;
 
+import dev.orrery.scenarios.input.Anomalies;
+import dev.orrery.scenarios.input.Lines;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

@@ -3,14 +3,24 @@ package dev.orrery.scenarios.keys;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.orrery.scenarios.input.Anomalies;
 import dev.orrery.scenarios.input.CorruptInputException;
+import dev.orrery.scenarios.input.Delimiter;
+import dev.orrery.scenarios.input.InvalidLineException;
+import dev.orrery.scenarios.input.Lines;
+import dev.orrery.scenarios.input.Sample;
 import dev.orrery.scenarios.input.TextStream;
 import dev.orrery.scenarios.keys.KeyFormat.Entry;
+import dev.orrery.scenarios.log.LogOptions;
+import dev.orrery.scenarios.log.LoggedRequest;
+import dev.orrery.scenarios.log.RequestReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A stream of the keys in a file. The caller closes the file. */
@@ -23,18 +33,27 @@ public final class KeyReader {
 
     private static final Pattern JSON = Pattern.compile("\\s*+(?:\\[\\s*+[\"{]|\\[\\s*+$|\\{?\\s*+\"[^\"]*+\"\\s*+:)");
 
-    private final TextStream input;
-    private final boolean startsAsText;
-    private final Lines lines;
-    private final KeyFormat format;
+    private final KeySource source;
+    private final List<String> steps;
     private final Anomalies anomalies = new Anomalies();
     private Entry entry = new Entry("", 0, 0);
 
+    private KeyReader(KeySource source, List<String> steps) {
+        this.source = source;
+        this.steps = new ArrayList<>(steps);
+    }
+
     private KeyReader(TextStream input, KeyFormat format, boolean anyEnding, int maxLineBytes) {
-        this.input = input;
-        this.startsAsText = input.whyNotText() == null;
-        this.format = format;
-        this.lines = new Lines(input.content(), anyEnding, maxLineBytes);
+        this(
+                input,
+                new LineKeys(new Lines(input.content(), anyEnding, maxLineBytes), format, input.whyNotText() == null));
+    }
+
+    private KeyReader(TextStream input, KeySource source) {
+        this(source, input.steps());
+        if (input.head().contains("\r\n") && !input.head().replace("\r\n", "").contains("\n")) {
+            steps.add("CRLF line endings");
+        }
         String text = new String(input.head().getBytes(ISO_8859_1), UTF_8);
         int invalid = text.indexOf('\uFFFD');
         // The head may end in the middle of a character.
@@ -49,12 +68,38 @@ public final class KeyReader {
      * @throws KeyFileException if the file is not text, lacks a field, or can be read in more than one way
      */
     public static KeyReader open(InputStream file, KeyFields fields) throws IOException, KeyFileException {
-        TextStream input = decode(file);
+        return open(decode(file), fields);
+    }
+
+    /** Prepares to read the keys of a file that is already decoded. */
+    public static KeyReader open(TextStream input, KeyFields fields) throws IOException, KeyFileException {
         String notText = input.whyNotText();
         if (notText != null && !KeyFields.LINE.equals(fields.key())) {
             throw new KeyFileException(1, notText);
         }
-        return new KeyReader(input, format(Sample.of(input.head()), fields), true, MAX_LINE_BYTES);
+        Sample sample = Sample.of(input.head());
+        boolean byPosition = fields.key() != null && fields.key().matches("\\d+|" + KeyFields.LINE);
+        try {
+            if (!byPosition
+                    && (isJson(sample)
+                            ? RequestReader.recognizes(input, LogOptions.DETECT)
+                            : RequestReader.isAccessLog(sample))) {
+                return new KeyReader(input, LogKeys.of(RequestReader.open(input, LogOptions.DETECT), fields));
+            }
+        } catch (InvalidLineException invalid) {
+            throw new KeyFileException(invalid);
+        }
+        return new KeyReader(input, format(sample, fields), true, MAX_LINE_BYTES);
+    }
+
+    /**
+     * Prepares to read a key from each request of a log.
+     *
+     * @param keyName the name of the key in messages
+     * @param key the key with one character per byte. Null skips the request, and an empty key skips it with a warning
+     */
+    public static KeyReader of(RequestReader log, String keyName, Function<LoggedRequest, @Nullable String> key) {
+        return new KeyReader(new LogKeys(log, keyName, key), log.steps());
     }
 
     /**
@@ -89,11 +134,11 @@ public final class KeyReader {
     }
 
     /** Returns what the file looks like, such as {@code a table}, or null if it looks like a plain list. */
-    private static @Nullable String otherThanList(Sample sample) {
+    private static @Nullable String otherThanList(Sample sample) throws IOException {
         List<String> content = sample.content();
         if (isJson(sample)) {
             return "JSON";
-        } else if (AccessLog.matches(sample)) {
+        } else if (RequestReader.isAccessLog(sample)) {
             return "an access log";
         } else if (Delimiter.detect(sample) != null) {
             return content.size() == 1 ? "a list on one line" : "a table or a log";
@@ -108,7 +153,7 @@ public final class KeyReader {
                 .anyMatch(line -> JSON.matcher(line).lookingAt());
     }
 
-    private static KeyFormat format(Sample sample, KeyFields fields) throws KeyFileException {
+    private static KeyFormat format(Sample sample, KeyFields fields) throws IOException, KeyFileException {
         boolean hasColumns = fields.key() != null || fields.namesNumberColumns();
         if (KeyFields.LINE.equals(fields.key())
                 || sample.content().isEmpty()
@@ -119,12 +164,9 @@ public final class KeyReader {
         if (isJson(sample)) {
             throw new KeyFileException(
                     1,
-                    "this looks like JSON, which is not supported; extract one key per line, for example with jq -r .url");
+                    "this looks like JSON, but not like a request log; extract one key per line, for example with jq -r .url");
         }
-        boolean byNumber = fields.key() != null && fields.key().matches("\\d+");
-        if (AccessLog.matches(sample) && !byNumber) {
-            return AccessLog.of(sample, fields);
-        }
+
         Delimiter delimiter = Delimiter.detect(sample);
         if (delimiter != null && !hasColumns && sample.content().size() == 1) {
             throw KeyFileException.needingField(1, "this looks like a list on one line; write one key per line");
@@ -134,26 +176,13 @@ public final class KeyReader {
 
     /** Advances to the next key, and returns whether there is one. */
     public boolean next() throws IOException, KeyFileException {
-        for (String line = lines.next(); line != null; line = lines.next()) {
-            Entry parsed = format.parse(withoutTracesOfJoining(line), lines, anomalies);
-            if (parsed != null) {
-                entry = parsed;
-                return true;
-            }
+        try {
+            Entry next = source.next(anomalies);
+            entry = next == null ? entry : next;
+            return next != null;
+        } catch (InvalidLineException invalid) {
+            throw new KeyFileException(invalid);
         }
-        return false;
-    }
-
-    /** Handles the start of a second file that was appended to the first, perhaps in another encoding. */
-    private String withoutTracesOfJoining(String line) {
-        if (line.indexOf(0) >= 0 && startsAsText) {
-            anomalies.add("found NUL bytes, which suggest mixed encodings, in %s", lines.number());
-        }
-        if (!line.startsWith(TextStream.UTF_8_MARK)) {
-            return line;
-        }
-        anomalies.add("removed a byte-order mark from %s", lines.number());
-        return line.substring(TextStream.UTF_8_MARK.length());
     }
 
     /** Returns the current key. */
@@ -172,12 +201,12 @@ public final class KeyReader {
     }
 
     boolean hasBytes() {
-        return format.hasBytes();
+        return source.hasBytes();
     }
 
     /** Returns the number of the current line, from 1. */
     public long line() {
-        return lines.number();
+        return source.line();
     }
 
     /** Returns whether the file is a list with LF line endings that needed no decoding, so that there is nothing to report. */
@@ -187,15 +216,12 @@ public final class KeyReader {
 
     /** Returns what was detected, such as {@code access log, key: url (gzip)}. */
     public String description() {
-        List<String> steps = new ArrayList<>(input.steps());
-        if (input.head().contains("\r\n") && !input.head().replace("\r\n", "").contains("\n")) {
-            steps.add("CRLF line endings");
-        }
-        return format.description() + (steps.isEmpty() ? "" : " (" + String.join(", ", steps) + ")");
+        return source.description() + (steps.isEmpty() ? "" : " (" + String.join(", ", steps) + ")");
     }
 
     /** Returns the warnings about the lines that have been read. */
     public List<String> warnings() {
-        return anomalies.warnings();
+        return Stream.concat(anomalies.warnings().stream(), source.warnings().stream())
+                .toList();
     }
 }

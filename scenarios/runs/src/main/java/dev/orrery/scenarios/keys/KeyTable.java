@@ -1,10 +1,10 @@
 package dev.orrery.scenarios.keys;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.orrery.reports.text.Format;
-import dev.orrery.scenarios.input.CsvRow;
+import dev.orrery.scenarios.input.Anomalies;
+import dev.orrery.scenarios.input.Delimiter;
+import dev.orrery.scenarios.input.Lines;
+import dev.orrery.scenarios.input.Sample;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +52,7 @@ final class KeyTable implements KeyFormat {
                 .toList();
         isLog = sample.fieldsDirective() >= 0;
         int usual = delimiter.width(sample);
-        List<String> wanted = fields.key() == null ? KEY_NAMES : List.of(normalized(asBytes(fields.key())));
+        List<String> wanted = fields.key() == null ? KEY_NAMES : List.of(normalized(Lines.encoded(fields.key())));
         boolean byNumber = fields.key() != null && isColumnNumber(fields.key());
         int header = isLog
                 ? sample.fieldsDirective()
@@ -137,7 +137,7 @@ final class KeyTable implements KeyFormat {
         }
         int column = isColumnNumber(field)
                 ? Integer.parseInt(field) - 1
-                : find(firstRow, List.of(normalized(asBytes(field))));
+                : find(firstRow, List.of(normalized(Lines.encoded(field))));
         if ((column == MISSING && !field.equals(KeyFields.NONE)) || column >= width) {
             throw new KeyFileException(firstLine, "there is no column '" + field + "' in this table" + columns());
         }
@@ -164,10 +164,6 @@ final class KeyTable implements KeyFormat {
         return heading.toLowerCase(Locale.ROOT).replaceAll("^#|[ _-]", "");
     }
 
-    private static String asBytes(String text) {
-        return new String(text.getBytes(UTF_8), ISO_8859_1);
-    }
-
     @Override
     public @Nullable Entry parse(String line, Lines rest, Anomalies anomalies) throws IOException, KeyFileException {
         long number = rest.number();
@@ -185,7 +181,7 @@ final class KeyTable implements KeyFormat {
             anomalies.add("skipped %s above the table", number);
             return null;
         }
-        List<String> cells = row(line, rest);
+        List<String> cells = delimiter.cells(line, rest);
         // Concatenated files repeat their header.
         if (hasHeader && cells.equals(firstRow)) {
             return null;
@@ -222,21 +218,6 @@ final class KeyTable implements KeyFormat {
     private boolean isPadded(List<String> cells) {
         return cells.subList(cells.size() < width ? 0 : width, cells.size()).stream()
                 .allMatch(cell -> cell.trim().isEmpty());
-    }
-
-    private List<String> row(String line, Lines rest) throws IOException, KeyFileException {
-        long start = rest.number();
-        CsvRow row = delimiter.row(line);
-        int length = line.length();
-        while (row.isOpen()) {
-            String next = rest.next();
-            if (next == null || length > KeyReader.MAX_LINE_BYTES) {
-                throw new KeyFileException(start, CsvRow.NEVER_CLOSED);
-            }
-            row.append("\n" + next);
-            length += 1 + next.length();
-        }
-        return row.texts();
     }
 
     private long number(List<String> cells, int column, long line) throws KeyFileException {

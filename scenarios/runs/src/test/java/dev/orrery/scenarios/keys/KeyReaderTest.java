@@ -127,7 +127,8 @@ final class KeyReaderTest {
                 "Mar 3 10:00:00 lb haproxy[1]: 192.0.2.1:4 [03/Mar/2026:10:00:00.1] f b/s 0/0/1/2/3 200 9 - - ----"
                         + " 1/1/0/0/0 0/0 \"GET /h HTTP/1.1\"\n";
         assertEquals(List.of("/h"), keys(open(haproxy, null)));
-        assertRejected("its fields are url, path, target", haproxy, "client");
+        assertEquals(List.of("192.0.2.1"), keys(open(haproxy, "client")));
+        assertRejected("its fields are url, path, target", haproxy, "referer");
     }
 
     @ParameterizedTest

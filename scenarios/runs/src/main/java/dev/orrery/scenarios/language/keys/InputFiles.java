@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.language.keys;
 
 import dev.orrery.reports.text.TextFile;
+import dev.orrery.scenarios.input.LatencyUnit;
 import dev.orrery.scenarios.input.TextDecoder;
 import dev.orrery.scenarios.invocation.Invocation;
 import dev.orrery.scenarios.keys.KeyCounts;
@@ -14,7 +15,6 @@ import dev.orrery.scenarios.language.form.Scope;
 import dev.orrery.scenarios.language.form.Values;
 import dev.orrery.scenarios.measured.KeySample;
 import dev.orrery.scenarios.measured.LatencyHistogram;
-import dev.orrery.scenarios.measured.LatencyUnit;
 import dev.orrery.scenarios.measured.MeasurementException;
 import dev.orrery.scenarios.measured.PingMatrix;
 import java.io.IOException;

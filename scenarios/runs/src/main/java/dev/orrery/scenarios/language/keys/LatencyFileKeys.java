@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language.keys;
 
+import dev.orrery.scenarios.input.LatencyUnit;
 import dev.orrery.scenarios.language.Problem;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.Suggestion;
@@ -11,7 +12,6 @@ import dev.orrery.scenarios.language.form.Shape;
 import dev.orrery.scenarios.language.form.Values;
 import dev.orrery.scenarios.language.keys.FileForm.Loaded;
 import dev.orrery.scenarios.measured.LatencyHistogram;
-import dev.orrery.scenarios.measured.LatencyUnit;
 import dev.orrery.scenarios.measured.MeasurementException;
 import dev.orrery.scenarios.measured.PingMatrix;
 import dev.orrery.sim.check.Counted;

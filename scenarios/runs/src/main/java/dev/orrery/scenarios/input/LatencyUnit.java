@@ -1,4 +1,4 @@
-package dev.orrery.scenarios.measured;
+package dev.orrery.scenarios.input;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;

@@ -1,10 +1,9 @@
-package dev.orrery.scenarios.keys;
+package dev.orrery.scenarios.input;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.orrery.reports.text.Format;
-import dev.orrery.scenarios.input.CorruptInputException;
 import dev.orrery.sim.history.ControlCharacters;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +11,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** The lines of a stream, with a limit on their length. */
-final class Lines {
+public final class Lines {
     private final InputStream in;
     private final boolean anyEnding;
     private final int maxBytes;
@@ -27,25 +26,47 @@ final class Lines {
      *
      * @param anyEnding whether CR and CRLF end a line too; otherwise only LF does
      */
-    Lines(InputStream in, boolean anyEnding, int maxBytes) {
+    public Lines(InputStream in, boolean anyEnding, int maxBytes) {
         this.in = in;
         this.anyEnding = anyEnding;
         this.maxBytes = maxBytes;
     }
 
     /** Returns a line, or a part of it, as text that is safe to print. */
-    static String shown(String bytes) {
-        return ControlCharacters.escape(Format.brief(new String(bytes.getBytes(ISO_8859_1), UTF_8), 60));
+    public static String shown(String bytes) {
+        return ControlCharacters.escape(Format.brief(decoded(bytes), 60));
+    }
+
+    /** Decodes a string with one character per byte as UTF-8. */
+    public static String decoded(String bytes) {
+        return isAscii(bytes) ? bytes : new String(bytes.getBytes(ISO_8859_1), UTF_8);
+    }
+
+    /** Encodes text as UTF-8, with one character per byte. */
+    public static String encoded(String text) {
+        return isAscii(text) ? text : new String(text.getBytes(UTF_8), ISO_8859_1);
+    }
+
+    private static boolean isAscii(String text) {
+        for (int at = 0; at < text.length(); at++) {
+            if (text.charAt(at) > 127) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns the number of the last line that was read, from 1. */
-    long number() {
+    public long number() {
         return number;
     }
 
+    int maxBytes() {
+        return maxBytes;
+    }
+
     /** Returns the next line without its ending, or null after the last line. */
-    @Nullable
-    String next() throws IOException, KeyFileException {
+    public @Nullable String next() throws IOException {
         if (afterReturn && (start < end || fill()) && buffer[start] == '\n') {
             start++;
         }
@@ -63,12 +84,12 @@ final class Lines {
         return length == 0 ? null : take(length, 0);
     }
 
-    private void checkLength(int length) throws KeyFileException {
+    private void checkLength(int length) throws InvalidLineException {
         if (length > maxBytes) {
-            throw new KeyFileException(
+            throw new InvalidLineException(
                     number + 1,
                     "this line is longer than the limit of " + Format.count(maxBytes)
-                            + " bytes; write one key per line");
+                            + " bytes; write one key or request per line");
         }
     }
 
@@ -88,7 +109,7 @@ final class Lines {
         return line;
     }
 
-    private boolean fill() throws IOException, KeyFileException {
+    private boolean fill() throws IOException {
         System.arraycopy(buffer, start, buffer, 0, end - start);
         end -= start;
         start = 0;
@@ -100,7 +121,7 @@ final class Lines {
             end += Math.max(0, count);
             return count > 0;
         } catch (CorruptInputException broken) {
-            throw new KeyFileException(number + 1, String.valueOf(broken.getMessage()));
+            throw new InvalidLineException(number + 1, String.valueOf(broken.getMessage()));
         }
     }
 }

@@ -1,4 +1,4 @@
-package dev.orrery.scenarios.keys;
+package dev.orrery.scenarios.input;
 
 import dev.orrery.reports.text.Format;
 import java.util.ArrayList;
@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The lines of a key file that were skipped or look suspicious, counted by kind. */
-final class Anomalies {
+/** The lines of a file that were skipped or look suspicious, counted by kind. */
+public final class Anomalies {
     private final List<String> general = new ArrayList<>();
     private final Map<String, Occurrences> kinds = new LinkedHashMap<>();
 
@@ -21,7 +21,7 @@ final class Anomalies {
     }
 
     /** Adds a warning about the whole file. */
-    void add(String warning) {
+    public void add(String warning) {
         general.add(warning);
     }
 
@@ -30,11 +30,11 @@ final class Anomalies {
      *
      * @param kind the warning, with {@code %s} where the number of lines goes
      */
-    void add(String kind, long line) {
+    public void add(String kind, long line) {
         kinds.computeIfAbsent(kind, first -> new Occurrences(line)).count++;
     }
 
-    List<String> warnings() {
+    public List<String> warnings() {
         List<String> warnings = new ArrayList<>(general);
         kinds.forEach((kind, lines) -> warnings.add(kind.replace("%s", Format.count(lines.count, "line"))
                 + (lines.count == 1 ? " (line " : " (first: line ") + lines.firstLine + ")"));

@@ -1,6 +1,6 @@
-package dev.orrery.scenarios.keys;
+package dev.orrery.scenarios.input;
 
-import dev.orrery.scenarios.input.CsvRow;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The separator of a table's cells. */
-enum Delimiter {
+public enum Delimiter {
     TAB('\t', "TSV"),
     SEMICOLON(';', "CSV with semicolons"),
     COMMA(',', "CSV"),
@@ -26,7 +26,7 @@ enum Delimiter {
     }
 
     /** Returns the delimiter that splits most lines, preferring one that splits them evenly; null if none does. */
-    static @Nullable Delimiter detect(Sample sample) {
+    public static @Nullable Delimiter detect(Sample sample) {
         if (sample.fieldsDirective() >= 0) {
             return sample.mostly(line -> line.indexOf('\t') >= 0) ? TAB : SPACES;
         }
@@ -50,7 +50,7 @@ enum Delimiter {
     }
 
     /** Returns the most frequent number of cells in a line, not counting single cells; 1 if there are only those. */
-    int width(Sample sample) {
+    public int width(Sample sample) {
         return mostFrequent(widths(sample));
     }
 
@@ -83,13 +83,33 @@ enum Delimiter {
     }
 
     /** Returns the cells of a line, or no cells if a quoted cell continues on the next line. */
-    List<String> split(String line) {
+    public List<String> split(String line) {
         CsvRow row = row(line);
         return row.isOpen() ? List.of() : row.texts();
     }
 
-    /** Starts a row with its first line. */
-    CsvRow row(String line) {
+    /** Returns the character between cells. */
+    public char separator() {
+        return separator;
+    }
+
+    /** Returns the cells of the row that starts with a line. A quoted cell may continue on the following lines. */
+    public List<String> cells(String line, Lines rest) throws IOException {
+        long start = rest.number();
+        CsvRow row = row(line);
+        int length = line.length();
+        while (row.isOpen()) {
+            String next = rest.next();
+            if (next == null || length > rest.maxBytes()) {
+                throw new InvalidLineException(start, CsvRow.NEVER_CLOSED);
+            }
+            row.append("\n" + next);
+            length += 1 + next.length();
+        }
+        return row.texts();
+    }
+
+    private CsvRow row(String line) {
         return new CsvRow(line, separator);
     }
 

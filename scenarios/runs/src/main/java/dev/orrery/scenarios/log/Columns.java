@@ -1,0 +1,188 @@
+package dev.orrery.scenarios.log;
+
+import dev.orrery.scenarios.input.InvalidLineException;
+import dev.orrery.scenarios.input.LatencyUnit;
+import dev.orrery.scenarios.input.Lines;
+import dev.orrery.scenarios.input.Sample;
+import dev.orrery.scenarios.input.TextStream;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The meanings of a log's fields. The user's list overrides the dialect's list, which overrides the usual names. */
+final class Columns {
+    private static final Pattern ENTRY = Pattern.compile("\\s*(\\w+)=(.+?)(?::(ns|us|ms|s))?\\s*");
+    private static final int[] NONE = {};
+
+    final Rows rows;
+    final Dialect dialect;
+    private final List<List<String>> sample = new ArrayList<>();
+
+    /** For each meaning, its field, or the fields that add up to it. */
+    private final Map<LogField, int[]> fields = new EnumMap<>(LogField.class);
+
+    private final Map<LogField, LatencyUnit> units = new EnumMap<>(LogField.class);
+
+    /** Assigns the meanings, with the help of the first lines and the user's list of fields, which may be empty. */
+    Columns(Rows rows, Sample head, String given) throws IOException {
+        this.rows = rows;
+        readSample(head);
+        Dialect named = Dialect.of(rows.names());
+        // Applications also log a request_time, but only nginx's seconds always have a fraction.
+        boolean isNginx = values("request_time").limit(20).allMatch(time -> time.matches("\\d{1,6}(\\.\\d{1,3})?"))
+                && values("request_time").anyMatch(time -> time.matches("\\d+\\.\\d{3}"));
+        dialect = named == Dialect.NGINX && !isNginx ? Dialect.OTHER : named;
+        for (LogField field : LogField.values()) {
+            field.among(rows.names()).stream()
+                    .filter(name -> fits(field, name))
+                    .findFirst()
+                    .ifPresent(name -> fields.put(field, new int[] {rows.names().indexOf(name)}));
+        }
+        assign(dialect.fields, false);
+        if (dialect == Dialect.CADDY && values(LogField.DURATION).allMatch(time -> time.matches("\\d+"))) {
+            // Integers come from another duration_format than the default.
+            units.remove(LogField.DURATION);
+        }
+        assign(given, true);
+        if (has(LogField.START) || (has(LogField.END) && has(LogField.DURATION))) {
+            fields.remove(LogField.TIME);
+        }
+        if (dialect == Dialect.OTHER && has(LogField.START) && has(LogField.END) && !given.contains("duration=")) {
+            fields.remove(LogField.DURATION);
+        }
+    }
+
+    private void readSample(Sample head) throws IOException {
+        byte[] bytes = String.join("\n", head.content()).getBytes(StandardCharsets.ISO_8859_1);
+        Lines lines = new Lines(new ByteArrayInputStream(bytes), false, TextStream.HEAD_BYTES);
+        try {
+            for (String line = lines.next(); line != null; line = lines.next()) {
+                if (rows.read(line, lines) == Rows.Line.ROW) {
+                    sample.add(IntStream.range(0, rows.names().size())
+                            .mapToObj(rows::number)
+                            .toList());
+                }
+            }
+        } catch (InvalidLineException ignored) {
+            // The sample may end inside a row. A real error is reported when the reader gets there.
+        }
+    }
+
+    /** Returns whether the values confirm a name that can also have another meaning. */
+    private boolean fits(LogField field, String name) {
+        if (field == LogField.REQUEST && !(rows instanceof PatternRows)) {
+            return values(name)
+                    .anyMatch(line -> !RequestLine.parse(line).target().isEmpty());
+        }
+        if (field.isTime()) {
+            return values(name).findAny().isEmpty()
+                    || values(name).anyMatch(value -> Character.isDigit(value.charAt(0)) || value.startsWith("-"));
+        }
+        return switch (LogField.plain(name)) {
+            // A number or a flag under "result" is the value that the operation returned.
+            case "result", "type" ->
+                values(name).allMatch(word -> Outcomes.ofWord(word) != null && !word.matches("(?i)true|false"));
+            case "code", "state" -> values(name).allMatch(word -> Outcomes.ofStatus(word, true) != null);
+            default -> true;
+        };
+    }
+
+    private void assign(String list, boolean byUser) throws InvalidLineException {
+        for (String text : list.isEmpty() ? new String[0] : list.split(",", -1)) {
+            Matcher entry = ENTRY.matcher(Lines.encoded(text));
+            LogField field = Stream.of(LogField.values())
+                    .filter(each -> entry.matches() && each.toString().equals(entry.group(1)))
+                    .findFirst()
+                    .orElseThrow(() -> new InvalidLineException(
+                            1,
+                            "'" + text + "' in --log-format must be MEANING=FIELD, with a meaning from "
+                                    + List.of(LogField.values())));
+            int[] indices = Stream.of(entry.group(2).split("\\+", field == LogField.DURATION ? -1 : 1))
+                    .mapToInt(rows.names()::indexOf)
+                    .toArray();
+            if (IntStream.of(indices).allMatch(index -> index >= 0)) {
+                fields.values().removeIf(other -> byUser && field.isTime() && Arrays.equals(other, indices));
+                fields.put(field, indices);
+                units.compute(
+                        field, (unused, old) -> entry.group(3) == null ? null : LatencyUnit.named(entry.group(3)));
+            } else if (byUser) {
+                throw new InvalidLineException(
+                        1, "this log has no field '" + Lines.shown(entry.group(2)) + "'; its fields are " + listed());
+            }
+        }
+    }
+
+    boolean has(LogField field) {
+        return fields.containsKey(field);
+    }
+
+    int[] indices(LogField field) {
+        return fields.getOrDefault(field, NONE);
+    }
+
+    /** Returns a field of the current row; an empty string if it has no value. */
+    String get(LogField field) {
+        int[] indices = fields.get(field);
+        return indices == null ? "" : rows.get(indices[0]);
+    }
+
+    /** Returns the name that the log has for a meaning. */
+    String name(LogField field) {
+        return IntStream.of(indices(field))
+                .mapToObj(rows.names()::get)
+                .map(Lines::shown)
+                .collect(Collectors.joining(" + "));
+    }
+
+    /** Returns the unit that the dialect, the user's list or the name states, or null. */
+    @Nullable
+    LatencyUnit unit(LogField field) {
+        return units.containsKey(field) ? units.get(field) : field.unitOf(name(field));
+    }
+
+    /** Returns the values of a field in the first rows, except for empty values. */
+    Stream<String> values(LogField field) {
+        return has(field) ? values(rows.names().get(indices(field)[0])) : Stream.empty();
+    }
+
+    Stream<String> values(String name) {
+        int index = rows.names().indexOf(name);
+        return index < 0
+                ? Stream.empty()
+                : sample.stream().map(row -> row.get(index)).filter(value -> !value.isEmpty());
+    }
+
+    /** Returns the number of the first rows. */
+    int sampleSize() {
+        return sample.size();
+    }
+
+    /** Returns the names of the fields without a meaning. */
+    List<String> ignored() {
+        List<String> ignored = new ArrayList<>(rows.names());
+        fields.values().stream()
+                .flatMapToInt(IntStream::of)
+                .forEach(index -> ignored.remove(rows.names().get(index)));
+        return ignored.stream().map(Lines::shown).toList();
+    }
+
+    /** Returns the names of the fields for a message. */
+    String listed() {
+        return rows.names().stream()
+                .filter(name -> !name.equals("_"))
+                .limit(40)
+                .map(Lines::shown)
+                .collect(Collectors.joining(", "));
+    }
+}

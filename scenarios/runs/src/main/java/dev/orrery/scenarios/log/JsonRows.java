@@ -1,0 +1,120 @@
+package dev.orrery.scenarios.log;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.orrery.scenarios.input.Lines;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
+
+/**
+ * Lines with one JSON object each. A nested field has a name such as {@code request.uri}, and an array stands for its
+ * last element. The first lines of the file determine the names.
+ */
+final class JsonRows implements Rows {
+    private static final JsonFactory JSON = new JsonFactory();
+
+    /** A field with the fields nested in it. */
+    private static final class Node {
+        final Map<String, Node> children = new LinkedHashMap<>();
+        final String path;
+        int index = -1;
+
+        Node(String path) {
+            this.path = path;
+        }
+    }
+
+    private final Node root = new Node("");
+    private final List<String> names = new ArrayList<>();
+    private final List<String> values = new ArrayList<>();
+    private boolean learning = true;
+
+    JsonRows(List<String> sample) {
+        for (String line : sample) {
+            parse(line);
+        }
+        // The first error may come long after the first lines.
+        parse("{\"error\":null}");
+        learning = false;
+    }
+
+    @Override
+    public Line read(String line, Lines rest) {
+        return parse(line);
+    }
+
+    private Line parse(String line) {
+        if (!line.stripLeading().startsWith("{")) {
+            return line.contains("\":") ? Line.UNREADABLE : Line.MESSAGE;
+        }
+        Collections.fill(values, "");
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), line.getBytes(ISO_8859_1))) {
+            parser.nextToken();
+            readValue(parser, root);
+            return parser.nextToken() == null ? Line.ROW : Line.UNREADABLE;
+        } catch (JacksonException invalid) {
+            return Line.UNREADABLE;
+        }
+    }
+
+    private void readValue(JsonParser parser, Node node) {
+        if (parser.hasToken(JsonToken.START_OBJECT)) {
+            readObject(parser, node);
+        } else if (parser.hasToken(JsonToken.START_ARRAY)) {
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                readValue(parser, node);
+            }
+        } else {
+            if (learning && node.index < 0) {
+                node.index = names.size();
+                // These prefixes give k6's tags the names of its CSV columns, and Caddy's headers the names in nginx.
+                names.add(Lines.encoded(
+                        node.path.substring(1).replace("data.tags.", "").replace("request.headers.", "http_")));
+                values.add("");
+            }
+            if (node.index >= 0 && !parser.hasToken(JsonToken.VALUE_NULL)) {
+                values.set(node.index, parser.getString());
+            }
+        }
+    }
+
+    private void readObject(JsonParser parser, Node node) {
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+            if (node.index >= 0) {
+                values.set(node.index, "{...}");
+            }
+            Node child = learning
+                    ? node.children.computeIfAbsent(name, key -> new Node(node.path + "." + key))
+                    : node.children.get(name);
+            parser.nextToken();
+            if (child == null) {
+                parser.skipChildren();
+            } else {
+                readValue(parser, child);
+            }
+        }
+    }
+
+    @Override
+    public String get(int field) {
+        return values.get(field).equals("-") ? "" : Lines.encoded(values.get(field));
+    }
+
+    @Override
+    public List<String> names() {
+        return names;
+    }
+
+    @Override
+    public String syntax() {
+        return "JSON";
+    }
+}

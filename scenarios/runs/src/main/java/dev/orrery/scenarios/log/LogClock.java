@@ -1,0 +1,176 @@
+package dev.orrery.scenarios.log;
+
+import static dev.orrery.scenarios.log.LoggedRequest.UNKNOWN;
+
+import dev.orrery.scenarios.input.InvalidLineException;
+import dev.orrery.scenarios.input.LatencyUnit;
+import dev.orrery.scenarios.input.Lines;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The timestamps and durations of a log: their units, their meaning, and their values in the current row. */
+public final class LogClock {
+    private static final long MAX_DURATION = 365 * LatencyUnit.MAX_NANOS;
+
+    private final Columns columns;
+    private final Map<LogField, TimeParser> parsers = new EnumMap<>(LogField.class);
+    private final LogField stamp;
+    private final boolean stampIsEnd;
+    private final boolean hasDates;
+    private long start;
+    private long duration;
+
+    LogClock(Columns columns, @Nullable LatencyUnit given) throws InvalidLineException {
+        this.columns = columns;
+        for (LogField field : LogField.values()) {
+            if (field.isTime() && columns.has(field)) {
+                TimeParser parser = new TimeParser(unit(field, given));
+                columns.values(field).forEach(parser::parse);
+                parsers.put(field, parser);
+            }
+        }
+        stamp = columns.values(LogField.START).findAny().isPresent()
+                ? LogField.START
+                : columns.has(LogField.TIME) ? LogField.TIME : LogField.END;
+        stampIsEnd = stamp == LogField.END || (stamp == LogField.TIME && columns.dialect.stamp == Dialect.Stamp.END);
+        hasDates = columns.values(stamp)
+                .anyMatch(value ->
+                        value.contains(":") || TimeParser.isDate(parser(stamp).parse(value)));
+        if (given != null && parsers.values().stream().noneMatch(parser -> parser.unit() == given)) {
+            throw new InvalidLineException(
+                    1, "the file already states its units (" + description() + "); remove --time-unit");
+        }
+    }
+
+    private @Nullable LatencyUnit unit(LogField field, @Nullable LatencyUnit given) throws InvalidLineException {
+        String first = columns.values(field)
+                .filter(value -> Character.isDigit(value.charAt(0)))
+                .findFirst()
+                .orElse("");
+        if (columns.unit(field) != null || !first.matches("[-+\\d.eE]+")) {
+            return columns.unit(field);
+        }
+        for (LatencyUnit unit : LatencyUnit.values()) {
+            if (field != LogField.DURATION && TimeParser.isDate(new TimeParser(unit).parse(first))) {
+                return unit;
+            }
+        }
+        if (given == null && !(columns.rows instanceof PatternRows)) {
+            throw new InvalidLineException(
+                    1,
+                    "the unit of '" + columns.name(field)
+                            + "' is unknown; add --time-unit ns, us, ms or s, or add the unit to" + " the name, as in "
+                            + columns.name(field) + "_ms");
+        }
+        return given;
+    }
+
+    private TimeParser parser(LogField field) {
+        return parsers.getOrDefault(field, new TimeParser(null));
+    }
+
+    /** Reads the times of the current row, and returns what is wrong with them, or null. */
+    @Nullable
+    String read() {
+        long time = value(stamp);
+        start = time;
+        duration = value(LogField.DURATION);
+        if (columns.has(stamp)
+                && (time == UNKNOWN || (hasDates && parser(stamp).unit() != null && !TimeParser.isDate(time)))) {
+            start = UNKNOWN;
+            return invalidTime(stamp);
+        }
+        if (duration == UNKNOWN && !stampIsEnd && columns.has(LogField.END)) {
+            long end = value(LogField.END);
+            if (end == UNKNOWN && !columns.get(LogField.END).isEmpty()) {
+                return invalidTime(LogField.END);
+            }
+            // An empty or negative end means that the request never finished.
+            duration = end == UNKNOWN || (end < 0 && end < time) ? UNKNOWN : end - time;
+        } else if (duration == UNKNOWN
+                && columns.dialect != Dialect.ALB
+                && !columns.get(LogField.DURATION).isEmpty()) {
+            return "'" + columns.name(LogField.DURATION)
+                    + "' must be a duration of at least 0, without thousands separators";
+        }
+        if (duration != UNKNOWN && (duration < 0 || duration > MAX_DURATION)) {
+            duration = UNKNOWN;
+            return "this request ends before it starts, or lasts more than a year; check its times and their unit";
+        }
+        start = stampIsEnd && time != UNKNOWN && duration != UNKNOWN ? time - duration : time;
+        return null;
+    }
+
+    private String invalidTime(LogField field) {
+        return "'" + Lines.shown(columns.get(field)) + "' in '" + columns.name(field)
+                + "' is not a valid time; write a date such as 2026-01-31T12:00:00Z, or numbers in one unit";
+    }
+
+    private long value(LogField field) {
+        TimeParser parser = parsers.get(field);
+        if (parser == null) {
+            return UNKNOWN;
+        }
+        long sum = 0;
+        for (int index : columns.indices(field)) {
+            long part = parser.parse(columns.rows.number(index));
+            if (part == UNKNOWN || (part < 0 && field == LogField.DURATION)) {
+                return UNKNOWN;
+            }
+            sum += part;
+        }
+        return sum;
+    }
+
+    long start() {
+        return start;
+    }
+
+    long duration() {
+        return duration;
+    }
+
+    boolean hasStarts() {
+        return columns.has(stamp);
+    }
+
+    boolean hasDurations() {
+        return columns.has(LogField.DURATION) || (!stampIsEnd && columns.has(LogField.END));
+    }
+
+    /** Returns whether times count from 1970, rather than from the start of a test. */
+    public boolean hasDates() {
+        return hasDates;
+    }
+
+    /** Returns the time zone of the first timestamp, or null if the log has local times without a zone. */
+    public @Nullable ZoneOffset zone() {
+        return parser(stamp).zone();
+    }
+
+    long resolution() {
+        return parser(stamp).resolution();
+    }
+
+    /** Returns how the times were read, such as {@code end: time_local, duration: request_time in s}. */
+    public String description() {
+        List<String> parts = new ArrayList<>();
+        parsers.forEach((field, parser) -> {
+            boolean isResolved = field == LogField.TIME && hasDurations();
+            parts.add((isResolved ? (stampIsEnd ? LogField.END : LogField.START) : field) + ": " + columns.name(field)
+                    + (parser.unit() == null ? "" : " in " + parser.unit()));
+        });
+        return String.join(", ", parts);
+    }
+
+    /** Returns whether nothing says that the timestamp is the start of a request. */
+    boolean assumesStart() {
+        return stamp == LogField.TIME
+                && columns.has(LogField.DURATION)
+                && columns.dialect.stamp == Dialect.Stamp.ASSUMED_START;
+    }
+}

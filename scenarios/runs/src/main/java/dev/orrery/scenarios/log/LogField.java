@@ -1,0 +1,90 @@
+package dev.orrery.scenarios.log;
+
+import dev.orrery.scenarios.input.LatencyUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The meanings that a field of a log can have, each with its usual names in order of preference. Case and punctuation
+ * do not matter, and the name of a time may end with its unit, as in {@code start_ms}.
+ */
+public enum LogField {
+    START("start begin starttime begintime startedat call invoke invoked invocation calltime invoketime invokedat"),
+    END("end finish endtime finishtime endedat completedat complete completed completetime return returntime"),
+    /** A timestamp that the dialect defines as the start or the end. */
+    TIME("msec timeiso8601 timelocal time t ts timestamp at clock datetime date monotonic"),
+    DURATION("duration elapsed latency responsetime requesttime took"),
+    LABEL("label name endpoint route f op operation function func fn command cmd action"),
+    /** A request line, such as {@code GET /a HTTP/1.1}. */
+    REQUEST("request"),
+    METHOD("method requestmethod httpmethod"),
+    URL("requesturi url uri path requesturl requestpath"),
+    STATUS("status outcome statuscode httpstatus responsecode responsestatus code result state type"),
+    /** A flag that overrides the status. */
+    SUCCESS("success succeeded ok expectedresponse"),
+    /** A message that only failed requests have. */
+    ERROR("error"),
+    KEY("key k cachekey"),
+    CLIENT("remoteaddr client clientip remoteip downstreamremoteaddress"),
+    HOST("host httphost authority vhost"),
+    POOL("pool proxyupstreamname upstreamcluster backendname proxyhost"),
+    SERVER("upstreamaddr upstreamhost server upstream backend"),
+    BYTES("bodybytessent bytessent bytes size");
+
+    private final String names;
+
+    LogField(String names) {
+        this.names = names;
+    }
+
+    /** Returns the fields that have a usual name for this meaning, in order of preference. */
+    List<String> among(List<String> fields) {
+        List<String> plain = fields.stream().map(LogField::plain).toList();
+        List<String> found = new ArrayList<>();
+        for (String name : names.split(" ", -1)) {
+            for (int i = 0; i < fields.size(); i++) {
+                if (plain.get(i).equals(name) || (isTime() && unitAfter(name, plain.get(i)) != null)) {
+                    found.add(fields.get(i));
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Returns the unit with which a field's name ends, or null. */
+    @Nullable
+    LatencyUnit unitOf(String field) {
+        List<String> usual = List.of(names.split(" ", -1));
+        if (usual.contains(plain(field))) {
+            return null;
+        }
+        return usual.stream()
+                .map(name -> unitAfter(name, plain(field)))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(LatencyUnit.named(field.substring(field.lastIndexOf('_') + 1)));
+    }
+
+    private static @Nullable LatencyUnit unitAfter(String name, String field) {
+        return field.startsWith(name) ? LatencyUnit.named(field.substring(name.length())) : null;
+    }
+
+    boolean isTime() {
+        return this == START || this == END || this == TIME || this == DURATION;
+    }
+
+    /** Returns a name without case and punctuation. */
+    static String plain(String name) {
+        StringBuilder plain = new StringBuilder();
+        name.toLowerCase(Locale.ROOT).chars().filter(Character::isLetterOrDigit).forEach(c -> plain.append((char) c));
+        return plain.toString();
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

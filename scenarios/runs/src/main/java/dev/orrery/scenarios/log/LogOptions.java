@@ -1,0 +1,21 @@
+package dev.orrery.scenarios.log;
+
+import dev.orrery.scenarios.input.LatencyUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The user's description of a log. A component that is null is detected.
+ *
+ * @param format a dialect's name, an nginx or Apache format string, the text of a configuration with such strings, or a
+ *     list of fields such as {@code end=ts,duration=took:ms}
+ * @param timeUnit the unit of times and durations for which the log states no unit
+ */
+public record LogOptions(@Nullable String format, @Nullable LatencyUnit timeUnit) {
+    /** The options that detect everything. */
+    public static final LogOptions DETECT = new LogOptions(null, null);
+
+    /** Returns these options with another format. */
+    public LogOptions withFormat(@Nullable String other) {
+        return new LogOptions(other, timeUnit);
+    }
+}

@@ -1,0 +1,31 @@
+package dev.orrery.scenarios.log;
+
+import dev.orrery.scenarios.input.Lines;
+import java.io.IOException;
+import java.util.List;
+
+/** The lines of an access log in an unknown layout, of which only the quoted request line can be read. */
+final class RequestLineRows implements Rows {
+    private final Rows quoted = new PatternRows("^\"$request\"", List.of());
+
+    @Override
+    public List<String> names() {
+        return quoted.names();
+    }
+
+    @Override
+    public Line read(String line, Lines rest) throws IOException {
+        int quote = line.lastIndexOf('"', line.indexOf(" HTTP/"));
+        return quote < 0 ? Line.MESSAGE : quoted.read(line.substring(quote), rest);
+    }
+
+    @Override
+    public String get(int field) {
+        return quoted.get(field);
+    }
+
+    @Override
+    public String syntax() {
+        return quoted.syntax();
+    }
+}

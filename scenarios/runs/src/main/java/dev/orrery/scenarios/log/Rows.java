@@ -1,0 +1,35 @@
+package dev.orrery.scenarios.log;
+
+import dev.orrery.scenarios.input.Lines;
+import java.io.IOException;
+import java.util.List;
+
+/** A way to split the lines of a log into named fields. It holds the fields of the row that it read last. */
+interface Rows {
+    /** What a line turned out to be. */
+    enum Line {
+        ROW,
+        HEADER,
+        /** Something else than a request, such as a startup message. */
+        MESSAGE,
+        /** A request that cannot be read. */
+        UNREADABLE
+    }
+
+    /** Returns the names of the fields. */
+    List<String> names();
+
+    /** Reads the row that starts with a line, and may continue on the following lines. */
+    Line read(String line, Lines rest) throws IOException;
+
+    /** Returns a field of the current row; an empty string if it has no value. */
+    String get(int field);
+
+    /** Returns a field that should be a number, with a decimal point instead of a decimal comma. */
+    default String number(int field) {
+        return get(field);
+    }
+
+    /** Returns the name of the syntax, such as {@code CSV}. */
+    String syntax();
+}

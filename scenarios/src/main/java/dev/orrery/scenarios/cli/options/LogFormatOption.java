@@ -1,0 +1,37 @@
+package dev.orrery.scenarios.cli.options;
+
+import dev.orrery.reports.text.TextFile;
+import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.log.LogOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The option that describes the format of a request log. */
+public final class LogFormatOption {
+    @Option(
+            names = "--log-format",
+            paramLabel = "FORMAT",
+            description = "For a request log: its nginx or Apache format string, @FILE with the server's configuration,"
+                    + " or its CSV or JSON fields, as in end=ts,duration=took:ms. Default: detected.")
+    private @Nullable String format;
+
+    /** Returns whether the user specified a format. */
+    public boolean isGiven() {
+        return format != null;
+    }
+
+    /** Returns the options for reading the log. */
+    public LogOptions options() throws FolderException {
+        if (format == null || !format.startsWith("@")) {
+            return LogOptions.DETECT.withFormat(format);
+        }
+        Path file = Path.of(format.substring(1));
+        try {
+            return LogOptions.DETECT.withFormat(TextFile.read(file).strip());
+        } catch (IOException failed) {
+            throw FolderException.of("read", file, failed);
+        }
+    }
+}
