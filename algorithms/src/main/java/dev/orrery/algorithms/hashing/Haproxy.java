@@ -5,9 +5,12 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 
 /**
  * The two hash types of an HAProxy backend. Neither depends on names or addresses: the ring is built from server IDs, which are
@@ -137,7 +140,7 @@ public final class Haproxy {
         }
     }
 
-    private static final class Consistent extends Backend {
+    static final class Consistent extends Backend {
         private final Circle circle;
 
         Consistent(ServerList servers, ToIntFunction<byte[]> function) {
@@ -171,14 +174,27 @@ public final class Haproxy {
             return ids;
         }
 
-        /** Selects the nearest point in either direction. */
         @Override
         int select(long hash) {
+            return circle.owner(nearest(hash));
+        }
+
+        /** Returns the first accepted owner from the nearest point onwards. */
+        Optional<Member> walk(long hash, Predicate<Member> accepted) {
+            int start = nearest(hash);
+            return IntStream.range(start, start + circle.size())
+                    .mapToObj(place -> members().get(servers.member(circle.owner(place % circle.size()))))
+                    .filter(accepted)
+                    .findFirst();
+        }
+
+        /** Returns the index of the nearest point in either direction. */
+        private int nearest(long hash) {
             int after = circle.placeAt(hash << Integer.SIZE);
             int before = (after == 0 ? circle.size() : after) - 1;
             int back = (int) (hash - (circle.point(before) >>> Integer.SIZE));
             int forward = (int) ((circle.point(after) >>> Integer.SIZE) - hash);
-            return circle.owner(Integer.compareUnsigned(back, forward) <= 0 ? before : after);
+            return Integer.compareUnsigned(back, forward) <= 0 ? before : after;
         }
 
         @Override
@@ -192,7 +208,7 @@ public final class Haproxy {
         }
     }
 
-    private static final class MapBased extends Backend {
+    static final class MapBased extends Backend {
         private final int[] slots;
 
         MapBased(ServerList servers, ToIntFunction<byte[]> function) {

@@ -1,8 +1,10 @@
 package dev.orrery.reports.page;
 
+import dev.orrery.reports.series.BackendTable;
 import dev.orrery.reports.series.BalancePlots;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
+import dev.orrery.scenarios.result.CapacityFigures;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.sim.exhibit.LoadBalance;
 import dev.orrery.sim.exhibit.LoadBalance.Change;
@@ -13,8 +15,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** The section with the load of each server on a ring, and the keys that membership changes have moved. */
+/** The section with the load of each server on a ring or behind a load balancer, and the keys that membership changes have moved. */
 final class BalanceSection {
     private BalanceSection() {}
 
@@ -24,8 +27,39 @@ final class BalanceSection {
             return;
         }
         Section.open(page, "balance", "Load balance");
-        tiles(page, balance);
+        tiles(page, balance, result.capacity());
         BalancePlots.of(result).ifPresent(plot -> Section.chart(page, plot));
+        if (result.capacity().backends().isEmpty()) {
+            ring(page, balance);
+        } else {
+            backends(page, result.capacity());
+        }
+        page.close().line();
+    }
+
+    private static void backends(Markup page, CapacityFigures capacity) {
+        Section.note(
+                page,
+                "A server's fair share is proportional to its weight while it runs, and backup servers have none. The table"
+                        + " counts every attempt after the warm-up, including retries, with its latency at the proxy. The"
+                        + " chart and the CPU usage cover the whole run.");
+        List<List<String>> table = BackendTable.of(capacity);
+        Section.openLongTable(
+                page,
+                Stream.concat(
+                                table.get(0).stream().limit(1),
+                                table.get(0).stream().skip(1).map(name -> name + "#"))
+                        .toArray(String[]::new));
+        for (List<String> row : table.subList(1, table.size())) {
+            page.open("tr");
+            Section.name(page, row.get(0));
+            row.stream().skip(1).forEach(cell -> Section.number(page, cell));
+            page.close().line();
+        }
+        Section.closeTable(page);
+    }
+
+    private static void ring(Markup page, LoadBalance balance) {
         Section.note(
                 page,
                 "A server's fair share is proportional to its weight, and 1x is perfectly balanced. Hash"
@@ -36,11 +70,12 @@ final class BalanceSection {
         if (!balance.changes().isEmpty()) {
             changes(page, balance);
         }
-        page.close().line();
     }
 
-    private static void tiles(Markup page, LoadBalance balance) {
+    private static void tiles(Markup page, LoadBalance balance, CapacityFigures capacity) {
         page.open("dl", "class", "tiles");
+        BackendTable.hitRate(capacity.backends())
+                .ifPresent(rate -> VerdictSection.tile(page, "cache hit rate", rate, "on all servers"));
         for (Load load : Load.values()) {
             balance.peak(load)
                     .ifPresent(peak -> VerdictSection.tile(

@@ -58,7 +58,7 @@ public final class NodeRemoval {
         List<Load.Stage> stages = open.stages().stream()
                 .map(stage -> new Load.Stage(slower(stage.rate(), clients, open.clients()), stage.length()))
                 .toList();
-        return new Load.Open(clients, open.arrival(), stages, open.inPairs());
+        return open.withClients(clients).withStages(stages);
     }
 
     /**

@@ -97,10 +97,21 @@ public record SystemSpec(SystemProvider provider, List<Node> nodes, Options opti
         if (!provider.supportsWeights()) {
             return providerForNodes().cluster(servers(), options);
         }
+        return provider.cluster(servers(), weights(), options);
+    }
+
+    /** Returns the reason why the provider rejects these servers and options, or null if it accepts them. */
+    @API(status = API.Status.INTERNAL)
+    public @Nullable String validate() {
+        String problem = providerForNodes().objection(nodes.size(), options);
+        return problem == null ? provider.validateWeights(weights(), options) : problem;
+    }
+
+    private Map<NodeId, Integer> weights() {
         Map<NodeId, Integer> weights = new LinkedHashMap<>();
         servers()
                 .forEach(server -> weights.put(server, nodes.get(server.index()).weight()));
-        return provider.cluster(servers(), weights, options);
+        return weights;
     }
 
     /** Returns this system with other servers. */

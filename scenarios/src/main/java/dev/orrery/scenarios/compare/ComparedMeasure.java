@@ -39,6 +39,8 @@ public record ComparedMeasure(Kind kind, String name) implements Comparable<Comp
         /** The load of the most loaded server on a ring, relative to its fair share. */
         BALANCE(Measure.KEY_BALANCE),
         MOVED_KEYS(Measure.MOVED_KEYS),
+        /** The hit rate of a load balancer's caches, a percentage of which more is better. */
+        HIT_RATE(Measure.ANSWERED),
         /** A latency of the operations of one name. */
         OPERATION_LATENCY(Measure.PERCENTILE),
         /** A latency of the operations of the clients in one zone. */

@@ -10,6 +10,7 @@ import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.RequestMetrics;
+import dev.orrery.sim.exhibit.BackendLoad;
 import dev.orrery.sim.exhibit.LoadBalance;
 import dev.orrery.sim.exhibit.LockUsage;
 import dev.orrery.sim.history.History;
@@ -77,6 +78,7 @@ record RunFigures(boolean isComplete, Verdict verdict, Map<ComparedMeasure, Doub
         if (balance != null) {
             addBalance(values, balance);
         }
+        addBackends(values, run.backends());
         LockUsage lock = result.lock();
         if (lock != null) {
             addLock(values, lock, run.warmUp(), end);
@@ -94,6 +96,16 @@ record RunFigures(boolean isComplete, Verdict verdict, Map<ComparedMeasure, Doub
             measure.of(balance)
                     .ifPresent(value -> values.put(new ComparedMeasure(kind, measure.word()), value.doubleValue()));
         }
+    }
+
+    private static void addBackends(Map<ComparedMeasure, Double> values, List<BackendLoad> backends) {
+        if (!backends.isEmpty()) {
+            // These servers neither store keys nor talk to each other.
+            values.remove(ComparedMeasure.of(Kind.MOVED_KEYS));
+            values.remove(ComparedMeasure.of(Kind.MESSAGES));
+        }
+        BackendLoad.hitPercent(backends)
+                .ifPresent(rate -> values.put(new ComparedMeasure(Kind.HIT_RATE, "hit rate"), rate));
     }
 
     private static void addLock(Map<ComparedMeasure, Double> values, LockUsage lock, long from, long until) {

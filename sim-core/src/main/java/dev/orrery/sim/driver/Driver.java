@@ -10,8 +10,6 @@ import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.RandomStream;
 import java.math.BigDecimal;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -172,7 +170,7 @@ public final class Driver {
                 chosen != null && available.contains(chosen) && server(chosen).failures == 0
                         ? chosen
                         : another(available);
-            case NEAREST -> Collections.min(available, Comparator.comparingLong(this::responseNanos));
+            case NEAREST -> nearest(available);
         };
         return chosen;
     }
@@ -189,6 +187,15 @@ public final class Driver {
     private int nextTurn(int count) {
         turn = turn < 0 ? host.random().below(count) : turn + 1;
         return turn % count;
+    }
+
+    /** Breaks ties at random, so that the clients do not all measure the same server first. */
+    private NodeId nearest(List<NodeId> available) {
+        long shortest = available.stream().mapToLong(this::responseNanos).min().orElseThrow();
+        return host.random()
+                .pick(available.stream()
+                        .filter(server -> responseNanos(server) == shortest)
+                        .toList());
     }
 
     private NodeId another(List<NodeId> available) {

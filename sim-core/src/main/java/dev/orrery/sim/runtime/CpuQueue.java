@@ -1,6 +1,7 @@
 package dev.orrery.sim.runtime;
 
 import dev.orrery.sim.cpu.CpuConfig;
+import dev.orrery.sim.cpu.CpuDemand;
 import dev.orrery.sim.cpu.CpuUsage;
 import dev.orrery.sim.cpu.ServiceTimes;
 import dev.orrery.sim.latency.LatencyPart;
@@ -77,7 +78,13 @@ final class CpuQueue {
 
     private void begin(long identity, long tag, long number, Message message) {
         busyCores++;
-        long nanos = slowed(times.of(ContentSeals.open(message), identity));
+        Message content = ContentSeals.open(message);
+        long configured = times.of(content, identity);
+        Incarnation receiver = node.receiver();
+        long nanos = slowed(
+                receiver != null && receiver.process instanceof CpuDemand demand
+                        ? demand.serviceNanos(content, configured)
+                        : configured);
         services.scheduler().schedule(EventKind.SERVED, node.id, nanos, identity, tag, number, message);
     }
 

@@ -8,6 +8,7 @@ import dev.orrery.sim.check.Disagreement;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.check.Witness;
 import dev.orrery.sim.driver.Driver;
+import dev.orrery.sim.exhibit.BackendLoad;
 import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.exhibit.LoadBalance;
 import dev.orrery.sim.exhibit.LockTerm;
@@ -128,6 +129,12 @@ public interface Cluster {
      */
     default @Nullable LoadBalance balance() {
         return null;
+    }
+
+    /** Returns the requests to each server behind a load balancer since a virtual time in nanoseconds, after the run. By default there are none. */
+    @API(status = API.Status.INTERNAL)
+    default List<BackendLoad> backends(long from) {
+        return List.of();
     }
 
     /**

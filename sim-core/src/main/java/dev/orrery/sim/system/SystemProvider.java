@@ -242,6 +242,12 @@ public interface SystemProvider {
         return false;
     }
 
+    /** Validates the servers' names and weights, as {@link #validate} does for their number. The default accepts any servers. */
+    @API(status = API.Status.INTERNAL)
+    default @Nullable String validateWeights(Map<NodeId, Integer> weights, Options options) {
+        return null;
+    }
+
     /**
      * Creates a cluster for one run as {@link #cluster(List, Options)} does, with a weight for each initial server. Called only if {@link
      * #supportsWeights}.

@@ -4,12 +4,14 @@ import dev.orrery.sim.random.Distribution;
 import dev.orrery.sim.random.Mix;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.system.Invocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The times at which a client invokes its operations. It survives crashes of the client. Times are in virtual nanoseconds. */
 final class ClientPace {
@@ -21,13 +23,19 @@ final class ClientPace {
     static final long NEVER = Long.MAX_VALUE;
 
     /** The time of the next operation when the load has ended. Unlike {@link #NEVER}, it does not cancel the final reads. */
-    private static final long AFTER_THE_RUN = Long.MAX_VALUE / 2;
+    static final long AFTER_THE_RUN = Long.MAX_VALUE / 2;
 
     private final Load load;
     private final int client;
     private final LongSupplier seed;
     /** The ordinals of the operations to invoke; empty for all. */
     private final NavigableSet<Long> turns;
+
+    /** The source of the arrivals if the clients share them; null if this client has its own arrivals. */
+    private final @Nullable ArrivalQueue queue;
+
+    /** The index in the queue of the arrival at {@link #arrivedAt}. */
+    private long taken;
 
     private final RandomStream draws = new RandomStream(0);
     /** The seed from which the key was derived. */
@@ -66,7 +74,8 @@ final class ClientPace {
      * @param seed supplier of the present seed, called before each draw
      * @param turns ordinals of the operations to invoke; empty for all
      */
-    ClientPace(Load load, int client, LongSupplier seed, NavigableSet<Long> turns) {
+    ClientPace(Load load, int client, LongSupplier seed, NavigableSet<Long> turns, @Nullable ArrivalQueue queue) {
+        this.queue = queue;
         this.load = load;
         this.client = client;
         this.seed = seed;
@@ -142,6 +151,19 @@ final class ClientPace {
             return List.of();
         }
         List<Unsent> unsent = new ArrayList<>(skipped);
+        if (queue == null) {
+            addBacklog(unsent, open, bounds, until, entries);
+        } else if (turns.isEmpty()) {
+            if (isPending) {
+                unsent.add(new Unsent(ordinal, arrivedAt, Math.min(droppedAt, downSince), 1));
+            }
+            unsent.addAll(queue.unsent(client, bounds, until, entries));
+        }
+        unsent.removeIf(arrival -> arrival.dueAt() >= until);
+        return unsent;
+    }
+
+    private void addBacklog(List<Unsent> unsent, Load.Open open, NavigableSet<Long> bounds, long until, int entries) {
         long span = turns.isEmpty() ? (until - arrivedAt) / entries : 0;
         if (!isPending) {
             ordinal++;
@@ -164,8 +186,12 @@ final class ClientPace {
             ordinal += count;
             nextTime(until);
         }
-        unsent.removeIf(arrival -> arrival.dueAt() >= until);
-        return unsent;
+    }
+
+    /** Creates the current operation. */
+    Invocation invocation(Workload workload) {
+        RandomStream random = queue != null && isPending ? queue.draws(taken) : draws(ordinal);
+        return workload.next(client, workload instanceof LogReplay ? taken : ordinal, random);
     }
 
     /** Returns the random stream of an operation, from its beginning. */
@@ -177,7 +203,7 @@ final class ClientPace {
     /** Returns the time of the first operation after a boot. */
     long first(long now) {
         downSince = NEVER;
-        if (ordinal < 0 && load instanceof Load.Open open && open.arrival() == Load.Arrival.CONSTANT) {
+        if (ordinal < 0 && queue == null && load instanceof Load.Open open && open.arrival() == Load.Arrival.CONSTANT) {
             // Spread the first operations of the clients, instead of invoking all at once.
             ordinal = 0;
             int turn = open.inPairs() ? client - client % 2 : client;
@@ -228,6 +254,12 @@ final class ClientPace {
     }
 
     private long nextTime(long now) {
+        if (queue != null) {
+            taken = queue.taken();
+            arrivedAt = queue.take();
+            isPending = true;
+            return arrivedAt;
+        }
         if (load instanceof Load.Open open) {
             arrivedAt = open.after(arrivedAt, gap(open));
             isPending = true;

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -115,11 +116,15 @@ public final class Clients {
             throw new IllegalArgumentException("timeout must be greater than 0, not " + Durations.format(timeoutNanos));
         }
         Clients clients = new Clients(simulation, cluster, timeoutNanos, driver);
+        LongSupplier seed = () -> simulation.chance().value();
+        List<TimedRequest> log = workload instanceof LogReplay replay ? replay.arrivals() : List.of();
+        ArrivalQueue queue = load instanceof Load.Open open && (open.isShared() || !log.isEmpty())
+                ? new ArrivalQueue(open, log, seed)
+                : null;
         for (int number = 0; number < load.clients(); number++) {
             String name = "c" + (number + 1);
             ClientRecorder recorder = new ClientRecorder(simulation.history(), name, number, load.clients());
-            ClientPace pace =
-                    new ClientPace(load, number, () -> simulation.chance().value(), ClientPace.turns(only, name));
+            ClientPace pace = new ClientPace(load, number, seed, ClientPace.turns(only, name), queue);
             ClientPlan plan = new ClientPlan(planned, name);
             NodeId id = arrival.add(name, host -> clients.generator(host, cluster, workload, pace, plan, recorder));
             clients.accounts.put(name, new ClientLedger.Account(id, pace, plan));

@@ -37,9 +37,10 @@ public sealed interface Load {
      * @param arrival spacing of the operations
      * @param stages stages in order, at least one; the rate of the last stage applies until the end
      * @param inPairs whether constant arrivals come two at a time, so that clients contend even at a low rate
+     * @param isShared whether any idle client takes the next arrival, so that an arrival is delayed only if all clients are busy
      */
     @API(status = EXPERIMENTAL, since = "0.3.0")
-    record Open(int clients, Arrival arrival, List<Stage> stages, boolean inPairs) implements Load {
+    record Open(int clients, Arrival arrival, List<Stage> stages, boolean inPairs, boolean isShared) implements Load {
         /** The maximum time between two operations, in nanoseconds: more than 100 years. */
         private static final long MAX_GAP = Long.MAX_VALUE / 2;
 
@@ -53,7 +54,19 @@ public sealed interface Load {
 
         /** Creates an open loop whose operations arrive one at a time. */
         public Open(int clients, Arrival arrival, List<Stage> stages) {
-            this(clients, arrival, stages, false);
+            this(clients, arrival, stages, false, false);
+        }
+
+        /** Returns this load with the same total rate and another number of clients. */
+        @API(status = API.Status.INTERNAL)
+        public Open withClients(int other) {
+            return new Open(other, arrival, stages, inPairs, isShared);
+        }
+
+        /** Returns this load with other stages. */
+        @API(status = API.Status.INTERNAL)
+        public Open withStages(List<Stage> other) {
+            return new Open(clients, arrival, other, inPairs, isShared);
         }
 
         /** Returns whether all stages have ended at a time, in nanoseconds since the beginning. */

@@ -187,12 +187,9 @@ final class LoadGenerator implements Process, ClientProcess {
         } else if (finalRead != null) {
             invoke(finalRead, pace.intendedAt(), now, false);
         } else {
+            Invocation invocation = pace.invocation(workload);
             pace.sent();
-            invoke(
-                    workload.next(pace.client(), pace.ordinal(), pace.draws(pace.ordinal())),
-                    pace.intendedAt(),
-                    now,
-                    false);
+            invoke(invocation, pace.intendedAt(), now, false);
         }
     }
 

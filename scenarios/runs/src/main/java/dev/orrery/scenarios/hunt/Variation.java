@@ -180,7 +180,7 @@ public final class Variation {
                     .map(stage -> new Load.Stage(
                             new Rate(stage.rate().count() * factor, stage.rate().per()), stage.length()))
                     .toList();
-            workload = workload.withLoad(new Load.Open(open.clients(), open.arrival(), stages, open.inPairs()));
+            workload = workload.withLoad(open.withStages(stages));
         }
         return workload;
     }

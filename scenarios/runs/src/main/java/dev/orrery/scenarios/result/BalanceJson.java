@@ -10,11 +10,13 @@ import static dev.orrery.scenarios.document.Codec.object;
 
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.document.Keys;
+import dev.orrery.sim.exhibit.BackendLoad;
 import dev.orrery.sim.exhibit.LoadBalance;
 import dev.orrery.sim.exhibit.LoadBalance.Change;
 import dev.orrery.sim.exhibit.LoadBalance.Load;
 import dev.orrery.sim.exhibit.LoadBalance.Peak;
 import dev.orrery.sim.exhibit.LoadBalance.Server;
+import java.util.List;
 import java.util.Locale;
 
 /** The load balance of a ring, as a part of {@code result.json}. The metrics come first, and readers compute them from the rest. */
@@ -34,9 +36,26 @@ final class BalanceJson {
             keys.key("moved", Change::moved, NUMBER),
             keys.key("minimum", Change::minimum, NUMBER)));
 
+    private static final Codec<BackendLoad> BACKEND = object(keys -> new BackendLoad(
+            keys.key("name", BackendLoad::name, TEXT),
+            keys.key("requests", BackendLoad::requests, NUMBER),
+            keys.key("failures", BackendLoad::failures, NUMBER),
+            keys.key("hits", BackendLoad::hits, NUMBER),
+            keys.key("misses", BackendLoad::misses, NUMBER),
+            keys.key("meanNanos", BackendLoad::meanNanos, NUMBER),
+            keys.key("p50Nanos", BackendLoad::p50Nanos, NUMBER),
+            keys.key("p99Nanos", BackendLoad::p99Nanos, NUMBER)));
+
     static final Codec<LoadBalance> BALANCE = object(BalanceJson::balance);
 
     private BalanceJson() {}
+
+    /** Maps the servers of a load balancer. The results of other systems omit the key. */
+    static List<BackendLoad> backends(Keys<CapacityFigures> keys) {
+        List<BackendLoad> backends = keys.optional(
+                "backends", capacity -> capacity.backends().isEmpty() ? null : capacity.backends(), list(BACKEND));
+        return backends == null ? List.of() : backends;
+    }
 
     private static LoadBalance balance(Keys<LoadBalance> keys) {
         for (Load load : Load.values()) {

@@ -2,6 +2,7 @@ package dev.orrery.scenarios.result;
 
 import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 
+import dev.orrery.sim.exhibit.BackendLoad;
 import java.util.List;
 import org.apiguardian.api.API;
 
@@ -12,10 +13,15 @@ import org.apiguardian.api.API;
  * @param latencyRemarks sentences that explain what the latencies include besides the usual service time
  * @param servers the servers with a CPU, the busiest first; empty if messages took no CPU time
  * @param hotKeys the keys that got far more operations than others, the hottest first
+ * @param backends the requests to each server of a load balancer after the warm-up; empty for other systems
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public record CapacityFigures(
-        String remark, List<String> latencyRemarks, List<ServerLoad> servers, List<HotKey> hotKeys) {
+        String remark,
+        List<String> latencyRemarks,
+        List<ServerLoad> servers,
+        List<HotKey> hotKeys,
+        List<BackendLoad> backends) {
 
     /** An empty value without measurements. */
     public static final CapacityFigures NONE = new CapacityFigures("", List.of(), List.of(), List.of());
@@ -25,6 +31,12 @@ public record CapacityFigures(
         servers = List.copyOf(servers);
         hotKeys = List.copyOf(hotKeys);
         latencyRemarks = List.copyOf(latencyRemarks);
+        backends = List.copyOf(backends);
+    }
+
+    /** Creates the load of a system that is not a load balancer. */
+    public CapacityFigures(String remark, List<String> latencyRemarks, List<ServerLoad> servers, List<HotKey> hotKeys) {
+        this(remark, latencyRemarks, servers, hotKeys, List.of());
     }
 
     /**

@@ -405,7 +405,8 @@ public final class ResultJson {
                 keys.key("remark", CapacityFigures::remark, TEXT),
                 keys.key("latencyRemarks", CapacityFigures::latencyRemarks, TEXTS, List.of()),
                 keys.key("servers", CapacityFigures::servers, list(object(ResultJson::server))),
-                keys.key("hotKeys", CapacityFigures::hotKeys, list(object(ResultJson::hotKey))));
+                keys.key("hotKeys", CapacityFigures::hotKeys, list(object(ResultJson::hotKey))),
+                BalanceJson.backends(keys));
     }
 
     private static ServerLoad server(Keys<ServerLoad> keys) {

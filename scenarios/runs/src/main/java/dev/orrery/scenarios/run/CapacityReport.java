@@ -8,6 +8,7 @@ import dev.orrery.scenarios.result.ExecutedPlan;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.cpu.CpuUsage;
+import dev.orrery.sim.exhibit.BackendLoad;
 import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
@@ -85,12 +86,13 @@ final class CapacityReport {
                 .forEach(key -> keys.put(key.getKey(), key.getValue()));
     }
 
-    CapacityFigures figures(RequestLedger ledger, ExecutedPlan plan) {
+    CapacityFigures figures(RequestLedger ledger, ExecutedPlan plan, List<BackendLoad> backends) {
         return new CapacityFigures(
                 remark(),
                 LatencyRemarks.of(scenario, ledger, plan, servers.stream().anyMatch(this::isOverloaded)),
                 servers.stream().map(this::load).toList(),
-                hotKeys());
+                hotKeys(),
+                backends);
     }
 
     private ServerLoad load(Server server) {

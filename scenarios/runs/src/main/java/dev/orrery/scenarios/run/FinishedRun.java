@@ -10,6 +10,7 @@ import dev.orrery.sim.MessageReceiver;
 import dev.orrery.sim.MessageTraffic;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.SimulationException;
+import dev.orrery.sim.exhibit.BackendLoad;
 import dev.orrery.sim.exhibit.LoadBalance;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.fault.FaultInjector;
@@ -157,7 +158,14 @@ public final class FinishedRun {
 
     /** Measures the load on the servers. The result includes this load only if {@link RunOptions#reports} is enabled. */
     public CapacityFigures capacity() {
-        return new CapacityReport(scenario, simulation).figures(RequestLedger.of(List.of(), 0), ExecutedPlan.NONE);
+        return new CapacityReport(scenario, simulation)
+                .figures(RequestLedger.of(List.of(), 0), ExecutedPlan.NONE, backends());
+    }
+
+    /** Measures the requests to each server of a load balancer after the warm-up; empty for other systems. */
+    @API(status = API.Status.INTERNAL)
+    public List<BackendLoad> backends() {
+        return cluster.backends(scenario.warmUp());
     }
 
     /** Measures the load balance of the ring, even in a run without {@link RunOptions#reports}; null if the system has no ring. */

@@ -32,6 +32,9 @@ final class LatencyRemarks {
     /** The factor by which the first answers must raise the 99th percentile to be worth a remark. */
     private static final int MIN_FACTOR = 2;
 
+    /** The wait for a client in nanoseconds above which it is reported. A drifting clock causes shorter delays. */
+    private static final long MIN_WAIT = 1_000_000;
+
     private final Scenario scenario;
 
     private final RequestLedger ledger;
@@ -53,7 +56,9 @@ final class LatencyRemarks {
     static List<String> of(Scenario scenario, RequestLedger ledger, ExecutedPlan plan, boolean isOverloaded) {
         LatencyRemarks remarks = new LatencyRemarks(scenario, ledger);
         List<String> sentences = new ArrayList<>();
-        if (!isOverloaded) {
+        if (scenario.workload().load() instanceof Load.Open open && open.isShared()) {
+            remarks.addBusyClients(sentences);
+        } else if (!isOverloaded) {
             remarks.addClients(sentences);
             remarks.addBlockedClients(sentences);
         }
@@ -70,6 +75,17 @@ final class LatencyRemarks {
         if (failed > 0) {
             sentences.add("excludes the warm-up of " + Durations.format(scenario.warmUp()) + ", in which "
                     + Counted.of(failed, "request") + " did not succeed in time");
+        }
+    }
+
+    /** Reports the shared arrivals that found no idle client, because the servers then got less load than the scenario asks for. */
+    private void addBusyClients(List<String> sentences) {
+        long waited = ledger.due().stream()
+                .filter(request -> request.sentAt() - request.dueAt() > MIN_WAIT)
+                .mapToLong(Request::count)
+                .sum();
+        if (waited > 0) {
+            sentences.add(Counted.of(waited, "request") + " waited for an idle client: raise workload.clients");
         }
     }
 
@@ -145,6 +161,12 @@ final class LatencyRemarks {
                         + "; successful requests once sent: p50 "
                         + Durations.brief(sent.median()) + ", p99 " + Durations.brief(sent.quantile(0.99))
                         + ", max " + Durations.brief(sent.max()));
+                if (scenario.workload().load() instanceof Load.Open open
+                        && open.arrival() == Load.Arrival.POISSON
+                        && !open.isShared()) {
+                    sentences.add(
+                            "each request waits for its own client: to use any idle client, set 'workload.dispatch: idle-client'");
+                }
                 return;
             }
         }

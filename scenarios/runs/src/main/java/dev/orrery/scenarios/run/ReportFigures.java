@@ -94,7 +94,7 @@ record ReportFigures(
                 plan,
                 messages(simulation),
                 MetricFigures.of(simulation.metrics(), end),
-                capacity.figures(requests.ledger(), plan),
+                capacity.figures(requests.ledger(), plan, stage.cluster().backends(scenario.warmUp())),
                 exhibits,
                 stage.cluster().ring(history),
                 notices);

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.series.BackendTable;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.result.AttemptFigures;
 import dev.orrery.scenarios.result.CapacityFigures;
@@ -29,6 +30,9 @@ import java.util.stream.Collectors;
 final class MetricSummary {
     /** The maximum number of terms in the sum of a latency's parts. */
     private static final int MAX_TERMS = 4;
+
+    /** The maximum number of rows in the table of a load balancer's servers. */
+    private static final int MAX_BACKENDS = 12;
 
     private static final String INDENT = TextLayout.INDENT;
 
@@ -171,7 +175,9 @@ final class MetricSummary {
                     .ifPresent(
                             peak -> peaks.add(balance.label(load) + " " + peak.ratio() + "x (" + peak.server() + ")"));
         }
-        addFigure("balance", "max/mean " + String.join(", ", peaks));
+        if (!peaks.isEmpty()) {
+            addFigure("balance", "max/mean " + String.join(", ", peaks));
+        }
         balance.caveat().ifPresent(caveat -> addFigure("", caveat));
         if (!balance.changes().isEmpty()) {
             addFigure(
@@ -205,7 +211,11 @@ final class MetricSummary {
 
     private void addCapacity() {
         CapacityFigures capacity = result.capacity();
-        if (!capacity.servers().isEmpty()) {
+        if (!capacity.backends().isEmpty()) {
+            addBackends(capacity);
+        }
+        if (!capacity.servers().isEmpty()
+                && (capacity.backends().isEmpty() || capacity.backends().size() > MAX_BACKENDS)) {
             addFigure("cpu", busiest(capacity.servers()));
         }
         long lost = capacity.servers().stream().mapToLong(ServerLoad::lost).sum();
@@ -222,6 +232,19 @@ final class MetricSummary {
         }
         if (!capacity.remark().isEmpty()) {
             addFigure("load", capacity.remark());
+        }
+    }
+
+    private void addBackends(CapacityFigures capacity) {
+        BackendTable.hitRate(capacity.backends()).ifPresent(rate -> addFigure("hit rate", rate));
+        List<List<String>> table = BackendTable.of(capacity);
+        lines.addAll(TextLayout.table(
+                table.get(0), table.stream().skip(1).limit(MAX_BACKENDS).toList(), 1));
+        if (capacity.backends().size() > MAX_BACKENDS) {
+            addFigure(
+                    "",
+                    "and " + Numbers.count(capacity.backends().size() - MAX_BACKENDS, "more server")
+                            + " in the HTML report");
         }
     }
 

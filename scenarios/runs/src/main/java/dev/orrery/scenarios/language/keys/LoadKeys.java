@@ -18,6 +18,8 @@ import dev.orrery.sim.workload.Load.Arrival;
 import dev.orrery.sim.workload.Load.Stage;
 import dev.orrery.sim.workload.OperationId;
 import dev.orrery.sim.workload.Rate;
+import dev.orrery.sim.workload.WorkloadProvider;
+import dev.orrery.sim.workload.shared.Requests;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +54,11 @@ final class LoadKeys {
     private static final Form<List<Stage>> STAGE_LIST = new ListForm<>("a list of stages", STAGE, 1, false);
 
     /** A value of the key {@code arrival}. */
-    record Spacing(Arrival arrival, boolean inPairs) {}
+    record Spacing(Arrival arrival, boolean inPairs) {
+        boolean canBeShared() {
+            return arrival != Arrival.STAGGER && !inPairs;
+        }
+    }
 
     private static final Choice<Spacing> ARRIVALS = new Choice<Spacing>("arrival")
             .word("constant", new Spacing(Arrival.CONSTANT, false), "Evenly.")
@@ -124,6 +130,31 @@ final class LoadKeys {
             .examples("constant", "poisson")
             .exampleSiblings("name: register, rate: 50/s");
 
+    private static final Choice<Boolean> DISPATCHES = new Choice<Boolean>("dispatch")
+            .word(
+                    "own-client",
+                    false,
+                    "Each client has its own arrivals, which wait for it even if other clients are idle.")
+            .word(
+                    "idle-client",
+                    true,
+                    "Any idle client takes the next arrival, as in k6. An arrival waits only if all clients are busy.");
+
+    static final Key<WorkloadSpec, Boolean> DISPATCH = Key.<WorkloadSpec, Boolean>of(
+                    "dispatch",
+                    DISPATCHES,
+                    workload -> workload.load() instanceof Load.Open open
+                                    && !workload.provider().setsOwnPace()
+                                    && open.isShared()
+                                            != isSharedByDefault(
+                                                    workload.provider(), new Spacing(open.arrival(), open.inPairs()))
+                            ? open.isShared()
+                            : null,
+                    "The client that sends a request, with constant or poisson arrivals.")
+            .defaultDescription("own-client, but idle-client for the requests workload")
+            .examples("own-client", "idle-client")
+            .exampleSiblings("name: register, rate: 50/s, arrival: poisson");
+
     private static final Form<OperationId> OPERATION = new TextForm<>(
             "a client and an operation number, such as c1/3",
             ProblemCode.NOT_A_NAME,
@@ -151,9 +182,12 @@ final class LoadKeys {
                 .key(THINK)
                 .key(STAGES)
                 .key(ARRIVAL)
+                .key(DISPATCH)
                 .key(ONLY)
                 .atMostOne(List.of(RATE, THINK, STAGES))
+                .atMostOne(List.of(THINK, DISPATCH))
                 .rule(LoadKeys::checkArrival)
+                .rule(LoadKeys::checkDispatch)
                 .rule(LoadKeys::checkTurns)
                 .rule(LoadKeys::checkStages);
     }
@@ -173,7 +207,11 @@ final class LoadKeys {
         return !values.has(RATE) && !values.has(THINK) && !values.has(STAGES);
     }
 
-    static Load load(Values values, long exclusiveNanos) {
+    private static boolean isSharedByDefault(WorkloadProvider workload, Spacing spacing) {
+        return workload instanceof Requests && spacing.canBeShared();
+    }
+
+    static Load load(Values values, WorkloadProvider workload, long exclusiveNanos) {
         int clients = ClientKeys.clients(values);
         Distribution think = values.find(THINK);
         if (think != null) {
@@ -181,7 +219,9 @@ final class LoadKeys {
         }
         Spacing spacing = values.has(ARRIVAL)
                 ? values.get(ARRIVAL)
-                : new Spacing(Arrival.CONSTANT, exclusiveNanos > 0 && isDefault(values));
+                : new Spacing(
+                        Arrival.CONSTANT,
+                        exclusiveNanos > 0 && isDefault(values) && !Boolean.TRUE.equals(values.find(DISPATCH)));
         List<Stage> stages = values.find(STAGES);
         return new Load.Open(
                 clients,
@@ -190,7 +230,8 @@ final class LoadKeys {
                         ? List.of(new Stage(
                                 values.has(RATE) ? values.get(RATE) : defaultRate(exclusiveNanos), WITHOUT_END))
                         : stages,
-                spacing.inPairs());
+                spacing.inPairs(),
+                values.has(DISPATCH) ? values.get(DISPATCH) : isSharedByDefault(workload, spacing));
     }
 
     static List<OperationId> only(Values values) {
@@ -249,6 +290,16 @@ final class LoadKeys {
         return load instanceof Load.Open open
                 && open.stages().size() == 1
                 && open.stages().get(0).length() == WITHOUT_END;
+    }
+
+    private static void checkDispatch(Values values, Scope scope) {
+        Spacing spacing = values.find(ARRIVAL);
+        if (Boolean.TRUE.equals(values.find(DISPATCH)) && spacing != null && !spacing.canBeShared()) {
+            scope.problem(
+                    ProblemCode.EXCLUDE_EACH_OTHER,
+                    values.at(DISPATCH),
+                    "'idle-client' needs constant or poisson arrivals: change 'arrival', or remove 'dispatch'");
+        }
     }
 
     private static void checkArrival(Values values, Scope scope) {

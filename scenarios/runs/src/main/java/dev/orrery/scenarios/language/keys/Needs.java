@@ -75,7 +75,9 @@ record Needs(SystemSpec system, WorkloadSpec workload, Scope scope) {
             case UNAVAILABLE ->
                 unless(!(lockUsage() instanceof JobRuns), "continuous requests (for a job, use missed-periods)");
             default ->
-                unless(!measure.isBalance() || reports("balance"), "a system with a hash ring, such as dynamo-kv");
+                unless(
+                        !measure.isBalance() || reports("balance") || reports(measure.word()),
+                        "a system with a hash ring, such as dynamo-kv");
         };
     }
 

@@ -54,7 +54,8 @@ final class SystemKeys {
                     Scalars.count(1, Node.MAX_WEIGHT),
                     Node::weight,
                     "The server's relative share of the data, for stores on a hash ring. A server with weight 4 has"
-                            + " four times the vnodes, keys and load of a server with weight 1.")
+                            + " four times the vnodes, keys and load of a server with weight 1. For load-balancer, it is"
+                            + " the relative share of the requests.")
             .defaultValue("1")
             .examples("1", "4")
             .exampleSiblings("name: n1")
@@ -412,8 +413,7 @@ final class SystemKeys {
         }
         SystemProvider provider = Catalog.in(scope).system(name);
         Options options = Options.of(provider.options(), chosen);
-        String objection =
-                new SystemSpec(provider, nodes, options).providerForNodes().objection(nodes.size(), options);
+        String objection = new SystemSpec(provider, nodes, options).validate();
         if (objection != null) {
             scope.problem(ProblemCode.WRONG_OPTION, OptionsForm.place(values.at(OPTIONS), objection), objection);
         }

@@ -22,7 +22,9 @@ import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.PlannedOperation;
+import dev.orrery.sim.workload.TimedRequest;
 import dev.orrery.sim.workload.WorkloadProvider;
+import dev.orrery.sim.workload.shared.Requests;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -133,7 +135,7 @@ final class WorkloadKeys {
             .examples("5ms", "2s")
             .exampleSiblings("name: register");
 
-    private static final Key<WorkloadSpec, Keys> KEYS_KEY = Key.<WorkloadSpec, Keys>of(
+    static final Key<WorkloadSpec, Keys> KEYS_KEY = Key.<WorkloadSpec, Keys>of(
                     "keys",
                     KeyFileKeys.orKeyFile(KEYS),
                     workload -> ignores(workload.provider(), "keys") ? null : workload.keys(),
@@ -180,23 +182,27 @@ final class WorkloadKeys {
         ClientKeys.addTo(shape);
         return shape.key(TIMEOUT)
                 .key(KEYS_KEY)
+                .key(ArrivalKeys.ARRIVALS)
                 .key(MIX)
                 .key(OPTIONS)
                 .key(DriverKeys.DRIVER)
                 .key(PlannedOperationKeys.OPERATIONS)
                 .rule(DriverKeys::checkTimes)
+                .rule(ArrivalKeys::check)
                 .rule(WorkloadKeys::checkMix)
                 .rule(WorkloadKeys::checkOptions)
                 .rule((values, scope) -> checkEffects(shape.keys(), values, scope))
                 .condition(() -> OptionsForm.conditions("name", optionsByName()))
                 .make((values, scope) -> {
-                    WorkloadProvider provider = Catalog.in(scope).workload(values.get(NAME));
+                    List<TimedRequest> arrivals = values.find(ArrivalKeys.ARRIVALS);
+                    WorkloadProvider provider =
+                            arrivals == null ? Catalog.in(scope).workload(values.get(NAME)) : new Requests(arrivals);
                     Map<String, Long> mix = values.find(MIX);
                     List<PlannedOperation> planned = values.find(PlannedOperationKeys.OPERATIONS);
                     Options options = options(provider, values.get(OPTIONS), scope);
                     return new WorkloadSpec(
                             provider,
-                            LoadKeys.load(values, provider.exclusiveNanos(options)),
+                            LoadKeys.load(values, provider, provider.exclusiveNanos(options)),
                             LoadKeys.only(values),
                             timeout(values, provider.exclusiveNanos(options)),
                             ignores(provider, "keys") ? Flow.read(KEYS, "{}") : values.get(KEYS_KEY),
@@ -237,6 +243,7 @@ final class WorkloadKeys {
         return workload.ignoredKeys().contains(key)
                 || switch (key) {
                     case "rate", "think", "stages", "arrival" -> workload.setsOwnPace();
+                    case "dispatch" -> ignores(workload, "rate");
                     case "mix" -> workload.mix().parts().size() == 1;
                     default -> false;
                 };

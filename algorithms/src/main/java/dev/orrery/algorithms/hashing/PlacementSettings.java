@@ -1,0 +1,147 @@
+package dev.orrery.algorithms.hashing;
+
+import java.util.List;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+
+/**
+ * An algorithm with its settings by name. An empty string or a size of 0 selects the default.
+ *
+ * @param method one of the algorithm's {@link #methods}
+ * @param hash one of the algorithm's {@link #hashes}
+ * @param hashTag the two characters of twemproxy's {@code hash_tag}
+ * @param size see {@link Algorithm#size()}
+ */
+public record PlacementSettings(Algorithm algorithm, String method, String hash, String hashTag, int size) {
+    private static final String AVALANCHE = "+avalanche";
+
+    /** The hash of HAProxy's {@code balance source}. */
+    private static final String SOURCE = "source";
+
+    /** The hash of nginx's {@code $binary_remote_addr}. */
+    private static final String BINARY_ADDRESS = "binary-address";
+
+    /**
+     * Validates the names.
+     *
+     * @throws IllegalArgumentException if the algorithm does not have a setting
+     */
+    public PlacementSettings {
+        require(algorithm, "method", method, methods(algorithm));
+        require(algorithm, "hash", hash, hashes(algorithm));
+        if (!hashTag.isEmpty() && (algorithm != Algorithm.TWEMPROXY || !hashTag.matches("\\p{ASCII}{2}"))) {
+            throw new IllegalArgumentException("a hash-tag needs twemproxy and two ASCII characters, such as '{}'");
+        }
+        if (size != 0 && algorithm.size().isEmpty()) {
+            throw new IllegalArgumentException(algorithm + " does not accept a size");
+        }
+    }
+
+    private static void require(Algorithm algorithm, String what, String word, List<String> known) {
+        if (!word.isEmpty() && !known.contains(word)) {
+            throw new IllegalArgumentException(algorithm + " has no " + what + " '" + word + "': "
+                    + (known.isEmpty() ? "omit it" : "use one of " + String.join(", ", known)));
+        }
+    }
+
+    /** Returns the variants of an algorithm, with the default first: a load balancer's methods, client libraries, or orders of buckets. */
+    public static List<String> methods(Algorithm algorithm) {
+        return switch (algorithm) {
+            case NGINX -> List.of("consistent", "plain", "ip_hash");
+            case HAPROXY -> List.of("consistent", "map-based");
+            case TWEMPROXY -> List.of("ketama", "modula");
+            case ENVOY -> List.of("ring-hash", "maglev");
+            case KETAMA -> names(List.of(KetamaClient.values()));
+            case KAFKA -> List.of("java", "librdkafka");
+            default -> algorithm.ordersByName() ? List.of("name", "given") : List.of();
+        };
+    }
+
+    /** Returns the hash functions that you can choose for an algorithm. */
+    public static List<String> hashes(Algorithm algorithm) {
+        return switch (algorithm) {
+            case NGINX -> List.of(BINARY_ADDRESS);
+            case HAPROXY ->
+                Stream.concat(names(List.of(Haproxy.Hash.values())).stream(), Stream.of(SOURCE))
+                        .flatMap(function -> Stream.of(function, function + AVALANCHE))
+                        .toList();
+            case TWEMPROXY -> names(List.of(TwemproxyHash.values()));
+            case KAFKA -> names(Kafka.FUNCTIONS);
+            case ENVOY, REDIS -> List.of();
+            default -> names(List.of(HashFunction.values()));
+        };
+    }
+
+    private static List<String> names(List<?> values) {
+        return values.stream().map(Object::toString).toList();
+    }
+
+    private static <T> T named(String name, T[] values, T fallback) {
+        return name.isEmpty() ? fallback : values[names(List.of(values)).indexOf(name)];
+    }
+
+    /**
+     * Creates the placement. A twemproxy pool ejects its failed servers.
+     *
+     * @throws IllegalArgumentException if the algorithm does not support these servers
+     */
+    public Placement place(ServerList servers) {
+        return switch (algorithm) {
+            case NGINX -> nginx(servers);
+            case HAPROXY ->
+                method.equals("map-based")
+                        ? Haproxy.mapBased(servers, haproxyHash("sdbm"))
+                        : Haproxy.consistent(servers, haproxyHash("sdbm" + AVALANCHE));
+            case TWEMPROXY ->
+                Twemproxy.of(
+                        servers,
+                        new Twemproxy.Pool(
+                                method.equals("modula"),
+                                named(hash, TwemproxyHash.values(), Twemproxy.Pool.DEFAULT.hash()),
+                                hashTag,
+                                true));
+            case ENVOY ->
+                method.equals("maglev")
+                        ? Envoy.maglev(servers, size == 0 ? Envoy.TABLE_SIZE : size)
+                        : Envoy.ringHash(servers, size == 0 ? Envoy.RING_SIZE : size);
+            case KAFKA ->
+                Kafka.of(
+                        servers.members(),
+                        function(method.equals("librdkafka") ? HashFunction.CRC32 : HashFunction.MURMUR2));
+            default ->
+                hash.isEmpty()
+                        ? withDefaultHash(servers.members())
+                        : function(HashFunction.XXH64).applyTo(withDefaultHash(servers.members()));
+        };
+    }
+
+    private HashFunction function(HashFunction fallback) {
+        return named(hash, HashFunction.values(), fallback);
+    }
+
+    private Placement withDefaultHash(Members members) {
+        if (algorithm == Algorithm.KETAMA) {
+            return Ketama.of(members, named(method, KetamaClient.values(), KetamaClient.LIBKETAMA));
+        }
+        if (method.equals("given")) {
+            return algorithm.placeAsGiven(members);
+        }
+        return size == 0 ? algorithm.place(members) : algorithm.place(members, size);
+    }
+
+    private Placement nginx(ServerList servers) {
+        if (method.equals("ip_hash")) {
+            return Nginx.ipHash(servers);
+        }
+        Placement placement = method.equals("plain") ? Nginx.plain(servers) : Nginx.consistent(servers);
+        return hash.equals(BINARY_ADDRESS) ? Nginx.converting(placement, IpAddress::bytes) : placement;
+    }
+
+    private ToIntFunction<byte[]> haproxyHash(String fallback) {
+        String chosen = hash.isEmpty() ? fallback : hash;
+        String name = chosen.replace(AVALANCHE, "");
+        ToIntFunction<byte[]> plain =
+                name.equals(SOURCE) ? Haproxy::source : named(name, Haproxy.Hash.values(), Haproxy.Hash.SDBM)::of;
+        return chosen.endsWith(AVALANCHE) ? key -> Haproxy.avalanche(plain.applyAsInt(key)) : plain;
+    }
+}

@@ -1,0 +1,129 @@
+package dev.orrery.algorithms.proxy;
+
+import dev.orrery.algorithms.proxy.ProxyMessage.Forward;
+import dev.orrery.algorithms.proxy.ProxyMessage.Lookup;
+import dev.orrery.algorithms.proxy.ProxyMessage.Probe;
+import dev.orrery.algorithms.proxy.ProxyMessage.Refused;
+import dev.orrery.algorithms.proxy.ProxyMessage.Reset;
+import dev.orrery.algorithms.proxy.ProxyMessage.Served;
+import dev.orrery.sim.cpu.CpuDemand;
+import dev.orrery.sim.node.Host;
+import dev.orrery.sim.node.Message;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.Reply;
+import dev.orrery.sim.node.Server;
+import dev.orrery.sim.node.StatePanel;
+import dev.orrery.sim.system.Options;
+import dev.orrery.sim.time.Durations;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * A server behind the proxies. It looks up a key when the request gets a core, and caches the key when the request completes, so concurrent
+ * requests for a cold key all miss.
+ */
+final class Backend implements Server, CpuDemand {
+    private final Host host;
+    private final List<NodeId> proxies;
+    private final Traffic traffic;
+    private final long cacheSize;
+    private final long missNanos;
+
+    /** The cached keys, the least recently used first. */
+    private final Set<String> cache = new LinkedHashSet<>();
+
+    /** The lookups of the requests that have a core, by attempt. */
+    private final Map<Integer, Lookup> started = new TreeMap<>();
+
+    private boolean hasEnded;
+
+    Backend(Host host, List<NodeId> proxies, Options options, Traffic traffic) {
+        this.host = host;
+        this.proxies = proxies;
+        this.traffic = traffic;
+        this.cacheSize = options.get(ProxyOptions.CACHE_SIZE);
+        this.missNanos = options.get(ProxyOptions.MISS_COST);
+    }
+
+    @Override
+    public void start() {
+        host.role("backend");
+        resetConnections(host);
+    }
+
+    @Override
+    public boolean remain(Host system) {
+        hasEnded = true;
+        resetConnections(system);
+        return true;
+    }
+
+    private void resetConnections(Host sender) {
+        int attempts = traffic.attempts(host.self());
+        if (attempts > 0) {
+            proxies.forEach(proxy -> sender.send(proxy, new Reset(attempts)));
+        }
+    }
+
+    @Override
+    public long serviceNanos(Message message, long configuredNanos) {
+        if (hasEnded || !(message instanceof Forward forward)) {
+            return 0;
+        }
+        Lookup lookup = lookUp(forward.request().key());
+        started.put(forward.attempt(), lookup);
+        return Durations.plus(forward.request().workOr(configuredNanos), lookup == Lookup.MISS ? missNanos : 0);
+    }
+
+    private Lookup lookUp(String key) {
+        if (cacheSize == 0 || key.isEmpty()) {
+            return Lookup.NONE;
+        }
+        return cache.contains(key) ? Lookup.HIT : Lookup.MISS;
+    }
+
+    @Override
+    public void receive(NodeId from, Message message, Reply reply) {
+        if (hasEnded) {
+            reply.with(new Refused());
+        } else if (!(message instanceof Forward forward)) {
+            reply.with(new Probe());
+        } else if (started.containsKey(forward.attempt())) {
+            respond(forward, reply);
+        } else {
+            // Without a CPU model, work still takes time, but nothing waits for it.
+            host.after("work", serviceNanos(forward, 0), () -> respond(forward, reply));
+        }
+    }
+
+    private void respond(Forward forward, Reply reply) {
+        Lookup lookup = started.remove(forward.attempt());
+        if (lookup == null) {
+            // The network has duplicated the request.
+            return;
+        }
+        if (lookup != Lookup.NONE) {
+            store(forward.request().key());
+        }
+        if (lookup == Lookup.MISS) {
+            host.note("cache-miss");
+        }
+        reply.with(new Served(forward.request().argument(), lookup));
+    }
+
+    private void store(String key) {
+        cache.remove(key);
+        cache.add(key);
+        if (cache.size() > cacheSize) {
+            cache.remove(cache.iterator().next());
+        }
+    }
+
+    @Override
+    public void describe(StatePanel panel) {
+        panel.show("cached keys", cache.size());
+    }
+}

@@ -1,0 +1,51 @@
+package dev.orrery.algorithms.proxy;
+
+import dev.orrery.algorithms.proxy.ProxyMessage.Probe;
+import dev.orrery.sim.node.Host;
+import dev.orrery.sim.node.Message;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.Response;
+import dev.orrery.sim.system.Options;
+
+/** A proxy's active health checks of one server. As in HAProxy, the interval starts at the end of the previous check. */
+final class HealthCheck implements Response {
+    private final Host host;
+    private final Upstream server;
+    private final Options options;
+    private final Traffic traffic;
+
+    HealthCheck(Host host, Upstream server, Options options, Traffic traffic) {
+        this.host = host;
+        this.server = server;
+        this.options = options;
+        this.traffic = traffic;
+    }
+
+    void schedule(long delayNanos) {
+        host.after("health-check", delayNanos, this::probe);
+    }
+
+    private void probe() {
+        NodeId node = server.config.node();
+        if (options.get(ProxyOptions.CHECK).equals("tcp") && traffic.canConnect(host.self(), node)) {
+            finish(true);
+        } else {
+            host.request(node, new Probe(), options.get(ProxyOptions.CHECK_INTERVAL), this);
+        }
+    }
+
+    @Override
+    public void answered(Message answer) {
+        finish(answer instanceof Probe);
+    }
+
+    @Override
+    public void failed(Response.Failure failure) {
+        finish(false);
+    }
+
+    private void finish(boolean passed) {
+        server.checked(passed, options.get(passed ? ProxyOptions.RISE : ProxyOptions.FALL));
+        schedule(options.get(ProxyOptions.CHECK_INTERVAL));
+    }
+}

@@ -1,0 +1,113 @@
+package dev.orrery.algorithms.proxy;
+
+import dev.orrery.sim.check.Check;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Options;
+import dev.orrery.sim.system.SystemProvider;
+import dev.orrery.sim.workload.shared.Requests;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** The system {@code load-balancer}: proxies in front of stateless servers. */
+public final class LoadBalancer implements SystemProvider {
+    @Override
+    public String name() {
+        return "load-balancer";
+    }
+
+    @Override
+    public String description() {
+        return "Proxies such as nginx or HAProxy in front of servers with CPU queues and optional caches. The nodes are the"
+                + " servers, and the proxies have a balancing policy, timeouts, retries and health checks.";
+    }
+
+    @Override
+    public List<Option<?>> options() {
+        return ProxyOptions.ALL;
+    }
+
+    @Override
+    public List<String> operations() {
+        return List.of(Requests.OPERATION);
+    }
+
+    @Override
+    public List<String> roles() {
+        return List.of("backend");
+    }
+
+    @Override
+    public List<EventType> events() {
+        return List.of(
+                new EventType("retry", "", "A proxy sends a request again."),
+                new EventType(
+                        "server-down", "server", "A proxy marks the server at this position, counted from 1, as down."),
+                new EventType("server-up", "server", "A proxy marks the server at this position as up again."),
+                new EventType("cache-miss", "", "A server completes a request whose key was not in its cache."));
+    }
+
+    @Override
+    public List<Check> checks() {
+        return List.of();
+    }
+
+    @Override
+    public boolean reports(String metric, Options options) {
+        return metric.equals("balance.requests");
+    }
+
+    @Override
+    public boolean supportsWeights() {
+        return true;
+    }
+
+    @Override
+    public @Nullable String validate(int servers, Options options) {
+        return validateWeights(
+                equalWeights(IntStream.range(0, servers)
+                        .mapToObj(index -> new NodeId(index, "n" + (index + 1)))
+                        .toList()),
+                options);
+    }
+
+    @Override
+    public @Nullable String validateWeights(Map<NodeId, Integer> weights, Options options) {
+        try {
+            KeyPlacement.of(ServerConfig.of(weights, options), options);
+            return null;
+        } catch (IllegalArgumentException invalid) {
+            return invalid.getMessage();
+        }
+    }
+
+    @Override
+    public List<String> fallibleServices(int servers, Options options) {
+        return LongStream.rangeClosed(1, options.get(ProxyOptions.PROXIES))
+                .mapToObj(number -> "proxy-" + number)
+                .toList();
+    }
+
+    @Override
+    public Cluster cluster(List<NodeId> servers, Options options) {
+        return cluster(servers, equalWeights(servers), options);
+    }
+
+    @Override
+    public Cluster cluster(List<NodeId> servers, Map<NodeId, Integer> weights, Options options) {
+        return new ProxyCluster(
+                ServerConfig.of(new TreeMap<>(weights), options), fallibleServices(servers.size(), options), options);
+    }
+
+    private static Map<NodeId, Integer> equalWeights(List<NodeId> servers) {
+        Map<NodeId, Integer> weights = new LinkedHashMap<>();
+        servers.forEach(server -> weights.put(server, 1));
+        return weights;
+    }
+}

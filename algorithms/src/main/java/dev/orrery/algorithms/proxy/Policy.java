@@ -1,0 +1,162 @@
+package dev.orrery.algorithms.proxy;
+
+import dev.orrery.algorithms.hashing.Member;
+import dev.orrery.algorithms.hashing.Placement;
+import dev.orrery.algorithms.hashing.Spillover;
+import dev.orrery.sim.node.Host;
+import dev.orrery.sim.system.Options;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** A proxy's choice of a server for each attempt. */
+final class Policy {
+    private static final Comparator<Upstream> BY_LOAD =
+            (one, other) -> Long.compare(one.inFlight * other.weight(), other.inFlight * one.weight());
+
+    /** HAProxy's order for least connections, in which the server whose load has been unchanged the longest wins a tie. */
+    private static final Comparator<Upstream> BY_NEXT_LOAD = (one, other) -> {
+        int order = Long.compare(nextLoad(one) * other.weight(), nextLoad(other) * one.weight());
+        return order == 0 ? Long.compare(one.changed, other.changed) : order;
+    };
+
+    private final Map<String, Upstream> servers = new LinkedHashMap<>();
+    private final @Nullable KeyPlacement placement;
+    private final String name;
+    private final boolean isHaproxy;
+    private final Host host;
+
+    Policy(List<Upstream> servers, @Nullable KeyPlacement placement, Options options, Host host) {
+        servers.forEach(server -> this.servers.put(server.config.name(), server));
+        this.placement = placement;
+        this.name = options.get(ProxyOptions.POLICY);
+        this.isHaproxy = ProxyOptions.isHaproxy(options);
+        this.host = host;
+    }
+
+    private static long nextLoad(Upstream server) {
+        return server.inFlight == 0 ? 0 : server.inFlight + 1;
+    }
+
+    /** Returns the hash that decides a key's server, as {@link KeyPlacement#hash} does; null if the key does not decide. */
+    @Nullable
+    Long hash(String key) {
+        return placement == null || key.isEmpty() || !name.equals("hash") ? null : placement.hash(key);
+    }
+
+    /**
+     * Returns the server for an attempt; null if none is available.
+     *
+     * @param tried the servers of the request's earlier attempts. nginx excludes all of them, and HAProxy avoids the last if it can
+     */
+    @Nullable
+    Upstream choose(@Nullable Long hash, List<Upstream> tried) {
+        List<Upstream> available =
+                filter(servers.values(), server -> server.isAvailable() && (isHaproxy || !tried.contains(server)));
+        List<Upstream> primaries = filter(available, server -> !server.config.isBackup());
+        if (primaries.isEmpty()) {
+            return available.isEmpty() ? null : backup(available);
+        }
+        Predicate<Upstream> isFresh =
+                server -> tried.isEmpty() || primaries.size() == 1 || !server.equals(tried.get(tried.size() - 1));
+        if (hash != null) {
+            return owner(hash, primaries, isFresh.and(server -> hasRoom(server, primaries)));
+        }
+        return switch (name) {
+            case "least-connections" -> leastConnections(filter(primaries, isFresh));
+            case "random" -> random(primaries, isFresh);
+            case "two-choices" -> twoChoices(primaries, isFresh);
+            default -> roundRobin(filter(primaries, isFresh));
+        };
+    }
+
+    private Upstream backup(List<Upstream> backups) {
+        if (isHaproxy) {
+            return backups.get(0);
+        }
+        return name.equals("least-connections") ? leastConnections(backups) : roundRobin(backups);
+    }
+
+    /** Applies smooth weighted round robin, which interleaves the turns of a heavy server with the other turns. */
+    private static Upstream roundRobin(List<Upstream> candidates) {
+        Upstream best = candidates.get(0);
+        long total = 0;
+        for (Upstream server : candidates) {
+            total += server.earnCredit();
+            best = server.credit > best.credit ? server : best;
+        }
+        best.credit -= total;
+        return best;
+    }
+
+    private Upstream leastConnections(List<Upstream> candidates) {
+        if (isHaproxy) {
+            return Collections.min(candidates, BY_NEXT_LOAD);
+        }
+        Upstream least = Collections.min(candidates, BY_LOAD);
+        return roundRobin(filter(candidates, server -> BY_LOAD.compare(server, least) == 0));
+    }
+
+    /** Compares two random servers. HAProxy may choose the same server twice. */
+    private Upstream twoChoices(List<Upstream> candidates, Predicate<Upstream> accepted) {
+        Upstream first = random(candidates, accepted);
+        Upstream second =
+                random(candidates, isHaproxy || candidates.size() == 1 ? accepted : server -> !server.equals(first));
+        return BY_LOAD.compare(first, second) < 0 ? first : second;
+    }
+
+    /** Chooses by weight. HAProxy chooses a point on its ring instead, which is uneven for low weights. */
+    private Upstream random(List<Upstream> candidates, Predicate<Upstream> accepted) {
+        if (isHaproxy) {
+            return owner(host.random().next() >>> Integer.SIZE, candidates, accepted);
+        }
+        List<Upstream> choices = filter(candidates, accepted);
+        long ticket = host.random().below(weight(choices));
+        int index = 0;
+        while (ticket >= choices.get(index).weight()) {
+            ticket -= choices.get(index++).weight();
+        }
+        return choices.get(index);
+    }
+
+    private Upstream owner(long hash, List<Upstream> candidates, Predicate<Upstream> accepted) {
+        Placement current = Objects.requireNonNull(placement).among(candidates);
+        // A placement that still has the failed servers has no failover, so nothing moves a key.
+        return server(
+                current.members().size() > candidates.size()
+                        ? current.owner(hash)
+                        : Spillover.first(current, hash, member -> accepted.test(server(member))));
+    }
+
+    private Upstream server(Member member) {
+        return Objects.requireNonNull(servers.get(member.name()));
+    }
+
+    /** Returns whether a server is below its load bound. As in HAProxy, the slots are divided by weight, and each server has at least one. */
+    private boolean hasRoom(Upstream server, List<Upstream> candidates) {
+        long factor = Objects.requireNonNull(placement).balanceFactor();
+        if (factor == 0 || server.inFlight == 0) {
+            return true;
+        }
+        long inFlight =
+                servers.values().stream().mapToLong(each -> each.inFlight).sum();
+        long slots = ((inFlight + 1) * factor + 99) / 100;
+        long before = weight(candidates.subList(0, candidates.indexOf(server)));
+        long total = weight(candidates);
+        return server.inFlight < (before + server.weight()) * slots / total - before * slots / total;
+    }
+
+    private static long weight(List<Upstream> servers) {
+        return servers.stream().mapToLong(Upstream::weight).sum();
+    }
+
+    private static List<Upstream> filter(Collection<Upstream> servers, Predicate<Upstream> included) {
+        return servers.stream().filter(included).toList();
+    }
+}

@@ -1,0 +1,209 @@
+package dev.orrery.algorithms.proxy;
+
+import dev.orrery.algorithms.proxy.ProxyMessage.Forward;
+import dev.orrery.algorithms.proxy.ProxyMessage.Get;
+import dev.orrery.algorithms.proxy.ProxyMessage.Lookup;
+import dev.orrery.algorithms.proxy.ProxyMessage.Reset;
+import dev.orrery.algorithms.proxy.ProxyMessage.Served;
+import dev.orrery.algorithms.proxy.ProxyMessage.Unavailable;
+import dev.orrery.sim.node.Host;
+import dev.orrery.sim.node.Message;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.Reply;
+import dev.orrery.sim.node.Response;
+import dev.orrery.sim.node.Server;
+import dev.orrery.sim.node.StatePanel;
+import dev.orrery.sim.system.Options;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A proxy, which forwards each request to a backend and retries it after a failure. It uses no CPU time. */
+final class Proxy implements Server {
+    /** The maximum time in nanoseconds for which HAProxy waits before it reconnects to a server that refused a connection. */
+    private static final long TURNAROUND_NANOS = 1_000_000_000;
+
+    private final Host host;
+    private final Options options;
+    private final Traffic traffic;
+    private final boolean isHaproxy;
+    private final long connectTimeout;
+    private final List<Upstream> servers;
+    private final Policy policy;
+    private final Set<Attempt> open = new LinkedHashSet<>();
+    private long loadChanges;
+
+    /** A client's request, with the servers of its attempts so far. */
+    private record Exchange(Get request, @Nullable Long hash, Reply reply, List<Upstream> tried) {}
+
+    Proxy(Host host, List<ServerConfig> configs, @Nullable KeyPlacement placement, Options options, Traffic traffic) {
+        this.host = host;
+        this.options = options;
+        this.traffic = traffic;
+        isHaproxy = ProxyOptions.isHaproxy(options);
+        long configured = options.get(ProxyOptions.CONNECT_TIMEOUT);
+        connectTimeout = configured == 0 ? options.get(ProxyOptions.TIMEOUT) : configured;
+        // nginx never skips the only server.
+        boolean hasPassiveCheck = !isHaproxy && configs.size() > 1;
+        servers = configs.stream()
+                .map(config -> new Upstream(config, host, hasPassiveCheck))
+                .toList();
+        policy = new Policy(servers, placement, options, host);
+    }
+
+    @Override
+    public void start() {
+        long interval = options.get(ProxyOptions.CHECK_INTERVAL);
+        for (Upstream server : servers) {
+            if (interval > 0
+                    && server.config.isChecked()
+                    && server.config.server().up()) {
+                new HealthCheck(host, server, options, traffic)
+                        .schedule(
+                                interval / servers.size() * server.config.node().index());
+            }
+        }
+    }
+
+    @Override
+    public void receive(NodeId from, Message message, Reply reply) {
+        Get request = (Get) message;
+        Long hash;
+        try {
+            hash = policy.hash(request.key());
+        } catch (IllegalArgumentException notAnAddress) {
+            reply.with(new Unavailable("the placement hashes IP addresses, but the key is not an address"));
+            return;
+        }
+        dispatch(new Exchange(request, hash, reply, new ArrayList<>()));
+    }
+
+    @Override
+    public void receive(NodeId from, Message message) {
+        if (message instanceof Reset reset) {
+            for (Attempt attempt : List.copyOf(open)) {
+                if (attempt.server.config.node().equals(from) && attempt.entry.index < reset.before()) {
+                    attempt.fail(/* timedOut= */ false);
+                }
+            }
+        }
+    }
+
+    private void dispatch(Exchange exchange) {
+        Upstream server = policy.choose(exchange.hash(), exchange.tried());
+        if (server == null) {
+            exchange.reply().with(new Unavailable("no server is available"));
+            return;
+        }
+        server.chosen();
+        addLoad(server, 1);
+        new Attempt(exchange, server).send();
+    }
+
+    private void addLoad(Upstream server, int requests) {
+        server.inFlight += requests;
+        server.changed = ++loadChanges;
+    }
+
+    @Override
+    public void describe(StatePanel panel) {
+        for (Upstream server : servers) {
+            panel.show(
+                    server.config.node().name(), server.inFlight + " in flight" + (server.isHealthy() ? "" : ", down"));
+        }
+    }
+
+    @Override
+    public void dispose() {
+        open.forEach(attempt -> attempt.entry.end(Lookup.NONE));
+    }
+
+    /** One attempt to get a response from a server. */
+    private final class Attempt implements Response {
+        private final Exchange exchange;
+        private final Upstream server;
+        private final Traffic.Entry entry;
+        private final boolean isConnected;
+
+        Attempt(Exchange exchange, Upstream server) {
+            this.exchange = exchange;
+            this.server = server;
+            this.entry = traffic.begin(server.config.node());
+            this.isConnected = traffic.canConnect(host.self(), server.config.node());
+        }
+
+        void send() {
+            NodeId node = server.config.node();
+            if (!exchange.tried().isEmpty()) {
+                host.note("retry");
+            }
+            exchange.tried().add(server);
+            open.add(this);
+            host.request(
+                    node,
+                    new Forward(entry.index, exchange.request()),
+                    isConnected ? options.get(ProxyOptions.TIMEOUT) : connectTimeout,
+                    this);
+        }
+
+        @Override
+        public void answered(Message answer) {
+            if (!(answer instanceof Served served)) {
+                fail(/* timedOut= */ false);
+            } else if (open.remove(this)) {
+                entry.end(served.lookup());
+                addLoad(server, -1);
+                server.succeeded();
+                exchange.reply().with(served);
+            }
+        }
+
+        @Override
+        public void failed(Response.Failure failure) {
+            fail(failure == Response.Failure.TIMED_OUT);
+        }
+
+        void fail(boolean timedOut) {
+            if (!open.remove(this)) {
+                return;
+            }
+            entry.fail();
+            server.failed();
+            long retriesLeft =
+                    options.get(ProxyOptions.RETRIES) + 1 - exchange.tried().size();
+            if (retriesLeft == 0
+                    || (isConnected && options.get(ProxyOptions.RETRY_ON).equals("refused"))) {
+                addLoad(server, -1);
+                exchange.reply()
+                        .with(new Unavailable(
+                                timedOut
+                                        ? "the server timed out"
+                                        : "the server " + (isConnected ? "reset" : "refused") + " the connection"));
+            } else if (choosesAgain(retriesLeft)) {
+                addLoad(server, -1);
+                dispatch(exchange);
+            } else {
+                host.after(
+                        "retry",
+                        timedOut || isConnected ? 0 : Math.min(TURNAROUND_NANOS, connectTimeout),
+                        () -> new Attempt(exchange, server).send());
+            }
+        }
+
+        /** Returns whether the policy chooses the server of the next retry. HAProxy keeps a hashed request on its server as long as it can. */
+        private boolean choosesAgain(long retriesLeft) {
+            if (!isHaproxy) {
+                return true;
+            }
+            boolean hasAlternative = !ProxyOptions.hashes(options)
+                    && servers.stream()
+                                    .filter(each -> each.config.isPrimary() && each.isAvailable())
+                                    .count()
+                            > 1;
+            return options.get(ProxyOptions.REDISPATCH)
+                    && (retriesLeft == 1 || !server.isAvailable() || hasAlternative);
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package dev.orrery.algorithms.proxy;
+
+import dev.orrery.sim.node.Message;
+import dev.orrery.sim.workload.shared.Requests;
+import java.util.List;
+
+/** The messages between clients, proxies and backends. */
+sealed interface ProxyMessage extends Message {
+    /**
+     * A client's request.
+     *
+     * @param key empty if the request has no key
+     * @param argument the argument of the {@link Requests} workload
+     */
+    record Get(String key, List<Long> argument) implements ProxyMessage {
+        /** Returns the request's own service time in nanoseconds if it has one, and otherwise the given time. */
+        long workOr(long nanos) {
+            return argument.size() > 1 ? argument.get(1) : nanos;
+        }
+    }
+
+    /** A request from a proxy to a backend, with its index among the attempts on that backend. */
+    record Forward(int attempt, Get request) implements ProxyMessage {
+        @Override
+        public String operation() {
+            return Requests.OPERATION;
+        }
+    }
+
+    /** The result of a cache lookup. There is none without a cache or without a key. */
+    enum Lookup {
+        NONE,
+        HIT,
+        MISS
+    }
+
+    /** A backend's response, which the proxy passes on. */
+    record Served(List<Long> argument, Lookup lookup) implements ProxyMessage {}
+
+    /** A proxy's error response. */
+    record Unavailable(String reason) implements ProxyMessage {}
+
+    /** An active health check, and the response to it. */
+    record Probe() implements ProxyMessage {}
+
+    /** The response of a machine whose process has ended. */
+    record Refused() implements ProxyMessage {}
+
+    /** The end of a backend's connections, which fails all attempts before the given index. */
+    record Reset(int before) implements ProxyMessage {}
+}

@@ -1,0 +1,194 @@
+package dev.orrery.algorithms.proxy;
+
+import dev.orrery.algorithms.hashing.Algorithm;
+import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Options;
+import dev.orrery.sim.time.Durations;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The options of the load balancer. */
+final class ProxyOptions {
+    private static final String[] UNHASHED = {"round-robin", "least-connections", "two-choices", "random"};
+
+    static final Option<String> POLICY = Option.choice(
+                    "policy",
+                    "round-robin",
+                    Stream.concat(Stream.of(UNHASHED), Stream.of("hash")).toList(),
+                    "How a proxy chooses a server. Every policy honours weights. two-choices takes the less busy of two random"
+                            + " servers. hash uses the placement, or round robin for a request without a key.")
+            .varied("least-connections", "two-choices");
+
+    static final Option<String> RULES = Option.choice(
+                    "rules",
+                    "nginx",
+                    List.of("nginx", "haproxy"),
+                    "Product whose rules apply to ties, random choices, retries and backup servers.")
+            .varied("haproxy");
+
+    static final Option<List<String>> SERVERS = Option.several(
+            Option.text(
+                    "servers",
+                    "",
+                    "Configuration of each node, in order: the name that is hashed, and then any of "
+                            + ServerConfig.PARAMETERS + ". By default, the node's name is hashed."),
+            "");
+
+    static final Option<String> PLACEMENT = forHash(Option.choice(
+            "placement",
+            "ring",
+            Stream.of(Algorithm.values()).map(Algorithm::toString).toList(),
+            "Hashing algorithm, from `orrery list algorithms`."));
+
+    static final Option<String> METHOD = forHash(Option.text(
+            "placement-method",
+            "",
+            "Variant of the placement, such as map-based: the --method, --client or --order of `orrery balance`."));
+
+    static final Option<Long> SIZE = forHash(Option.count(
+            "placement-size",
+            0,
+            0,
+            1_000_000,
+            "Size parameter of the placement, such as its virtual nodes. 0 means its default."));
+
+    static final Option<String> HASH = forHash(Option.text(
+            "hash",
+            "",
+            "Hash function for keys, as in `orrery balance`. For keys that are IP addresses, haproxy also has source, and"
+                    + " nginx has binary-address."));
+
+    static final Option<String> HASH_TAG =
+            forHash(Option.text("hash-tag", "", "The hash_tag of twemproxy, such as '{}'."));
+
+    static final Option<Long> BALANCE_FACTOR = forHash(Option.count(
+            "balance-factor",
+            0,
+            0,
+            1_000_000,
+            "Bounded loads: a server's limit of requests in flight, in per cent of the mean, such as 125. Further"
+                    + " requests go to the key's next server. 0 means no limit."));
+
+    static final Option<Long> PROXIES = Option.count(
+            "proxies",
+            1,
+            1,
+            99,
+            "Number of proxies, named proxy-1, proxy-2 and so on. Each request goes to a random proxy, and proxies"
+                    + " share no state.");
+
+    static final Option<Long> TIMEOUT =
+            Option.duration("timeout", "60s", "Time that a proxy waits for a server's response.");
+
+    static final Option<Long> CONNECT_TIMEOUT = optional(
+            "connect-timeout",
+            "0s",
+            "Time that a proxy waits for a machine that is off or partitioned. 0s means timeout.");
+
+    static final Option<Long> RETRIES = Option.count(
+            "retries", 3, 0, 100_000, "Maximum number of retries of a request. nginx tries each server at most once.");
+
+    static final Option<String> RETRY_ON = Option.choice(
+            "retry-on",
+            "any",
+            List.of("any", "refused"),
+            "Failures that are retried: any failure, which is nginx's default, or only a failure to connect, which is"
+                    + " HAProxy's default.");
+
+    static final Option<Boolean> REDISPATCH = Option.flag(
+                    "redispatch",
+                    true,
+                    "Whether a retry may go to another server, as with HAProxy's option redispatch. With hashing, only the"
+                            + " last retry does.")
+            .ignoredWith("rules", "nginx");
+
+    static final Option<Long> MAX_FAILS = Option.count(
+                    "max-fails",
+                    1,
+                    0,
+                    1_000_000,
+                    "Passive health check of nginx: number of failures after which a server is skipped for fail-timeout. 0 disables it.")
+            .ignoredWith("rules", "haproxy");
+
+    static final Option<Long> FAIL_TIMEOUT = optional(
+                    "fail-timeout",
+                    "10s",
+                    "Time for which a failed server is skipped. As in nginx, it lasts until the next full second.")
+            .ignoredWith("rules", "haproxy");
+
+    static final Option<Long> CHECK_INTERVAL = optional(
+            "check-interval",
+            "0s",
+            "Time between active health checks of a server, and their timeout. 0s disables them.");
+
+    static final Option<String> CHECK = forChecks(Option.choice(
+            "check",
+            "http",
+            List.of("http", "tcp"),
+            "Kind of active health check. An http check waits in the server's queue. A tcp check only connects, so a"
+                    + " hung server passes it."));
+
+    static final Option<Long> FALL = forChecks(Option.count(
+            "check-fall", 3, 1, 1_000_000, "Number of consecutive failed checks that mark a server as down."));
+
+    static final Option<Long> RISE = forChecks(Option.count(
+            "check-rise", 2, 1, 1_000_000, "Number of consecutive passed checks that mark a server as up."));
+
+    static final Option<Long> CACHE_SIZE = Option.count(
+            "cache-size",
+            0,
+            0,
+            Integer.MAX_VALUE,
+            "Number of keys in each server's LRU cache, which a restart empties. 0 means no cache.");
+
+    static final Option<Long> MISS_COST = optional("miss-cost", "10ms", "Additional service time of a cache miss.")
+            .ignoredWith("cache-size", "0");
+
+    static final List<Option<?>> ALL = List.of(
+            POLICY,
+            RULES,
+            SERVERS,
+            PLACEMENT,
+            METHOD,
+            SIZE,
+            HASH,
+            HASH_TAG,
+            BALANCE_FACTOR,
+            PROXIES,
+            TIMEOUT,
+            CONNECT_TIMEOUT,
+            RETRIES,
+            RETRY_ON,
+            REDISPATCH,
+            MAX_FAILS,
+            FAIL_TIMEOUT,
+            CHECK_INTERVAL,
+            CHECK,
+            FALL,
+            RISE,
+            CACHE_SIZE,
+            MISS_COST);
+
+    private ProxyOptions() {}
+
+    private static <T> Option<T> forHash(Option<T> option) {
+        return option.ignoredWith("policy", UNHASHED);
+    }
+
+    private static <T> Option<T> forChecks(Option<T> option) {
+        return option.ignoredWith("check-interval", "0s");
+    }
+
+    /** Creates an option for a duration that may be 0. */
+    private static Option<Long> optional(String name, String initial, String description) {
+        return Option.parsed(name, initial, description, Durations::parse);
+    }
+
+    static boolean isHaproxy(Options options) {
+        return options.get(RULES).equals("haproxy");
+    }
+
+    static boolean hashes(Options options) {
+        return options.get(POLICY).equals("hash");
+    }
+}

@@ -1,0 +1,114 @@
+package dev.orrery.algorithms.proxy;
+
+import dev.orrery.algorithms.hashing.Server;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.system.Options;
+import dev.orrery.sim.time.Durations;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A backend in the configuration of the proxies.
+ *
+ * @param server what placements need to know
+ * @param isBackup whether it receives requests only if no other server is available
+ * @param isChecked whether active health checks include it
+ * @param slots its Redis Cluster slots; empty for the default assignment
+ */
+record ServerConfig(
+        NodeId node,
+        Server server,
+        boolean isBackup,
+        boolean isChecked,
+        long maxFails,
+        long failTimeoutNanos,
+        BitSet slots) {
+    static final String PARAMETERS =
+            "weight=N, id=N, max-fails=N, fail-timeout=DURATION, slots=FIRST-LAST, backup, down, named and unchecked";
+
+    private static final Pattern PARAMETER = Pattern.compile(
+            "(weight|id|max-fails)=\\d{1,9}|fail-timeout=.+|slots=\\d{1,5}-\\d{1,5}|backup|down|named|unchecked");
+
+    /**
+     * Returns the configuration of each node.
+     *
+     * @throws IllegalArgumentException if the option {@code servers} is invalid
+     */
+    static List<ServerConfig> of(Map<NodeId, Integer> weights, Options options) {
+        List<String> lines = options.get(ProxyOptions.SERVERS);
+        boolean isDefault = lines.equals(ProxyOptions.SERVERS.initialValue());
+        if (!isDefault && lines.size() != weights.size()) {
+            throw new IllegalArgumentException("servers must have one entry for each node: expected " + weights.size()
+                    + ", but found " + lines.size());
+        }
+        List<ServerConfig> servers = new ArrayList<>();
+        weights.forEach((node, weight) ->
+                servers.add(parse(node, weight, isDefault ? node.name() : lines.get(node.index()), options)));
+        if (servers.stream().map(ServerConfig::name).distinct().count() < servers.size()) {
+            throw new IllegalArgumentException("servers must have different names");
+        }
+        if (servers.stream().noneMatch(ServerConfig::isPrimary)) {
+            throw new IllegalArgumentException("servers must include a server that is neither down nor a backup");
+        }
+        return servers;
+    }
+
+    private static ServerConfig parse(NodeId node, int nodeWeight, String line, Options options) {
+        List<String> words = List.of(line.split("\\s+", -1));
+        if (line.isEmpty() || words.get(0).contains("=")) {
+            throw new IllegalArgumentException(
+                    "each entry of servers must start with a name, but '" + line + "' does not");
+        }
+        Map<String, String> given = new TreeMap<>();
+        BitSet slots = new BitSet();
+        for (String word : words.subList(1, words.size())) {
+            if (!PARAMETER.matcher(word).matches()) {
+                throw new IllegalArgumentException(
+                        "servers has an invalid parameter '" + word + "': the parameters are " + PARAMETERS);
+            }
+            String[] parts = word.split("=", 2);
+            given.put(parts[0], parts[parts.length - 1]);
+            if (parts[0].equals("slots")) {
+                String[] ends = parts[1].split("-", 2);
+                IntStream.rangeClosed(Integer.parseInt(ends[0]), Integer.parseInt(ends[1]))
+                        .forEach(slots::set);
+            }
+        }
+        int weight = number(given.get("weight"), nodeWeight);
+        String failTimeout = given.get("fail-timeout");
+        return new ServerConfig(
+                node,
+                new Server(
+                        words.get(0),
+                        weight,
+                        weight > 0 && !given.containsKey("down"),
+                        number(given.get("id"), 0),
+                        given.containsKey("named")),
+                given.containsKey("backup"),
+                !given.containsKey("unchecked"),
+                number(
+                        given.get("max-fails"),
+                        options.get(ProxyOptions.MAX_FAILS).intValue()),
+                failTimeout == null ? options.get(ProxyOptions.FAIL_TIMEOUT) : Durations.parse(failTimeout),
+                slots);
+    }
+
+    private static int number(@Nullable String text, int fallback) {
+        return text == null ? fallback : Integer.parseInt(text);
+    }
+
+    String name() {
+        return server.name();
+    }
+
+    /** Returns whether it receives requests while all servers are healthy. */
+    boolean isPrimary() {
+        return server.up() && !isBackup;
+    }
+}

@@ -1,0 +1,119 @@
+package dev.orrery.algorithms.proxy;
+
+import dev.orrery.algorithms.proxy.ProxyMessage.Lookup;
+import dev.orrery.sim.Observer;
+import dev.orrery.sim.Simulation;
+import dev.orrery.sim.exhibit.BackendLoad;
+import dev.orrery.sim.exhibit.Exhibit;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.request.LatencyDistribution;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The connections from all proxies to the backends during a run. Times are true virtual nanoseconds. */
+final class Traffic implements Observer {
+    private static final int WINDOWS = 40;
+
+    private final Map<NodeId, List<Entry>> entries = new TreeMap<>();
+    private @Nullable Simulation simulation;
+
+    /** The record of one attempt. */
+    final class Entry {
+        /** The number of earlier attempts on the same backend. */
+        final int index;
+
+        private final long sentAt = now();
+        private long nanos;
+        private boolean hasFailed;
+        private Lookup lookup = Lookup.NONE;
+
+        private Entry(int index) {
+            this.index = index;
+        }
+
+        void end(Lookup result) {
+            nanos = now() - sentAt;
+            lookup = result;
+        }
+
+        void fail() {
+            end(Lookup.NONE);
+            hasFailed = true;
+        }
+    }
+
+    @Override
+    public void enters(Simulation entered) {
+        simulation = entered;
+    }
+
+    private long now() {
+        return simulation == null ? 0 : simulation.now();
+    }
+
+    /** Returns whether a TCP handshake succeeds now. It is not a message, because the kernel completes it even for a hung process. */
+    boolean canConnect(NodeId proxy, NodeId backend) {
+        return simulation == null
+                || (simulation.process(backend) != null
+                        && simulation.canReach(proxy, backend)
+                        && simulation.canReach(backend, proxy));
+    }
+
+    Entry begin(NodeId backend) {
+        Entry entry = new Entry(attempts(backend));
+        to(backend).add(entry);
+        return entry;
+    }
+
+    int attempts(NodeId backend) {
+        return to(backend).size();
+    }
+
+    private List<Entry> to(NodeId backend) {
+        return entries.computeIfAbsent(backend, first -> new ArrayList<>());
+    }
+
+    /** Summarises the attempts on a backend that started at or after a time. */
+    BackendLoad load(NodeId backend, long from) {
+        List<Entry> measured =
+                to(backend).stream().filter(entry -> entry.sentAt >= from).toList();
+        if (measured.isEmpty()) {
+            return new BackendLoad(backend.name(), 0, 0, 0, 0, 0, 0, 0);
+        }
+        LatencyDistribution latencies = LatencyDistribution.of(measured.stream().mapToLong(entry -> entry.nanos));
+        return new BackendLoad(
+                backend.name(),
+                measured.size(),
+                measured.stream().filter(entry -> entry.hasFailed).count(),
+                count(measured, Lookup.HIT),
+                count(measured, Lookup.MISS),
+                latencies.mean(),
+                latencies.median(),
+                latencies.quantile(0.99));
+    }
+
+    private static long count(List<Entry> attempts, Lookup lookup) {
+        return attempts.stream().filter(entry -> entry.lookup == lookup).count();
+    }
+
+    /** Returns the chart of the hit rate over time; none if there was no lookup. */
+    List<Exhibit> exhibits() {
+        long window = now() / WINDOWS + 1;
+        List<Exhibit.Point> points = new ArrayList<>();
+        entries.values().stream()
+                .flatMap(List::stream)
+                .filter(entry -> entry.lookup != Lookup.NONE)
+                .collect(Collectors.groupingBy(
+                        entry -> entry.sentAt / window * window, TreeMap::new, Collectors.toList()))
+                .forEach((start, lookups) ->
+                        points.add(new Exhibit.Point(start, 100 * count(lookups, Lookup.HIT) / lookups.size())));
+        return points.isEmpty()
+                ? List.of()
+                : List.of(new Exhibit.Curves(
+                        "hit-rate", "Cache hit rate", "percent", List.of(new Exhibit.Curve("all servers", points))));
+    }
+}

@@ -1,0 +1,117 @@
+package dev.orrery.algorithms.proxy;
+
+import dev.orrery.sim.node.Host;
+
+/** One proxy's state of a backend, which all of its requests share: the health, and the requests in flight. */
+final class Upstream {
+    private static final long SECOND = 1_000_000_000;
+
+    final ServerConfig config;
+    private final Host host;
+    private final long maxFails;
+
+    /** The requests in flight, including those that wait to retry on this server. */
+    long inFlight;
+
+    /** The position of the last change of {@link #inFlight} among the changes for all servers. */
+    long changed;
+
+    /** The score in smooth weighted round robin. */
+    long credit;
+
+    /** The weight in round robin, which drops after a failure and then recovers. */
+    private long effectiveWeight;
+
+    private long fails;
+
+    /** The second at which the current period of the passive check started. */
+    private long periodFrom;
+
+    private boolean hasFailedInPeriod;
+    private boolean passesChecks = true;
+
+    /** The number of consecutive active checks that contradict {@link #passesChecks}. */
+    private long contradictions;
+
+    Upstream(ServerConfig config, Host host, boolean hasPassiveCheck) {
+        this.config = config;
+        this.host = host;
+        this.maxFails = hasPassiveCheck ? config.maxFails() : 0;
+        this.effectiveWeight = weight();
+    }
+
+    long weight() {
+        return config.server().weight();
+    }
+
+    boolean isAvailable() {
+        return config.server().up() && passesChecks && (!hasFailedTooOften() || isPeriodOver());
+    }
+
+    private boolean hasFailedTooOften() {
+        return maxFails > 0 && fails >= maxFails;
+    }
+
+    private boolean isPeriodOver() {
+        return (second() - periodFrom) * SECOND > config.failTimeoutNanos();
+    }
+
+    private long second() {
+        return Math.floorDiv(host.clock().monotonic(), SECOND);
+    }
+
+    /** Adds one round's weight to the credit, and returns that weight. */
+    long earnCredit() {
+        long earned = effectiveWeight;
+        credit += earned;
+        effectiveWeight = Math.min(weight(), earned + 1);
+        return earned;
+    }
+
+    /** Records that a request was assigned. For a failed server, this starts a new period, so that only one request tries it. */
+    void chosen() {
+        if (isPeriodOver()) {
+            periodFrom = second();
+            hasFailedInPeriod = false;
+        }
+    }
+
+    void succeeded() {
+        if (!hasFailedInPeriod) {
+            changeHealth(() -> fails = 0);
+        }
+    }
+
+    void failed() {
+        if (maxFails > 0) {
+            periodFrom = second();
+            hasFailedInPeriod = true;
+            effectiveWeight = Math.max(0, effectiveWeight - weight() / maxFails);
+            changeHealth(() -> fails++);
+        }
+    }
+
+    /** Records the result of an active check. The state changes after the given number of such results in a row. */
+    void checked(boolean passed, long needed) {
+        contradictions = passed == passesChecks ? 0 : contradictions + 1;
+        if (contradictions >= needed) {
+            contradictions = 0;
+            changeHealth(() -> passesChecks = passed);
+        }
+    }
+
+    private void changeHealth(Runnable change) {
+        boolean wasHealthy = isHealthy();
+        change.run();
+        if (isHealthy() != wasHealthy) {
+            host.note(
+                    wasHealthy ? "server-down" : "server-up",
+                    "server",
+                    config.node().index() + 1L);
+        }
+    }
+
+    boolean isHealthy() {
+        return passesChecks && !hasFailedTooOften();
+    }
+}
