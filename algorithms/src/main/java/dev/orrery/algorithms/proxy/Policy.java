@@ -72,7 +72,7 @@ final class Policy {
             case "least-connections" -> leastConnections(filter(primaries, isFresh));
             case "random" -> random(primaries, isFresh);
             case "two-choices" -> twoChoices(primaries, isFresh);
-            default -> roundRobin(filter(primaries, isFresh));
+            default -> nextAccepted(primaries, isFresh);
         };
     }
 
@@ -81,6 +81,15 @@ final class Policy {
             return backups.get(0);
         }
         return name.equals("least-connections") ? leastConnections(backups) : roundRobin(backups);
+    }
+
+    /** Skips the turns of a server that a retry avoids, so that the order of later turns does not change. */
+    private static Upstream nextAccepted(List<Upstream> candidates, Predicate<Upstream> accepted) {
+        Upstream server = roundRobin(candidates);
+        while (!accepted.test(server)) {
+            server = roundRobin(candidates);
+        }
+        return server;
     }
 
     /** Applies smooth weighted round robin, which interleaves the turns of a heavy server with the other turns. */

@@ -65,7 +65,7 @@ class SameResultsTest {
 
     @BeforeAll
     static void runAllOnTheJvm() {
-        onTheJvm = Library.names().parallelStream().map(Expected::of).toList();
+        onTheJvm = Library.namesForBrowser().parallelStream().map(Expected::of).toList();
     }
 
     @Test

@@ -17,6 +17,7 @@ import dev.orrery.sim.system.NativeSystem;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.Load;
 import dev.orrery.sim.workload.Rate;
+import dev.orrery.sim.workload.shared.Requests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -174,6 +175,9 @@ public record Situation(String name, String faults, int load, long peak, List<St
             return "there are no followers";
         }
         // The number of clients that wait for responses is fixed for the whole run.
+        if (load > 1 && cluster.workload().provider() instanceof Requests requests && requests.setsOwnPace()) {
+            return "the workload replays a log";
+        }
         return peak > 0 && !(cluster.workload().load() instanceof Load.Open) ? "the workload has no rate" : null;
     }
 

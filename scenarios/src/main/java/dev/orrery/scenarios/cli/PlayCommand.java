@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli;
 
+import dev.orrery.algorithms.proxy.LoadBalancer;
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.OverrideOption;
@@ -146,13 +147,18 @@ final class PlayCommand implements Callable<Integer> {
     private @Nullable String text(String word) throws FolderException {
         if (Files.isDirectory(Path.of(word))) {
             RunArgument run = RunArgument.read(spec.commandLine(), word, seed, override);
-            return run == null ? null : planOf(Path.of(word), run);
+            if (run == null) {
+                return null;
+            }
+            requirePlayable(run.subject());
+            return planOf(Path.of(word), run);
         }
         var argument = ScenarioArgument.read(spec.commandLine(), word, override);
         if (argument == null) {
             return null;
         }
         Subject subject = argument.subject();
+        requirePlayable(subject);
         return seed == null
                 ? subject.text()
                 : ScenarioWriter.write(subject.scenario().withSeed(seed));
@@ -171,6 +177,14 @@ final class PlayCommand implements Callable<Integer> {
             return TextFile.read(plan);
         } catch (IOException failed) {
             throw FolderException.of("read", plan, failed);
+        }
+    }
+
+    private void requirePlayable(Subject subject) {
+        if (subject.scenario().system().provider() instanceof LoadBalancer) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "the playground does not include load-balancer; use `orrery run` and open its report");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.orrery.play.build;
 
+import dev.orrery.algorithms.proxy.LoadBalancer;
 import dev.orrery.play.site.Bundle;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -25,6 +26,9 @@ final class ClassPath {
     /** Prefixes of entries that the compiler does not need. A change to them must not make it run again. */
     private static final List<String> LEFT_OUT =
             List.of("META-INF/versions/", "dev/orrery/play/site/", "dev/orrery/scenarios/cli/", "org/commonmark/");
+
+    /** The system that the page omits, because it would add every hashing algorithm to the download. */
+    private static final String OMITTED_SYSTEM = LoadBalancer.class.getName();
 
     private final Map<String, byte[]> entries = new LinkedHashMap<>();
 
@@ -54,7 +58,8 @@ final class ClassPath {
         if (name.endsWith(".class")) {
             entries.computeIfAbsent(name, added -> name.startsWith(STAND_INS) ? content : Adapter.adapt(content));
         } else if (name.startsWith(SERVICES)) {
-            entries.merge(name, content, ClassPath::join);
+            entries.merge(
+                    name, text(content).replace(OMITTED_SYSTEM, "").getBytes(StandardCharsets.UTF_8), ClassPath::join);
         } else if (EngineResources.keeps(name)) {
             entries.put(name, content);
         }

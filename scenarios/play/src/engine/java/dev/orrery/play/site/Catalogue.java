@@ -31,7 +31,7 @@ final class Catalogue {
         StringBuilder html = new StringBuilder();
         for (Library.Topic topic : Library.topics()) {
             String cards = topic.names().stream()
-                    .filter(Library.names()::contains)
+                    .filter(Library.namesForBrowser()::contains)
                     .map(Catalogue::card)
                     .collect(Collectors.joining());
             if (!cards.isEmpty()) {

@@ -402,9 +402,9 @@ public enum ProblemCode {
 
             What happens: the fault lasts until the end of the run. Limit it with 'for', or add 'heal'.""", true),
     NEVER_BEGINS(6, "a load stage that starts after the end of the run", """
-            The earlier stages last at least as long as the run.
+            The earlier stages last at least as long as the run, or some of the 'arrivals' are after its end.
 
-            What happens: this stage's rate is never used. Increase 'duration', or shorten the stages.""", true),
+            What happens: this part of the load is never sent. Increase 'duration', or shorten the stages.""", true),
     ODD_OPTIONS(7, "an unusual combination of options", """
             Each option is valid, but the combination is probably unintended. The message explains why.
 
@@ -443,7 +443,7 @@ public enum ProblemCode {
             What happens: the entry has no effect. A distance applies in both directions, and the first matching entry wins.
             Remove the entry, or correct its zones.""", true),
     PARTIAL_KEY_FILE(14, "a key file that is only partly used", """
-            The file has more distinct keys than a run can store, or lines that were skipped or look suspicious.
+            The file has more distinct keys or arrivals than a run can store, or lines that were skipped or look suspicious.
 
             What happens: the run uses the keys that the message describes. In a sample, the most requested keys keep their
             fraction of the requests, but the other requests go to fewer keys than in the file. To count every key, use

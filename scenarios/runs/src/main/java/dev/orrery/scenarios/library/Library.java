@@ -40,6 +40,11 @@ public final class Library {
         return Index.NAMES;
     }
 
+    /** Returns the names of the scenarios that also run in the browser, which has no load balancer. */
+    public static List<String> namesForBrowser() {
+        return names().stream().filter(name -> !name.startsWith("balancer/")).toList();
+    }
+
     /** Returns the names of all scenarios, including those that run installed servers. */
     public static List<String> namesWithReal() {
         return Index.ALL.stream().filter(name -> !name.startsWith(STUDIES)).toList();

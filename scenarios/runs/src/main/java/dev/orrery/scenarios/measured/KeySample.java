@@ -28,7 +28,7 @@ public record KeySample(
     public static final int MAX_KEYS = 10_000;
 
     /** The maximum size of the names in YAML. It leaves room in the 1 MiB that a scenario may have. */
-    private static final int MAX_BYTES = 768 << 10;
+    static final int MAX_BYTES = 768 << 10;
 
     /** Copies the lists. */
     public KeySample {

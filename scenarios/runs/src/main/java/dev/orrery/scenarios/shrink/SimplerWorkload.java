@@ -90,7 +90,17 @@ final class SimplerWorkload implements Reduction {
         Load.Stage last = open.stages().get(open.stages().size() - 1);
         long unlimited = Long.MAX_VALUE;
         return List.of(
-                new Load.Open(open.clients(), Load.Arrival.CONSTANT, List.of(new Load.Stage(DEFAULT_RATE, unlimited))),
-                new Load.Open(open.clients(), Load.Arrival.CONSTANT, List.of(new Load.Stage(last.rate(), unlimited))));
+                new Load.Open(
+                        open.clients(),
+                        Load.Arrival.CONSTANT,
+                        List.of(new Load.Stage(DEFAULT_RATE, unlimited)),
+                        false,
+                        open.isShared()),
+                new Load.Open(
+                        open.clients(),
+                        Load.Arrival.CONSTANT,
+                        List.of(new Load.Stage(last.rate(), unlimited)),
+                        false,
+                        open.isShared()));
     }
 }

@@ -8,12 +8,16 @@ import dev.orrery.scenarios.language.form.Form;
 import dev.orrery.scenarios.language.form.Key;
 import dev.orrery.scenarios.language.form.ListForm;
 import dev.orrery.scenarios.language.form.Scope;
+import dev.orrery.scenarios.language.form.Shape;
 import dev.orrery.scenarios.language.form.TextForm;
 import dev.orrery.scenarios.language.form.Values;
+import dev.orrery.scenarios.measured.ArrivalSample;
+import dev.orrery.scenarios.measured.MeasurementException;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.TimedRequest;
 import dev.orrery.sim.workload.shared.Requests;
+import java.io.IOException;
 import java.util.List;
 
 /** Keys for requests that arrive at the times of a log: {@code arrivals: {file: access.log}}. */
@@ -29,19 +33,73 @@ final class ArrivalKeys {
             1,
             false);
 
+    private static final Key<Values, String> FILE = FileForm.file(
+                    "a request log that `orrery report` can read, or a CSV file with the columns at_ms, work_ms and key")
+            .examples("arrivals.csv", "access.log");
+
+    private static final Key<Values, String> FIELD = FileForm.key(
+                    "field", FileForm.STRING, "The field that contains the key, such as path or client.")
+            .defaultDescription("the column named key, or the URL with its query")
+            .examples("url", "client")
+            .exampleSiblings("file: access.log");
+
+    private static final Key<Values, String> POOL = FileForm.key(
+                    "pool", FileForm.STRING, "The backend or upstream whose requests are replayed.")
+            .defaultDescription("the log must have at most one")
+            .examples("shop", "search")
+            .exampleSiblings("file: pools.csv");
+
+    private static final Key<Values, String> FORMAT = FileForm.key(
+                    "format",
+                    FileForm.STRING,
+                    "An nginx or Apache format string, or the names of fields, as for --log-format.")
+            .defaultDescription("the format is detected")
+            .examples("start=at_ms", "start=work_ms")
+            .exampleSiblings("file: arrivals.csv");
+
+    private static final Shape<Values> LOG = Shape.<Values>of(
+                    "arrival log",
+                    "Requests read from a log, with the first request at time 0. A run replays at most the first "
+                            + Counted.of(ArrivalSample.MAX_REQUESTS, "request") + ", and warns if the log has more.",
+                    "system: {name: load-balancer, options: {policy: hash}}\nworkload: {name: requests, arrivals: {…}}")
+            .key(FILE)
+            .key(FIELD)
+            .key(POOL)
+            .key(FORMAT)
+            .make(values -> values);
+
     static final Key<WorkloadSpec, List<TimedRequest>> ARRIVALS = Key.<WorkloadSpec, List<TimedRequest>>of(
                     "arrivals",
-                    LIST,
+                    new FileForm<>(
+                            "a list of requests, or a log such as {file: access.log}", LIST, LOG, ArrivalKeys::load),
                     workload -> workload.provider() instanceof Requests requests && requests.setsOwnPace()
                             ? requests.arrivals()
                             : null,
                     "For the requests workload: the requests to replay, instead of a rate and keys. Each has its arrival time, its"
                             + " service time (- for cpu.service-time), and its key. A log file is stored in this form.")
             .defaultDescription("requests are generated")
-            .examples("[7ms 94ms /cart, 22ms - /home]", "[1s - /cart]")
+            .examples("[7ms 94ms /cart, 22ms - /home]", "{file: access.log}")
             .exampleFrame("system: load-balancer\nworkload: {name: requests, …}");
 
     private ArrivalKeys() {}
+
+    private static FileForm.Loaded<List<TimedRequest>> load(InputFiles files, Values values, Scope scope)
+            throws IOException, MeasurementException {
+        ArrivalSample sample =
+                files.arrivals(values.get(FILE), values.find(FORMAT), values.find(FIELD), values.find(POOL));
+        sample.warnings()
+                .forEach(warning ->
+                        scope.problem(ProblemCode.PARTIAL_KEY_FILE, values.at(FILE), inScenarioTerms(warning)));
+        return new FileForm.Loaded<>(
+                sample.requests(),
+                Counted.of(sample.requests().size(), "request") + " from " + values.get(FILE) + " ("
+                        + sample.description() + ")");
+    }
+
+    /** Replaces the command-line option in a message of the log reader with the key that a scenario has for it. */
+    static String inScenarioTerms(String message) {
+        return message.replace(" or --log-format @nginx.conf", "").replace("--log-format", "format:");
+    }
 
     static void check(Values values, Scope scope) {
         List<TimedRequest> arrivals = values.find(ARRIVALS);

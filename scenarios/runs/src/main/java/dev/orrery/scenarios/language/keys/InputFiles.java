@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.language.keys;
 
 import dev.orrery.reports.text.TextFile;
+import dev.orrery.scenarios.input.InvalidLineException;
 import dev.orrery.scenarios.input.LatencyUnit;
 import dev.orrery.scenarios.input.TextDecoder;
 import dev.orrery.scenarios.invocation.Invocation;
@@ -13,6 +14,9 @@ import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.form.Flow;
 import dev.orrery.scenarios.language.form.Scope;
 import dev.orrery.scenarios.language.form.Values;
+import dev.orrery.scenarios.log.LogOptions;
+import dev.orrery.scenarios.log.RequestReader;
+import dev.orrery.scenarios.measured.ArrivalSample;
 import dev.orrery.scenarios.measured.KeySample;
 import dev.orrery.scenarios.measured.LatencyHistogram;
 import dev.orrery.scenarios.measured.MeasurementException;
@@ -60,6 +64,16 @@ final class InputFiles implements FileForm.Source {
                     invalid.line(),
                     invalid.getMessage()
                             + (invalid.needsField() ? "; set 'field' to the field that contains the keys" : ""));
+        }
+    }
+
+    ArrivalSample arrivals(String file, @Nullable String format, @Nullable String field, @Nullable String pool)
+            throws IOException, MeasurementException {
+        try (InputStream in = Files.newInputStream(path(file))) {
+            return ArrivalSample.read(RequestReader.open(in, LogOptions.DETECT.withFormat(format)), field, pool);
+        } catch (InvalidLineException invalid) {
+            throw new MeasurementException(
+                    invalid.line(), ArrivalKeys.inScenarioTerms(String.valueOf(invalid.getMessage())));
         }
     }
 

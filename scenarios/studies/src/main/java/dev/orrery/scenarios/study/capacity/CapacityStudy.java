@@ -14,6 +14,7 @@ import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.Load;
+import dev.orrery.sim.workload.shared.Requests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -73,10 +74,13 @@ public final class CapacityStudy implements StudyProvider {
     public @Nullable String objection(Options options) {
         String name = options.get(SCENARIO);
         try {
-            if (scenario(name).isEmpty()) {
+            Optional<Scenario> scenario = scenario(name);
+            if (scenario.isEmpty()) {
                 return "'" + name + "' is not a valid scenario: see `orrery validate " + name + "`";
             }
-            return null;
+            return scenario.get().workload().provider() instanceof Requests requests && requests.setsOwnPace()
+                    ? "'" + name + "' replays 'arrivals', so its rate cannot be varied: use 'keys: {file: …}' instead"
+                    : null;
         } catch (IOException | InvalidPathException unreadable) {
             return "no file or bundled scenario is named '" + name + "'";
         }

@@ -91,8 +91,9 @@ record LoadTest(Scenario scenario, Seed seed, long limit, int clients, long warm
     }
 
     private FinishedRun run(List<Load.Stage> stages, int withClients, long duration) {
-        Load load = new Load.Open(withClients, Load.Arrival.POISSON, stages);
         WorkloadSpec workload = scenario.workload();
+        boolean isShared = workload.load() instanceof Load.Open open && open.isShared();
+        Load load = new Load.Open(withClients, Load.Arrival.POISSON, stages, /* inPairs= */ false, isShared);
         Scenario loaded = scenario.withWorkload(
                         workload.withLoad(load).withZones(workload.zones().withClients(withClients)))
                 .withDuration(duration);
