@@ -51,6 +51,23 @@ final class LayoutTest {
     }
 
     @Test
+    void labelThatTheExpectedLineWouldCrossFollowsTheLine() {
+        BarPlot plot = new BarPlot(
+                "load",
+                "Load",
+                Axis.linear("load"),
+                List.of("n1", "n2", "n3", "n4"),
+                List.of(new Group("keys", List.of(0.5, 0.96, 1.0, 1.2))),
+                new Expected("fair share", 1, 1, 1));
+
+        assertEquals(
+                List.of(0.5, 1.0, 1.0, 1.2),
+                BarLayout.of(plot, WIDTH).values(plot).stream()
+                        .map(BarLayout.Value::along)
+                        .toList());
+    }
+
+    @Test
     void stackShowsItsPartsAndItsTotal() {
         List<Group> parts = List.of(new Group("disk", List.of(30.0)), new Group("network", List.of(12.0)));
         BarPlot stack = new BarPlot("time", "Time", Axis.linear("ms"), List.of("p50"), parts, null).stacked();

@@ -140,10 +140,14 @@ final class LoadExhibits {
         List<Row> rows = new ArrayList<>();
         for (NodeId node : recorder.allServers()) {
             List<Long> values = new ArrayList<>();
+            boolean joined = recorder.membersAt(0).contains(node);
             for (int i = 0; i + 1 < samples.size(); i++) {
                 Long from = samples.get(i).requests().get(node);
                 Long to = samples.get(i + 1).requests().get(node);
-                values.add(from == null || to == null ? HeatMap.NOTHING : to - from);
+                joined |= from != null;
+                // A server that has not joined yet gets no requests, but it is not down.
+                long absent = joined ? HeatMap.NOTHING : 0;
+                values.add(from == null || to == null ? absent : to - from);
             }
             rows.add(new Row(node.name(), values));
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.algorithms.dynamo.store.Storage;
 import dev.orrery.sim.disk.CrashPolicy;
+import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.exhibit.Exhibit.Bars;
 import dev.orrery.sim.exhibit.Ring;
 import dev.orrery.sim.history.Operation.Outcome;
@@ -229,6 +230,23 @@ final class DynamoKvTest {
         for (double millis : bars(run, "full-replication").groups().get(0).values()) {
             assertTrue(millis > 0 && millis < 1000, millis + " ms until all keys were on all their owners");
         }
+    }
+
+    @Test
+    void serverIsShownAsDownAfterACrashButNotBeforeItJoins() {
+        DynamoRun run = new DynamoRun(1, 4).clients(2, 20);
+        run.simulation.at(SECOND, () -> operate(run, "add-node", run.add("n5")));
+        run.simulation.at(2 * SECOND, () -> run.simulation.kill(run.servers.get(0), CrashPolicy.WIPE));
+        run.simulation.runUntil(3 * SECOND);
+        assertEquals(
+                List.of("n1"),
+                run.cluster.exhibits().stream()
+                        .filter(Exhibit.HeatMap.class::isInstance)
+                        .flatMap(load -> ((Exhibit.HeatMap) load).rows().stream())
+                        .filter(row -> row.values().contains(Exhibit.HeatMap.NOTHING))
+                        .map(Exhibit.Row::name)
+                        .toList(),
+                "seed 1");
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The layout of a bar chart, in pixels. Bars are vertical if their labels fit below them. They are horizontal if the labels
@@ -120,12 +121,21 @@ public record BarLayout(
                         : plot.groups().size() == 1
                                 || plot.groups().get(group).values().stream().anyMatch(value -> value != 0);
                 if (isShown) {
-                    values.add(new Value(
-                            Double.isFinite(end) ? Labels.value(end) : "–", end > 0 ? end : 0, middle, false));
+                    String text = Double.isFinite(end) ? Labels.value(end) : "–";
+                    values.add(new Value(text, clearOfLine(plot.expected(), end > 0 ? end : 0, text), middle, false));
                 }
             }
         }
         return values;
+    }
+
+    /** Returns where a label starts: at the end of its bar, or after the expected line if that line would cross it. */
+    private double clearOfLine(@Nullable Expected expected, double end, String label) {
+        if (expected == null || expected.value() <= end) {
+            return end;
+        }
+        double room = (axis.fraction(expected.value()) - axis.fraction(end)) * (isHorizontal ? width : height);
+        return room < GAP + (isHorizontal ? Labels.width(label) : GAP) ? expected.value() : end;
     }
 
     private static double widestValue(BarPlot plot) {
