@@ -1,14 +1,22 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.algorithms.hashing.Placement;
+import dev.orrery.reports.balance.BackendFilter;
 import dev.orrery.reports.balance.BalanceAnalysis;
 import dev.orrery.reports.balance.BalanceInput;
 import dev.orrery.reports.balance.BalanceReport;
+import dev.orrery.reports.balance.PolicyComparison;
+import dev.orrery.reports.balance.ReplayWindow;
+import dev.orrery.reports.balance.SimulationInput;
+import dev.orrery.reports.balance.SimulationReport;
 import dev.orrery.reports.balance.Threshold;
+import dev.orrery.reports.balance.TrafficReader;
 import dev.orrery.scenarios.cli.options.ChosenPlacement;
 import dev.orrery.scenarios.cli.options.KeyOptions;
+import dev.orrery.scenarios.cli.options.LogFormatOption;
 import dev.orrery.scenarios.cli.options.OutputOptions;
 import dev.orrery.scenarios.cli.options.PlacementOptions;
+import dev.orrery.scenarios.cli.options.SimulationOptions;
 import dev.orrery.scenarios.cli.options.UnreadableFileException;
 import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.BalanceSummary;
@@ -21,8 +29,8 @@ import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.keys.KeyCounts;
 import dev.orrery.scenarios.keys.KeyFields;
 import dev.orrery.scenarios.keys.KeyFileException;
-import dev.orrery.scenarios.keys.KeyReader;
 import dev.orrery.sim.Progress;
+import dev.orrery.sim.history.ControlCharacters;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -62,6 +70,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "%nExamples:%n",
             "  orrery balance --nodes @upstream.conf --keys access.log",
+            "  orrery balance --nodes @nginx.conf --keys access.log --simulate",
             "  orrery balance -n @upstream.conf -k access.log.gz --then @upstream-new.conf",
             "  orrery balance -a ketama -n a,b,c=2 -k trace.csv --field user_id",
             "  orrery balance -n @cluster-nodes.txt -k keys.txt --threshold 1.25"
@@ -80,6 +89,12 @@ final class BalanceCommand implements Callable<Integer> {
 
     @Mixin
     private KeyOptions keyOptions = new KeyOptions();
+
+    @Mixin
+    private LogFormatOption logFormat = new LogFormatOption();
+
+    @Mixin
+    private SimulationOptions simulationOptions = new SimulationOptions();
 
     @Option(
             names = "--requests-field",
@@ -155,7 +170,8 @@ final class BalanceCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "--keys is required: a file of keys or requests, or - for standard input");
         }
-        ChosenPlacement chosen = placementOptions.resolve(true);
+        ChosenPlacement chosen = placementOptions.resolve(true, simulationOptions.isEnabled());
+        SimulationInput simulated = simulationOptions.input(chosen);
         if (chosen.assumed() && !limits.isEmpty()) {
             throw new IllegalArgumentException(
                     "these nodes are not configured to hash, so a threshold cannot be checked;"
@@ -164,10 +180,13 @@ final class BalanceCommand implements Callable<Integer> {
         int replicas = keyOptions.replicas(chosen);
         checkSize(chosen.placement());
         checkSize(chosen.then());
-        BalanceReport.check(out);
-        KeyCounts keys = readKeys(chosen, output.progress());
+        BalanceReport.check(out, simulated != null);
+        TrafficReader.Traffic traffic =
+                read(chosen, simulated == null ? null : simulated.window(), false, output.progress());
+        KeyCounts keys = traffic.keys();
         BalanceInput input = new BalanceInput(
                 keys,
+                chosen.group(),
                 chosen.algorithm(),
                 chosen.description(),
                 chosen.placement(),
@@ -179,7 +198,11 @@ final class BalanceCommand implements Callable<Integer> {
         ProgressDisplay display = output.progress();
         try {
             Progress progress = keys.size() < MIN_KEYS_FOR_PROGRESS ? Progress.NONE : display.ofBar("placing keys");
-            return new BalanceReport(new BalanceAnalysis(input, !noRanking, progress), limits, origin(chosen, keys));
+            BalanceAnalysis analysis = new BalanceAnalysis(input, !noRanking, progress);
+            SimulationReport simulation = simulated == null
+                    ? null
+                    : new SimulationReport(new PolicyComparison(input, simulated, display.ofBar("simulating")));
+            return new BalanceReport(analysis, limits, origin(chosen, traffic, simulation), simulation);
         } finally {
             display.end();
         }
@@ -192,17 +215,33 @@ final class BalanceCommand implements Callable<Integer> {
         }
     }
 
-    private KeyCounts readKeys(ChosenPlacement chosen, ProgressDisplay display)
+    private TrafficReader.Traffic read(
+            ChosenPlacement chosen, @Nullable ReplayWindow window, boolean anyBackend, ProgressDisplay display)
             throws FolderException, UnreadableFileException {
         KeyFields fields = new KeyFields(keyOptions.field(), requestsField, bytesField, chosen.keyField());
+        boolean predicts = chosen.isConfigured()
+                && !chosen.assumed()
+                && !chosen.group().rules().boundsLoad();
+        BackendFilter filter = new BackendFilter(chosen.group(), predicts ? chosen.placement() : null, anyBackend);
+        TrafficReader reader = new TrafficReader(chosen.group(), fields, logFormat.options(), filter, window);
         try (InputStream file = keyOptions.open()) {
             Path path = keyOptions.path();
             long size = path == null ? 0 : Files.size(path);
             InputStream in =
                     size < MIN_BYTES_FOR_PROGRESS ? file : reporting(file, size, display.ofBar("reading keys"));
-            return KeyCounts.read(KeyReader.open(in, fields));
+            return reader.read(in);
         } catch (KeyFileException invalid) {
-            throw keyOptions.invalid(invalid);
+            if (!filter.rejectedAll()) {
+                throw keyOptions.invalid(invalid);
+            }
+            Path path = keyOptions.path();
+            if (path == null || !Files.isRegularFile(path)) {
+                throw new IllegalArgumentException(
+                        "no request in the log went to " + chosen.group().title()
+                                + ": choose another with --backend, or save the log to a file to use all its requests",
+                        invalid);
+            }
+            return read(chosen, window, true, display);
         } catch (IOException failed) {
             throw keyOptions.unreadable(failed);
         } finally {
@@ -224,16 +263,15 @@ final class BalanceCommand implements Callable<Integer> {
         };
     }
 
-    private BalanceReport.Origin origin(ChosenPlacement chosen, KeyCounts keys) {
+    private BalanceReport.Origin origin(
+            ChosenPlacement chosen, TrafficReader.Traffic traffic, @Nullable SimulationReport simulation) {
         List<String> notes = new ArrayList<>(chosen.notes());
-        notes.add(keyOptions.name() + ": " + keys.description());
+        traffic.notes().forEach(note -> notes.add(keyOptions.name() + ": " + ControlCharacters.escape(note)));
         List<String> warnings = new ArrayList<>(chosen.warnings());
-        keys.warnings().forEach(warning -> warnings.add(keyOptions.name() + ": " + warning));
-        String field = keyOptions.field();
-        String hashed = chosen.keyField();
-        if (field != null && hashed != null && keys.description().startsWith("access log") && !hashed.equals(field)) {
-            warnings.add("the configuration hashes " + hashed + ", but --field selects " + field
-                    + ", so the real servers may get different requests than shown");
+        traffic.warnings()
+                .forEach(warning -> warnings.add(keyOptions.name() + ": " + ControlCharacters.escape(warning)));
+        if (simulation != null) {
+            warnings.addAll(simulation.warnings());
         }
         List<String> words = spec.root().commandLine().getParseResult().originalArgs();
         return new BalanceReport.Origin(Reproduction.anywhere(words), notes, warnings);

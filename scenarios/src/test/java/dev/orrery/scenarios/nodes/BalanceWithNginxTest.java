@@ -135,7 +135,7 @@ final class BalanceWithNginxTest {
             """.formatted(method, upstream, servers, addresses.get(SERVERS));
     }
 
-    private static String get(int port, String url) throws IOException {
+    static String get(int port, String url) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout(30_000);
             socket.getOutputStream().write(("GET " + url + " HTTP/1.0\r\n\r\n").getBytes(UTF_8));

@@ -95,6 +95,7 @@ final class NodeFileTest {
             backend u~server a x:80 id 1~server b y:80 id 1 | 3 | two servers have the ID 1
             a:11211:1~b:11211                            | 2 | write host:port:weight
             static_resources:~  clusters: []             | 1 | add --algorithm envoy
+            Datacenter: east~====                        | 1 | nodetool
             """)
     void errorNamesItsLineAndCause(String text, int line, String cause) {
         assertContains("nodes:" + line + ":", assertThrows(UnreadableFileException.class, () -> read(text, "")));
@@ -136,7 +137,8 @@ final class NodeFileTest {
             upstream u { server a; }                                    | so nginx uses round robin
             backend u~server a x:80                                     | so HAProxy does not hash
             backend u~hash-type consistent~server a x:80                | so HAProxy does not hash
-            backend u~balance uri~hash-balance-factor 150~server a x:80 | 'hash-balance-factor' on line 3 is not modelled
+            backend u~balance uri~hash-balance-factor 150~server a x:80 | 'hash-balance-factor' on line 3 has no effect
+            backend u~balance uri~hash-balance-factor 150~hash-type consistent~server a x:80 | 'hash-balance-factor' on line 3 is not modelled
             """)
     void differenceFromTheRealProductIsAWarning(String text, String warning) throws Exception {
         assertWarns(warning, read(text, ""));

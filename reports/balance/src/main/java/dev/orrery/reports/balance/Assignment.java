@@ -5,8 +5,10 @@ import dev.orrery.algorithms.hashing.Member;
 import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.algorithms.hashing.ReplicatedPlacement;
+import dev.orrery.algorithms.hashing.Spillover;
 import dev.orrery.scenarios.keys.KeyCounts;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.ToLongFunction;
 
 /** The node of each key under a placement, and the load that follows from it. */
@@ -75,6 +77,22 @@ final class Assignment {
             int kept = sameNode[owners[key]];
             next[key] = kept >= 0 ? kept : remaining.locate(hashes[key]);
         }
+        return new Assignment(keys, remaining, hashes, next);
+    }
+
+    /** Places the keys of a server that refuses connections, but that stays on HAProxy's ring because it has no health check. */
+    Assignment afterRedispatch(String failed) {
+        Placement remaining = placement.failing(List.of(failed));
+        int[] next = new int[owners.length];
+        Arrays.setAll(
+                next,
+                key -> remaining
+                        .members()
+                        .indexOf(Spillover.first(
+                                        placement,
+                                        hashes[key],
+                                        node -> !node.name().equals(failed))
+                                .name()));
         return new Assignment(keys, remaining, hashes, next);
     }
 

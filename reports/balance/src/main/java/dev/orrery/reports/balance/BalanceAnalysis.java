@@ -5,6 +5,7 @@ import dev.orrery.algorithms.hashing.Member;
 import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.reports.balance.Assignment.Usage;
+import dev.orrery.reports.nodes.ProxyRules;
 import dev.orrery.scenarios.keys.KeyCounts;
 import dev.orrery.sim.Progress;
 import java.util.ArrayList;
@@ -36,6 +37,9 @@ public final class BalanceAnalysis {
 
     /** The failures, starting with the one that leaves a node with the highest load. */
     final List<WhatIf> failures = new ArrayList<>();
+
+    /** The nodes whose requests fail with them, starting with the busiest. */
+    final List<String> unprotected = new ArrayList<>();
 
     /** The reasons why changes or failures were not tried. */
     final List<String> untriedChanges = new ArrayList<>();
@@ -84,17 +88,19 @@ public final class BalanceAnalysis {
 
     private void tryFailures(Progress progress) {
         Members nodes = current.nodes();
-        if (nodes.size() == 1) {
-            untriedFailures.add("only one node is active, so if it fails, all requests fail or go to a backup server");
-            return;
-        }
+
         List<Member> busiestFirst = IntStream.range(0, nodes.size())
                 .boxed()
                 .sorted(Comparator.comparingLong(node -> -usage().requests().on(node)))
                 .map(nodes::get)
                 .toList();
+        busiestFirst.stream().map(Member::name).filter(this::losesRequests).forEach(unprotected::add);
+        if (nodes.size() == 1) {
+            return;
+        }
         List<Map.Entry<String, List<String>>> groups = new ArrayList<>();
         busiestFirst.stream()
+                .filter(node -> !unprotected.contains(node.name()))
                 .limit(MAX_FAILURES)
                 .forEach(node -> groups.add(Map.entry(node.name(), List.of(node.name()))));
         Map<String, List<String>> zones = new TreeMap<>();
@@ -110,7 +116,9 @@ public final class BalanceAnalysis {
             Map.Entry<String, List<String>> group = groups.get(i);
             attempt(
                     group.getKey(),
-                    () -> current.afterFailure(input.placement().failing(group.getValue())),
+                    () -> input.rules().failover(group.getKey()) == ProxyRules.Failover.REDISPATCHED
+                            ? current.afterRedispatch(group.getKey())
+                            : current.afterFailure(input.placement().failing(group.getValue())),
                     failures,
                     untriedFailures);
         }
@@ -119,6 +127,20 @@ public final class BalanceAnalysis {
                     + (zones.size() > MAX_FAILURES ? ", and the first " + MAX_FAILURES + " zones" : ""));
         }
         failures.sort(Comparator.comparingDouble(failure -> -peak(failure.movement())));
+    }
+
+    private boolean losesRequests(String node) {
+        boolean isAlone = current.nodes().size() == 1;
+        return switch (input.rules().failover(node)) {
+            case DETECTED -> isAlone && input.rules().backups().isEmpty();
+            // HAProxy's map has no second choice, and a backup server needs a failed health check.
+            case REDISPATCHED -> isAlone || !input.hasRing();
+            case NONE -> true;
+        };
+    }
+
+    long requestsOn(String node) {
+        return usage().requests().on(current.nodes().indexOf(node));
     }
 
     /** Returns the highest load after a failure, relative to the fair share that the node had before it. */

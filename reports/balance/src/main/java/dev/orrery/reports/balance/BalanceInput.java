@@ -2,6 +2,8 @@ package dev.orrery.reports.balance;
 
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.Placement;
+import dev.orrery.reports.nodes.NodeGroup;
+import dev.orrery.reports.nodes.ProxyRules;
 import dev.orrery.scenarios.keys.KeyCounts;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record BalanceInput(
         KeyCounts keys,
+        NodeGroup group,
         Algorithm algorithm,
         String description,
         Placement placement,
@@ -29,4 +32,14 @@ public record BalanceInput(
 
     /** The maximum number of nodes, for which a from/to table still fits in memory. */
     public static final int MAX_NODES = 2_000;
+
+    /** Returns the configuration's rules, or the defaults if the report is about another product. */
+    ProxyRules rules() {
+        return algorithm == group.product() ? group.rules() : new ProxyRules();
+    }
+
+    /** Returns whether nginx or HAProxy uses a ring, which some of their settings need. */
+    boolean hasRing() {
+        return description.contains("consistent");
+    }
 }

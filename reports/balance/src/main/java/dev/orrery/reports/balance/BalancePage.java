@@ -34,32 +34,67 @@ final class BalancePage {
     }
 
     String html() {
-        summary();
-        load();
-        hotKeys();
-        changes();
-        failures();
-        algorithms();
+        SimulationReport simulation = report.simulation();
+        if (simulation != null) {
+            simulation(simulation);
+        }
+        if (simulation == null || !analysis.input.assumed()) {
+            summary();
+            load();
+            hotKeys();
+            changes();
+            failures();
+            algorithms();
+        }
         page.section("inputs", "Inputs");
         paragraphs(report.origin().notes());
+        paragraphs(report.assumptions().stream()
+                .map(text -> "Assumed: " + text + ".")
+                .toList());
         page.markup()
                 .open("div", "class", "copyable")
                 .element("pre", report.origin().command())
                 .close();
         page.note("Computed by Orrery " + Version.current()
-                + " from these files. The report assumes that each request goes to the first node of its key.");
+                + " from these files. Outside a simulation, each request counts for the first node of its key.");
         page.endSection();
         return page.end();
+    }
+
+    private void simulation(SimulationReport simulation) {
+        page.section("simulation", "Simulation: " + simulation.subject());
+        warnings();
+        page.markup().element("p", String.join(" ", simulation.headlines()), "class", "headline");
+        chart(simulation.plot());
+        page.table(simulation.table());
+        page.markup().element("h3", "Assumptions, and how well the baseline fits the log");
+        simulation
+                .basis()
+                .forEach((name, lines) -> page.markup()
+                        .open("p")
+                        .element("strong", name + ": ")
+                        .text(String.join("; ", lines) + ".")
+                        .close());
+        page.note("Each row is one run of " + ProxyScenario.FILE
+                + ". Load is a server's responses, divided by its fair share by weight.");
+        page.endSection();
+    }
+
+    private void warnings() {
+        for (String warning : report.origin().warnings()) {
+            page.markup()
+                    .open("p")
+                    .element("span", "warning", "class", "badge")
+                    .text(" " + warning)
+                    .close();
+        }
     }
 
     private void summary() {
         page.section("summary", findings.subject());
         Markup markup = page.markup();
-        for (String warning : report.origin().warnings()) {
-            markup.open("p")
-                    .element("span", "warning", "class", "badge")
-                    .text(" " + warning)
-                    .close();
+        if (report.simulation() == null) {
+            warnings();
         }
         markup.element("p", findings.balance(), "class", "headline");
         paragraphs(findings.otherImbalances());
@@ -118,9 +153,9 @@ final class BalancePage {
 
     private void changes() {
         page.section("changes", "What moves when nodes change?");
-        page.note("A moved key means a cache miss or data to copy. The theoretical minimum is what a perfectly"
-                + " balanced placement must move, so a placement that gives a node less than its share can be below"
-                + " it.");
+        page.note(
+                "A moved key means a cache miss or data to copy. A placement that gives a node less than its fair share can"
+                        + " move fewer keys than a perfectly balanced placement.");
         plots.moved().ifPresent(this::chart);
         if (!analysis.changes.isEmpty()) {
             table(tables.changes(), MAX_ROWS);
@@ -141,6 +176,9 @@ final class BalancePage {
     private void failures() {
         page.section("failures", "Which nodes take the load after a failure?");
         paragraphs(findings.failures());
+        if (!analysis.unprotected.isEmpty()) {
+            page.table(tables.unprotected().table(MAX_ROWS));
+        }
         plots.failure().ifPresent(this::chart);
         if (!analysis.failures.isEmpty()) {
             table(tables.failures(), MAX_ROWS);

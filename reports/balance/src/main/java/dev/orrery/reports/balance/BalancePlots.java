@@ -54,7 +54,7 @@ record BalancePlots(BalanceAnalysis analysis) {
                                 changes,
                                 change -> 100 * change.movement().fractionOfRequests()),
                         group(
-                                "theoretical minimum",
+                                "keys if perfectly balanced",
                                 changes,
                                 change -> 100 * change.movement().minimum())),
                 null));

@@ -2,6 +2,7 @@ package dev.orrery.reports.balance;
 
 import dev.orrery.reports.chart.PlotFiles;
 import dev.orrery.reports.figure.Figure;
+import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
 import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.folder.Draft;
@@ -36,13 +37,19 @@ public final class BalanceReport {
     private final Findings findings;
     private final List<Threshold.Verdict> verdicts = new ArrayList<>();
     private final String recommendation;
+    private final @Nullable SimulationReport simulation;
 
     /**
      * Checks the thresholds and works out a recommendation.
      *
      * @throws IllegalArgumentException if the input does not provide the metric of a threshold
      */
-    public BalanceReport(BalanceAnalysis analysis, List<Threshold> thresholds, Origin origin) {
+    public BalanceReport(
+            BalanceAnalysis analysis,
+            List<Threshold> thresholds,
+            Origin origin,
+            @Nullable SimulationReport simulation) {
+        this.simulation = simulation;
         this.analysis = analysis;
         this.origin = origin;
         tables = new BalanceTables(analysis);
@@ -61,6 +68,16 @@ public final class BalanceReport {
     /** Returns the source of the report. */
     public Origin origin() {
         return origin;
+    }
+
+    /** Returns the simulated comparison, or null if there is none. */
+    public @Nullable SimulationReport simulation() {
+        return simulation;
+    }
+
+    /** Returns what the report takes for granted. */
+    public List<String> assumptions() {
+        return findings.assumptions();
     }
 
     /** Returns the algorithm and the size of the input, in one line. */
@@ -138,10 +155,13 @@ public final class BalanceReport {
         json.put("moved", changes.isEmpty() ? null : changes.get(0));
         json.put("changes", changes);
         json.put("failures", tables.failures().json());
+        json.put("unprotected", tables.unprotected().json());
         json.put("algorithms", tables.algorithms().json());
         json.put("recommendation", recommendation);
         json.put("thresholds", thresholds().json());
         json.put("passed", passed());
+        json.put("simulation", simulation == null ? null : simulation.json());
+        json.put("assumptions", assumptions());
         json.put("notes", origin.notes());
         json.put("warnings", origin.warnings());
         return JsonText.of(json);
@@ -180,7 +200,10 @@ public final class BalanceReport {
     }
 
     /** Checks that a report can be written to a directory, before the keys are read. */
-    public static void check(Path directory) throws FolderException {
+    public static void check(Path directory, boolean simulates) throws FolderException {
+        if (simulates) {
+            Draft.check(directory, OutputKind.BALANCE, ProxyScenario.FILE, "simulation.csv");
+        }
         Stream<String> tables = Stream.of(
                         "nodes", "balance", "hot-keys", "changes", "moves", "failures", "failover", "algorithms")
                 .map(name -> name + ".csv");
@@ -211,8 +234,14 @@ public final class BalanceReport {
             }
             draft.write(JSON, json());
             draft.write(RunFolder.REPORT, new BalancePage(this, analysis).html());
+            List<Plot> plots = new ArrayList<>(new BalancePlots(analysis).all());
+            if (simulation != null) {
+                draft.write("simulation.csv", simulation.sheet().csv());
+                draft.write(ProxyScenario.FILE, simulation.scenario());
+                plots.add(simulation.plot());
+            }
             if (charts) {
-                PlotFiles.write(draft, PlotFiles.of(new BalancePlots(analysis).all(), Figure.WIDTH));
+                PlotFiles.write(draft, PlotFiles.of(plots, Figure.WIDTH));
             }
             draft.replaceResult();
         }

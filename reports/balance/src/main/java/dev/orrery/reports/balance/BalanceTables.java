@@ -136,7 +136,7 @@ record BalanceTables(BalanceAnalysis analysis) {
                 .column("change", "change", TEXT, WhatIf::name)
                 .column("keys", "keys moved", COUNT, of(Movement::keys))
                 .column("fraction", "of all keys", FRACTION, of(Movement::fractionOfKeys))
-                .column("minimum", "theoretical minimum", FRACTION, of(Movement::minimum))
+                .column("minimum", "if perfectly balanced", FRACTION, of(Movement::minimum))
                 .column("requests", "", COUNT, of(Movement::requests))
                 .column("requestFraction", "requests moved", FRACTION, of(Movement::fractionOfRequests))
                 .column(
@@ -170,6 +170,12 @@ record BalanceTables(BalanceAnalysis analysis) {
                         TEXT,
                         of(moved -> moved.after().requests().mostLoaded()))
                 .column("peakLoad", "its load", RATIO, of(analysis::peak));
+    }
+
+    Sheet<String> unprotected() {
+        return new Sheet<>("unprotected", analysis.unprotected)
+                .column("failed", "failed without failover", TEXT, node -> node)
+                .column("requests", "requests that fail", COUNT, analysis::requestsOn);
     }
 
     /** Returns the node that gains the most requests, with their number. */

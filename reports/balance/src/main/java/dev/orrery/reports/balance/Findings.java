@@ -3,6 +3,7 @@ package dev.orrery.reports.balance;
 import static dev.orrery.reports.balance.Figures.percent;
 import static dev.orrery.reports.balance.Figures.times;
 
+import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.reports.balance.BalanceAnalysis.WhatIf;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.keys.KeyCounts;
@@ -75,7 +76,8 @@ record Findings(BalanceAnalysis analysis) {
         List<String> lines = new ArrayList<>();
         for (WhatIf change : analysis.changes) {
             Movement moved = change.movement();
-            lines.add(change.name() + ": " + percent(moved.fractionOfKeys()) + " of keys move (theoretical minimum "
+            lines.add(change.name() + ": " + percent(moved.fractionOfKeys())
+                    + " of keys move (a balanced placement would move "
                     + percent(moved.minimum()) + "), then max/mean is "
                     + times(moved.after().requests().maxOverMean()));
         }
@@ -83,9 +85,31 @@ record Findings(BalanceAnalysis analysis) {
         return lines;
     }
 
+    /** Returns what the report takes for granted. */
+    List<String> assumptions() {
+        BalanceInput input = analysis.input;
+        List<String> lines = new ArrayList<>(input.group().assumptions());
+        if (input.algorithm() == Algorithm.HAPROXY && input.hasRing()) {
+            lines.add(
+                    "the ring is the same as in HAProxy 2.6; versions 3.0.0 and 3.2.0 build another ring, which was fixed in October 2025");
+        }
+        if (!input.rules().backends().isEmpty() && !input.assumed()) {
+            lines.add("a failed server refuses connections, and all other servers are healthy");
+        }
+        return lines;
+    }
+
     /** Describes the worst failure of a node, and of a zone. */
     List<String> failures() {
         List<String> lines = new ArrayList<>();
+        analysis.unprotected.stream()
+                .findFirst()
+                .ifPresent(node -> lines.add("If " + node + " fails, no other node takes its "
+                        + Format.count(analysis.requestsOn(node), "request") + ", so they fail too."
+                        + (analysis.unprotected.size() == 1
+                                ? ""
+                                : " The same applies to " + Format.count(analysis.unprotected.size() - 1, "more node")
+                                        + ".")));
         for (boolean isNode : List.of(true, false)) {
             Optional<WhatIf> worst = analysis.failures.stream()
                     .filter(failure -> (analysis.current.nodes().indexOf(failure.name()) >= 0) == isNode)
@@ -94,6 +118,11 @@ record Findings(BalanceAnalysis analysis) {
                     failure -> lines.add("Worst " + (isNode ? "node" : "zone") + " failure: without " + failure.name()
                             + ", " + failure.movement().after().requests().mostLoaded() + " gets "
                             + times(analysis.peak(failure.movement())) + " its current fair share of requests."));
+        }
+        List<String> backups = analysis.input.rules().backups();
+        if (!backups.isEmpty()) {
+            lines.add("Backup servers (" + Figures.key(String.join(", ", backups))
+                    + ") get requests only when the balancer finds all other servers down.");
         }
         analysis.untriedFailures.forEach(
                 reason -> lines.add(Character.toUpperCase(reason.charAt(0)) + reason.substring(1) + "."));

@@ -8,6 +8,7 @@ import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.algorithms.hashing.TwemproxyHash;
 import dev.orrery.reports.balance.BalanceAnalysis.WhatIf;
+import dev.orrery.reports.nodes.ProxyRules;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.keys.KeyCounts;
 import java.util.List;
@@ -59,7 +60,7 @@ final class Recommendation {
     }
 
     private String advice(List<Threshold.Verdict> verdicts) {
-        String advice = sentence(verdicts);
+        String advice = sentence(verdicts) + failover();
         if (analysis.input.assumed()) {
             return "These nodes do not use hashing now, so this report does not describe their current load. If you switch to hashing: "
                     + advice;
@@ -73,9 +74,22 @@ final class Recommendation {
                 .orElse(advice);
     }
 
+    private String failover() {
+        if (analysis.unprotected.isEmpty() || nodes.size() == 1) {
+            return "";
+        }
+        return " To survive the failure of a server, "
+                + (analysis.input.algorithm() == Algorithm.HAPROXY
+                        ? "add 'check' to each server."
+                        : "enable proxy_next_upstream or max_fails.");
+    }
+
     private String sentence(List<Threshold.Verdict> verdicts) {
         if (nodes.size() == 1) {
             return "There is only one node, so there is nothing to balance.";
+        }
+        if (analysis.input.rules().boundsLoad() && now > target) {
+            return "Your hash-balance-factor already moves requests off busy servers, which these loads do not show. Use --simulate to measure its effect.";
         }
         if (now > reachable && ownsTooManyKeys()) {
             return betterSetting().or(this::betterAlgorithm).orElseGet(this::unevenPlacement);
@@ -102,8 +116,10 @@ final class Recommendation {
                         .findFirst()
                         .map(verdict -> "Check the exceeded threshold: " + balanced + ", but " + verdict.text() + "."))
                 .orElseGet(() -> planned == null
-                        ? (analysis.input.assumed() ? "The load would be even: " : "Keep this setup: ") + balanced
-                                + ", which is within the target of " + times(target) + "."
+                        ? (analysis.input.assumed()
+                                        ? "The load would be even: "
+                                        : analysis.unprotected.isEmpty() ? "Keep this setup: " : "The load is even: ")
+                                + balanced + ", which is within the target of " + times(target) + "."
                         : "The planned change keeps the load within the target of " + times(target)
                                 + ", so you only need to prepare for the "
                                 + percent(analysis.changes.get(0).movement().fractionOfKeys()) + " of keys that move.");
@@ -123,13 +139,15 @@ final class Recommendation {
         return "the change '" + change.name() + "' moves "
                 + percent(change.movement().fractionOfKeys()) + " of the keys where consistent hashing would move "
                 + percent(change.movement().minimum())
-                + (analysis.input.algorithm() == Algorithm.HAPROXY
-                        ? "; "
-                                + (analysis.input.description().contains("map-based")
-                                        ? "use hash-type consistent, and "
-                                        : "")
-                                + "give each server a fixed id."
-                        : ".");
+                + (analysis.input.algorithm() == Algorithm.HAPROXY ? stableHaproxy() : ".");
+    }
+
+    private String stableHaproxy() {
+        List<ProxyRules.Backend> servers = analysis.input.rules().backends();
+        boolean hasIds = !servers.isEmpty()
+                && servers.stream().allMatch(backend -> backend.server().id() != 0);
+        return "; " + (analysis.input.hasRing() ? "" : "use hash-type consistent, and ")
+                + (hasIds ? "keep each server's id." : "give each server a fixed id.");
     }
 
     private String aboutKeys() {
@@ -138,8 +156,10 @@ final class Recommendation {
         boolean isSkewed = keys.requests(hottest) > 2.0 * keys.requests() / keys.size()
                 || keys.requests(hottest) > Math.max(1, 0.1 * keys.requests());
         if (!isSkewed) {
-            return "Use a larger sample, or bounded loads (--algorithm bounded --size "
-                    + Math.max(1, Math.round(100 * (target - 1))) + ") if these are all your keys: with only "
+            String bounded = ", or bounded loads (--algorithm bounded --size "
+                    + Math.max(1, Math.round(100 * (target - 1))) + ") if these are all your keys";
+            return "Use a larger sample"
+                    + (analysis.input.algorithm() == analysis.input.group().product() ? "" : bounded) + ": with only "
                     + Format.count(keys.size(), "key") + ", even an ideal hash function gives up to "
                     + times(analysis.skew.high()) + ".";
         }
@@ -165,7 +185,9 @@ final class Recommendation {
     private String loadBound() {
         long factor = (long) Math.floor(100 * target + 1e-9);
         return switch (analysis.input.algorithm()) {
-            case HAPROXY -> ", or set hash-balance-factor " + factor + ",";
+            // HAProxy ignores the factor without a ring, and rejects a factor of 100.
+            case HAPROXY ->
+                analysis.input.hasRing() && factor > 100 ? ", or set hash-balance-factor " + factor + "," : "";
             case ENVOY -> ", or set hash_balance_factor to " + factor + ",";
             case NGINX, TWEMPROXY, REDIS, KAFKA, KETAMA -> "";
             default -> ", or bound the load per request at " + times(target) + ",";
@@ -187,11 +209,14 @@ final class Recommendation {
                         size -> Algorithm.RING.place(nodes, size),
                         size -> "Use " + Format.count(size) + " virtual nodes per node (--size " + size + ")");
             case NGINX, HAPROXY ->
-                smallest(
-                        doublings(1).subList(0, 8),
-                        NGINX_POINTS_PER_WEIGHT,
-                        factor -> placement.with(NodeChange.scaled(nodes, factor)),
-                        factor -> "Multiply every weight by " + factor + " to get more virtual nodes on the ring");
+                !analysis.input.hasRing()
+                        ? Optional.empty()
+                        : smallest(
+                                doublings(1).subList(0, 8),
+                                NGINX_POINTS_PER_WEIGHT,
+                                factor -> placement.with(NodeChange.scaled(nodes, factor)),
+                                factor -> "Multiply every weight by " + factor
+                                        + " to get more virtual nodes on the ring");
             case ENVOY ->
                 analysis.input.description().contains("maglev")
                         ? Optional.empty()

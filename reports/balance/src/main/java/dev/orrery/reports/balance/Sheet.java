@@ -3,6 +3,7 @@ package dev.orrery.reports.balance;
 import dev.orrery.reports.plot.Csv;
 import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.text.Format;
+import dev.orrery.sim.time.Durations;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ final class Sheet<T> {
         COUNT,
         NUMBER,
         BYTES,
+        DURATION,
         FRACTION,
         RATIO;
 
@@ -40,6 +42,7 @@ final class Sheet<T> {
                 case COUNT -> Format.count(((Number) value).longValue());
                 case NUMBER -> Format.number((Double) value);
                 case BYTES -> Figures.bytes((Long) value);
+                case DURATION -> Durations.brief((Long) value);
                 case FRACTION -> Figures.percent((Double) value);
                 case RATIO -> Figures.times((Double) value);
             };

@@ -5,8 +5,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.Envoy;
 import dev.orrery.algorithms.hashing.Haproxy;
+import dev.orrery.algorithms.hashing.IpAddress;
 import dev.orrery.algorithms.hashing.Nginx;
 import dev.orrery.algorithms.hashing.Placement;
+import dev.orrery.algorithms.hashing.PlacementSettings;
 import dev.orrery.algorithms.hashing.RedisSlots;
 import dev.orrery.algorithms.hashing.ServerList;
 import dev.orrery.algorithms.hashing.Twemproxy;
@@ -41,6 +43,7 @@ public record BalancerSettings(
      */
     public record HashKey(@Nullable String field, UnaryOperator<byte[]> conversion, boolean source) {
         static final HashKey UNKNOWN = of(null);
+        static final HashKey BINARY_ADDRESS = new HashKey("client", IpAddress::bytes, false);
 
         static HashKey of(@Nullable String field) {
             return new HashKey(field, UnaryOperator.identity(), false);
@@ -50,10 +53,7 @@ public record BalancerSettings(
     /** Returns the methods of an algorithm, with the default first. The list is empty unless it is one of these products. */
     public static List<String> methods(Algorithm algorithm) {
         return switch (algorithm) {
-            case NGINX -> List.of(CONSISTENT, "plain", "ip_hash");
-            case HAPROXY -> List.of(CONSISTENT, "map-based");
-            case TWEMPROXY -> List.of("ketama", "modula");
-            case ENVOY -> List.of("ring-hash", "maglev");
+            case NGINX, HAPROXY, TWEMPROXY, ENVOY -> PlacementSettings.methods(algorithm);
             default -> List.of();
         };
     }
@@ -121,7 +121,7 @@ public record BalancerSettings(
     public String description() {
         String details = switch (product) {
             case NGINX -> method.equals(CONSISTENT) ? "hash consistent" : method.replace("plain", "plain hash");
-            case HAPROXY -> method + ", " + (key.source() ? hash.replaceFirst("\\w+", "source") : hash);
+            case HAPROXY -> method + ", " + haproxyFunction();
             case TWEMPROXY -> method + ", " + hash + (hashTag.isEmpty() ? "" : ", hash tag " + hashTag);
             default -> method;
         };
@@ -153,6 +153,24 @@ public record BalancerSettings(
                         ? Haproxy.consistent(servers, haproxyHash())
                         : Nginx.converting(Nginx.consistent(servers), key.conversion());
         };
+    }
+
+    /**
+     * Returns these settings for the {@code load-balancer} system, whose keys are the {@linkplain #hashedPart hashed parts}.
+     *
+     * @throws IllegalArgumentException if that system lacks them
+     */
+    public PlacementSettings simulated(int size) {
+        boolean isBinary = key.equals(HashKey.BINARY_ADDRESS);
+        if (isBinary && product == Algorithm.HAPROXY) {
+            throw new IllegalArgumentException(
+                    "--simulate does not model 'balance hash src': try a copy of the file with 'balance source'");
+        }
+        return new PlacementSettings(product, method, isBinary ? "binary-address" : haproxyFunction(), hashTag, size);
+    }
+
+    private String haproxyFunction() {
+        return key.source() ? hash.replaceFirst("\\w+", "source") : hash;
     }
 
     private ToIntFunction<byte[]> haproxyHash() {

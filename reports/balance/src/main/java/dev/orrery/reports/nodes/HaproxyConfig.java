@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the backends of an HAProxy configuration, or the lines of one backend without its heading. */
@@ -24,24 +26,25 @@ final class HaproxyConfig {
                     + "|userlist|mailers|cache|program|http-errors|log-forward|fcgi-app|crt-store|traces|acme|log-profile");
 
     /** Directives that send some requests to a server other than the hashed one. */
-    private static final Pattern OVERRIDING =
-            Pattern.compile("(hash-balance-factor(?!\\s+0$)|hash-preserve-affinity(?!\\s+always)|cookie|use-server"
-                    + "|stick(?=\\s+(on|match))|persist|load-server-state-from-file(?!\\s+none))\\s.*");
+    private static final Pattern OVERRIDING = Pattern.compile("(hash-preserve-affinity(?!\\s+always)|cookie|use-server"
+            + "|stick(?=\\s+(on|match))|persist|load-server-state-from-file(?!\\s+none))\\s.*");
 
     /** Server options whose value can be any word. */
     private static final Set<String> WITH_TEXT = Set.of("cookie", "track", "resolvers", "redir", "verifyhost", "guid");
 
     private final NodeGroup group;
+    private final HaproxyRules rules;
     private final List<String> serverDefaults = new ArrayList<>();
     private final Set<Integer> ids = new TreeSet<>();
     private @Nullable Line balance;
     private @Nullable Line hashType;
     private boolean keyedById = true;
-    private int backups;
+    private @Nullable Line balanceFactor;
     private int disabled;
 
     private HaproxyConfig(String name) {
         group = new NodeGroup(Algorithm.HAPROXY, name.isEmpty() ? "HAProxy server lines" : "HAProxy backend", name);
+        rules = new HaproxyRules(group.rules);
     }
 
     static boolean matches(List<Line> lines) {
@@ -50,6 +53,7 @@ final class HaproxyConfig {
 
     static List<NodeGroup> read(List<Line> lines) {
         List<NodeGroup> groups = new ArrayList<>();
+        List<List<Line>> proxies = new ArrayList<>();
         // The empty name stands for the most recent defaults section.
         Map<String, List<Line>> defaults = new TreeMap<>();
         for (int start = 0, end; start < lines.size(); start = end) {
@@ -69,11 +73,26 @@ final class HaproxyConfig {
                 defaults.put("", section);
                 defaults.put(heading.word(1), section);
             } else if (kind.matches("backend|listen|")) {
-                groups.add(new HaproxyConfig(kind.isEmpty() ? "" : heading.word(1)).backend(heading, section));
+                NodeGroup group = new HaproxyConfig(kind.isEmpty() ? "" : heading.word(1)).backend(heading, section);
+                group.context = () -> HaproxyRules.findRewrites(route(proxies, group.name(), section), group);
+                groups.add(group);
+            }
+            if (kind.matches("frontend|listen")) {
+                proxies.add(section);
             }
         }
         groups.removeIf(NodeGroup::isEmpty);
         return groups;
+    }
+
+    /** Returns the lines of a backend and of the frontends that can select it, by name or by an expression. */
+    private static List<Line> route(List<List<Line>> frontends, String name, List<Line> backend) {
+        Predicate<Line> selects = line -> line.word(0).matches("(use|default)_backend")
+                && (line.word(1).equals(name) || line.word(1).contains("%["));
+        return Stream.concat(frontends.stream().filter(lines -> lines.stream().anyMatch(selects)), Stream.of(backend))
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
     }
 
     private static boolean isHeading(Line line) {
@@ -88,14 +107,22 @@ final class HaproxyConfig {
             group.read(this::settings);
             group.read(() -> group.requireServer(heading));
         }
-        group.ignored(backups, "backup server");
+        rules.finish(balance == null ? "" : balance.word(1), group);
+        if (balanceFactor != null && !balanceFactor.word(1).equals("0") && group.settings != null) {
+            group.warnings.add("'hash-balance-factor' on line " + balanceFactor.number()
+                    + (group.settings.method().equals(BalancerSettings.CONSISTENT)
+                            ? " is not modelled in the placement of keys; only balance --simulate shows its effect"
+                            : " has no effect without 'hash-type consistent'"));
+        }
         group.ignored(disabled, "disabled server");
         return group;
     }
 
     private void directive(Line line) {
         List<String> words = line.words();
+        rules.directive(line);
         switch (words.get(0)) {
+            case "hash-balance-factor" -> balanceFactor = line;
             case "balance" -> balance = line;
             case "hash-type" -> hashType = line;
             case "default-server" -> serverDefaults.addAll(words.subList(1, words.size()));
@@ -134,15 +161,15 @@ final class HaproxyConfig {
         options.add("");
         int weight = 1;
         int id = 0;
-        boolean backup = false;
-        boolean enabled = true;
+        Map<String, String> values = new TreeMap<>();
         for (int i = 0; i < options.size() - 1; i++) {
             String option = options.get(i);
+            values.put(option, options.get(i + 1));
             switch (option) {
                 case "weight" -> weight = line.integer("the weight", options.get(++i), 0, 256);
                 case "id" -> id = line.integer("the server ID", options.get(++i), 1, Integer.MAX_VALUE);
-                case "backup", "no-backup" -> backup = option.equals("backup");
-                case "enabled", "disabled" -> enabled = option.equals("enabled");
+                case "no-backup", "no-check" -> values.remove(option.substring("no-".length()));
+                case "enabled" -> values.remove("disabled");
                 case "hash-key" -> keyedById &= options.get(++i).equals("id");
                 default -> {
                     if (option.startsWith("weight")) {
@@ -155,10 +182,11 @@ final class HaproxyConfig {
         if (id != 0 && !ids.add(id)) {
             throw line.error("two servers have the ID " + id);
         }
-        boolean up = !backup && enabled && weight > 0;
-        backups += backup ? 1 : 0;
-        disabled += up || backup ? 0 : 1;
-        group.add(line, new Server(name, weight, up, id, true));
+        boolean enabled = !values.containsKey("disabled") && weight > 0;
+        disabled += enabled ? 0 : 1;
+        Server server = new Server(name, weight, enabled && !values.containsKey("backup"), id, true);
+        group.add(line, server);
+        rules.server(line, server, values);
         group.addresses.put(name, words.get(firstOption - 1));
     }
 
@@ -208,8 +236,8 @@ final class HaproxyConfig {
                 case "url" -> HashKey.of("target");
                 case "pathq" -> new HashKey("url", Uris::withoutOrigin, false);
                 case "path" -> new HashKey("url", uri -> Haproxy.uriPart(Uris.withoutOrigin(uri), false, 0, 0), false);
-                case "src" -> new HashKey("client", IpAddress::bytes, false);
-                default -> HashKey.of(line.word(2));
+                case "src" -> HashKey.BINARY_ADDRESS;
+                default -> HashKey.of("hash " + line.word(2));
             };
         }
         if (algorithm.matches("url_param|hdr\\(.*|rdp-cookie.*")) {

@@ -1,7 +1,6 @@
 package dev.orrery.reports.nodes;
 
 import dev.orrery.algorithms.hashing.Algorithm;
-import dev.orrery.algorithms.hashing.IpAddress;
 import dev.orrery.algorithms.hashing.Server;
 import dev.orrery.reports.nodes.BalancerSettings.HashKey;
 import java.util.ArrayList;
@@ -31,13 +30,26 @@ final class NginxConfig {
 
     private static final Set<String> NOT_HASHING = Set.of("least_conn", "least_time", "random", "fair");
 
+    private static final Map<String, String> POLICIES = Map.of(
+            "least_conn",
+            "least-connections",
+            "random",
+            "random",
+            "random two",
+            "two-choices",
+            "random two least_conn",
+            "two-choices");
+
     private final NodeGroup group;
-    private int backups;
+    private boolean modelled = true;
     private int down;
     private boolean hostNames;
+    private String expression = "";
 
     private NginxConfig(String name) {
         group = new NodeGroup(Algorithm.NGINX, name.isEmpty() ? "nginx server directives" : "nginx upstream", name);
+        group.rules.options.put("policy", name.isEmpty() ? "hash" : "round-robin");
+        group.rules.options.put("timeout", "60s");
     }
 
     static boolean matches(List<Line> lines) {
@@ -57,6 +69,7 @@ final class NginxConfig {
             if (tokens.get(i).text().equals("upstream")
                     && tokens.get(i + 2).text().equals("{")) {
                 NginxConfig upstream = new NginxConfig(tokens.get(i + 1).word(0));
+                upstream.group.context = () -> new NginxRoutes(tokens).applyTo(upstream.group, upstream.expression);
                 groups.add(upstream.block(tokens.get(i), tokens.subList(i + 3, tokens.size()), true));
             }
         }
@@ -98,7 +111,10 @@ final class NginxConfig {
             throw start.error("this upstream block does not end with '}'");
         }
         group.requireServer(start);
-        group.ignored(backups, "backup server");
+        group.rules.options.put("retries", String.valueOf(group.rules.backends.size() - 1));
+        if (!modelled) {
+            group.rules.options.remove("policy");
+        }
         group.ignored(down, "down server");
         if (group.settings == null && !group.name().isEmpty()) {
             group.unhashed = "no hash directive, so nginx uses round robin";
@@ -121,8 +137,13 @@ final class NginxConfig {
                 if (NOT_HASHING.contains(name)) {
                     group.settings = null;
                     group.unsupported = name + ", which does not hash";
+                    modelled &= POLICIES.containsKey(line.text());
+                    group.rules.options.put("policy", POLICIES.getOrDefault(line.text(), ""));
                 } else if (!HARMLESS.matcher(name).matches()) {
                     group.unsupported = "'" + name + "', which Orrery does not model";
+                    modelled = false;
+                } else if (name.matches("queue|check")) {
+                    group.rules.omit(line, name);
                 }
             }
         }
@@ -134,12 +155,12 @@ final class NginxConfig {
         if (!hash.matches()) {
             throw line.error("write 'hash KEY;' or 'hash KEY consistent;'");
         }
-        String expression = hash.group(1).replaceAll("^[\"']|[\"']$", "");
+        expression = hash.group(1).replaceAll("^[\"']|[\"']$", "");
         String variable = expression.replaceFirst("^\\$\\{(\\w+)}$", "\\$$1");
         use(
                 hash.group(2) == null ? "plain" : BalancerSettings.CONSISTENT,
                 switch (variable) {
-                    case "$binary_remote_addr" -> new HashKey("client", IpAddress::bytes, false);
+                    case "$binary_remote_addr" -> HashKey.BINARY_ADDRESS;
                     case "$request_uri" -> new HashKey("url", Uris::withoutOrigin, false);
                     case "$uri", "$document_uri" -> new HashKey("url", Uris::normalizedPath, false);
                     default -> HashKey.of(FIELDS.getOrDefault(variable, expression));
@@ -148,6 +169,7 @@ final class NginxConfig {
 
     private void use(String method, HashKey key) {
         group.settings = BalancerSettings.of(Algorithm.NGINX, method, key);
+        group.rules.options.put("policy", "hash");
     }
 
     private void server(Line line) {
@@ -163,13 +185,33 @@ final class NginxConfig {
             }
         }
         String address = line.word(1);
-        if (flags.contains("backup")) {
-            backups++;
+        boolean up = !flags.contains("down") && !flags.contains("drain");
+        boolean backup = flags.contains("backup");
+        group.rules.backends.add(
+                new ProxyRules.Backend(new Server(address, weight, up && !backup), failureSettings(line, flags)));
+        if (backup) {
             return;
         }
-        boolean up = !flags.contains("down") && !flags.contains("drain");
         down += up ? 0 : 1;
         hostNames |= !address.matches("(?i)unix:.*|\\[.*|[\\d.:]+");
         group.add(line, new Server(address, weight, up));
+    }
+
+    private List<String> failureSettings(Line line, List<String> parameters) {
+        List<String> flags = new ArrayList<>();
+        for (String parameter : parameters) {
+            String name = parameter.replaceFirst("=.*", "");
+            String value = parameter.substring(parameter.indexOf('=') + 1);
+            switch (name) {
+                case "backup" -> flags.add(name);
+                case "down", "drain" -> flags.add("down");
+                case "max_fails" -> group.rules.count(line, value).ifPresent(count -> flags.add("max-fails=" + count));
+                case "fail_timeout" ->
+                    group.rules.time(line, value, "s").ifPresent(time -> flags.add("fail-timeout=" + time));
+                case "max_conns", "slow_start" -> group.rules.omit(line, name);
+                default -> {}
+            }
+        }
+        return flags;
     }
 }

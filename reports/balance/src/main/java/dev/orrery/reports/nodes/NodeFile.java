@@ -18,10 +18,18 @@ public final class NodeFile {
      */
     public static NodeGroup read(String text, @Nullable String wanted, String preferred) {
         // Text that is copied from a web page often has no-break spaces.
-        NodeGroup group = select(groups(text.replace('\u00a0', ' ')), wanted, preferred);
+        List<NodeGroup> groups = groups(text.replace('\u00a0', ' '));
+        NodeGroup group = select(groups, wanted, preferred);
         if (group.error != null) {
             throw group.error;
         }
+        group.source = text;
+        group.context.run();
+        group.sharesLog |= groups.size() > 1;
+        groups.forEach(other -> other.rules.backends.forEach(
+                backend -> group.foreign.add(backend.server().name())));
+        group.rules.backends.forEach(
+                backend -> group.foreign.remove(backend.server().name()));
         return group;
     }
 
@@ -48,6 +56,11 @@ public final class NodeFile {
                 throw line.error(
                         "Envoy configurations are not read: list the endpoints as ip:port=weight, one per line,"
                                 + " and add --algorithm envoy");
+            }
+            if (line.text().matches("Datacenter: \\D.*|--\\s+Address\\s+Load\\s.*")) {
+                throw line.error(
+                        "this is the output of Cassandra's nodetool, whose token ring Orrery does not model: to try another algorithm"
+                                + " on these nodes, list them as address@rack, one per line");
             }
         }
         return List.of(PlainList.read(lines));

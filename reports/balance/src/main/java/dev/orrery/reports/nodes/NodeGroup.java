@@ -7,9 +7,12 @@ import dev.orrery.algorithms.hashing.Server;
 import dev.orrery.algorithms.hashing.ServerList;
 import dev.orrery.sim.check.Counted;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** A set of nodes and what their source says about them: a plain list, an upstream, a backend, a pool or a Redis cluster. */
@@ -26,6 +29,17 @@ public final class NodeGroup {
     final List<String> remarks = new ArrayList<>();
     final List<String> warnings = new ArrayList<>();
     final List<String> ambiguities = new ArrayList<>();
+    final Set<String> assumptions = new LinkedHashSet<>();
+    final ProxyRules rules = new ProxyRules();
+
+    /** The servers that only other groups of the file have. */
+    final Set<String> foreign = new TreeSet<>();
+
+    /** Reads the rest of the file. This takes time in a large file, so it is done only for the group that is used. */
+    Runnable context = () -> {};
+
+    boolean sharesLog;
+    String source = "";
 
     /** The address of each server by its name, if the format has both. */
     final Map<String, String> addresses = new TreeMap<>();
@@ -98,6 +112,13 @@ public final class NodeGroup {
         if (count > 0) {
             remarks.add("ignored " + Counted.of(count, what));
         }
+    }
+
+    /** Warns about a directive that changes a request before it is hashed. */
+    void changesKey(Line line, String directive) {
+        warnings.add("'" + directive + "' on line " + line.number()
+                + " can change the key before it is hashed, so the real servers may get different requests than shown."
+                + " For exact results, use a list of the rewritten keys");
     }
 
     boolean isEmpty() {
@@ -182,6 +203,31 @@ public final class NodeGroup {
     /** Returns the reasons why the real product may place keys differently. */
     public List<String> warnings() {
         return List.copyOf(warnings);
+    }
+
+    /** Returns what is taken for granted because the source does not say. */
+    public List<String> assumptions() {
+        return List.copyOf(assumptions);
+    }
+
+    /** Returns the health checks, retries and backup servers. */
+    public ProxyRules rules() {
+        return rules;
+    }
+
+    /** Returns whether the balancer also handles requests that do not go to this group. */
+    public boolean sharesLog() {
+        return sharesLog;
+    }
+
+    /** Returns whether only other groups of the file have a server. */
+    public boolean isForeign(String server) {
+        return foreign.contains(server);
+    }
+
+    /** Returns the text of the whole file, or an empty string. */
+    public String source() {
+        return source;
     }
 
     /** Returns the signs that the source may have been misread, each with its fix. */

@@ -29,7 +29,7 @@ public record KeyFields(
     }
 
     /** Returns whether the user asked for a column of requests or bytes. */
-    boolean namesNumberColumns() {
+    public boolean namesNumberColumns() {
         return (requests != null && !requests.equals(NONE)) || (bytes != null && !bytes.equals(NONE));
     }
 }

@@ -13,7 +13,8 @@ public final class KeyFileException extends Exception {
         this(line, cause, false);
     }
 
-    KeyFileException(InvalidLineException invalid) {
+    /** Creates the exception for a line of a log. */
+    public KeyFileException(InvalidLineException invalid) {
         this(invalid.line(), String.valueOf(invalid.getMessage()));
     }
 

@@ -19,6 +19,7 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,8 @@ public final class KeyReader {
     private final KeySource source;
     private final List<String> steps;
     private final Anomalies anomalies = new Anomalies();
+    private UnaryOperator<String> mapping = UnaryOperator.identity();
+    private @Nullable String skipped;
     private Entry entry = new Entry("", 0, 0);
 
     private KeyReader(KeySource source, List<String> steps) {
@@ -174,12 +177,24 @@ public final class KeyReader {
         return new KeyTable(sample, delimiter == null ? Delimiter.COMMA : delimiter, fields);
     }
 
+    /** Makes this reader replace each key by a value with a name. If the value is empty, the line is skipped with a warning. */
+    public KeyReader mapped(String name, UnaryOperator<String> value) {
+        mapping = value;
+        skipped = "skipped %s without a " + name;
+        return this;
+    }
+
     /** Advances to the next key, and returns whether there is one. */
     public boolean next() throws IOException, KeyFileException {
         try {
-            Entry next = source.next(anomalies);
-            entry = next == null ? entry : next;
-            return next != null;
+            for (Entry next = source.next(anomalies); next != null; next = source.next(anomalies)) {
+                entry = new Entry(mapping.apply(next.key()), next.requests(), next.bytes());
+                if (skipped == null || !entry.key().isEmpty()) {
+                    return true;
+                }
+                anomalies.add(skipped, line());
+            }
+            return false;
         } catch (InvalidLineException invalid) {
             throw new KeyFileException(invalid);
         }

@@ -2,6 +2,8 @@ package dev.orrery.scenarios.cli.options;
 
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.Placement;
+import dev.orrery.algorithms.hashing.PlacementSettings;
+import dev.orrery.reports.nodes.NodeGroup;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  *     the expression from the configuration. It is null if the configuration does not say.
  * @param hashedPart a function from a key to the part that decides its node, such as a hash tag
  * @param assumed whether the configuration does not hash, and the user has not asked what hashing would do
+ * @param group the nodes of {@code --nodes}, with the rest of their configuration
+ * @param isConfigured whether no option changes how the configuration chooses a server
+ * @param simulated the same placement for the {@code load-balancer} system; null unless it is to be simulated
  */
 public record ChosenPlacement(
         Algorithm algorithm,
@@ -27,7 +32,10 @@ public record ChosenPlacement(
         List<String> warnings,
         @Nullable String keyField,
         UnaryOperator<byte[]> hashedPart,
-        boolean assumed) {
+        boolean assumed,
+        NodeGroup group,
+        boolean isConfigured,
+        @Nullable PlacementSettings simulated) {
 
     /** Copies the lists. */
     public ChosenPlacement {

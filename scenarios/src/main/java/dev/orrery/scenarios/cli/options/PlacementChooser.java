@@ -7,6 +7,7 @@ import dev.orrery.algorithms.hashing.Ketama;
 import dev.orrery.algorithms.hashing.KetamaClient;
 import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.Placement;
+import dev.orrery.algorithms.hashing.PlacementSettings;
 import dev.orrery.algorithms.hashing.RedisSlots;
 import dev.orrery.reports.nodes.BalancerSettings;
 import dev.orrery.reports.nodes.NodeGroup;
@@ -37,6 +38,7 @@ final class PlacementChooser {
     private final @Nullable String order;
     private final @Nullable Integer size;
     private final @Nullable String client;
+    private final boolean simulates;
 
     private final List<String> notes = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
@@ -59,7 +61,8 @@ final class PlacementChooser {
             @Nullable String hashTag,
             @Nullable String order,
             @Nullable Integer size,
-            @Nullable String client) {
+            @Nullable String client,
+            boolean simulates) {
         this.requested = requested;
         this.method = method;
         this.hash = hash;
@@ -67,6 +70,7 @@ final class PlacementChooser {
         this.order = order;
         this.size = size;
         this.client = client;
+        this.simulates = simulates;
     }
 
     /** Returns the value that a word names. */
@@ -80,10 +84,11 @@ final class PlacementChooser {
 
     /** Places the nodes of {@code --nodes}. */
     Choice first(String origin, NodeGroup group) {
+
         Choice choice = choose(group, algorithm(group, Algorithm.RING), null);
-        report(origin, group, choice, true);
+        report(origin, group, choice, !simulatesOwnPolicy(group));
         keyField = choice.keyField();
-        assumed = requested == null && group.unhashed() != null;
+        assumed = requested == null && (group.unhashed() != null || group.unsupported() != null);
         return choice;
     }
 
@@ -101,7 +106,7 @@ final class PlacementChooser {
         }
         Choice next = choose(group, algorithm, same ? first.settings() : null);
         report(origin, group, next, !next.description().equals(first.description()));
-        if (requested == null && group.unhashed() != null && !assumed) {
+        if (requested == null && (group.unhashed() != null || group.unsupported() != null) && !assumed) {
             ambiguities.add(
                     origin + ": " + group.title() + " no longer hashes, so keys do not stay on one server. To see"
                             + " what hashing would do with its servers, add --algorithm " + algorithm);
@@ -130,7 +135,7 @@ final class PlacementChooser {
         return ambiguities;
     }
 
-    ChosenPlacement result(Choice first, @Nullable Placement then) {
+    ChosenPlacement result(Choice first, NodeGroup group, @Nullable Placement then) {
         BalancerSettings settings = first.settings();
         return new ChosenPlacement(
                 first.algorithm(),
@@ -145,13 +150,43 @@ final class PlacementChooser {
                 first.algorithm() == Algorithm.REDIS
                         ? RedisSlots::hashed
                         : settings == null ? UnaryOperator.identity() : settings::hashedPart,
-                assumed);
+                assumed,
+                group,
+                assumed || (requested == null && method == null && hash == null),
+                simulates ? simulated(first) : null);
+    }
+
+    private PlacementSettings simulated(Choice choice) {
+        if (List.of(Algorithm.REDIS, Algorithm.KAFKA, Algorithm.TWEMPROXY).contains(choice.algorithm())) {
+            throw new IllegalArgumentException(
+                    "--simulate compares policies that can send a request to any server, which " + choice.algorithm()
+                            + " cannot do: omit --simulate");
+        }
+        int points = Objects.requireNonNullElse(size, 0);
+        return choice.settings() != null
+                ? choice.settings().simulated(points)
+                : new PlacementSettings(
+                        choice.algorithm(),
+                        Objects.toString(client == null ? order : client, ""),
+                        Objects.toString(hash, ""),
+                        "",
+                        points);
+    }
+
+    /** Returns whether a group has a policy that does not hash, but that can be simulated. */
+    private static boolean hasOtherPolicy(NodeGroup group) {
+        return !group.rules().options().getOrDefault("policy", "hash").equals("hash");
+    }
+
+    private boolean simulatesOwnPolicy(NodeGroup group) {
+        return simulates && requested == null && hasOtherPolicy(group);
     }
 
     private Algorithm algorithm(NodeGroup group, Algorithm fallback) {
-        if (requested == null && group.unsupported() != null) {
+        if (requested == null && group.unsupported() != null && !simulatesOwnPolicy(group)) {
             throw new IllegalArgumentException(group.title() + " uses " + group.unsupported()
-                    + ". To see what hashing would do with its servers, add --algorithm " + group.product());
+                    + ". To see what hashing would do with its servers, add --algorithm " + group.product()
+                    + (hasOtherPolicy(group) ? ". To examine the policy itself, use orrery balance --simulate" : ""));
         }
         // The nginx manual calls its consistent hashing ketama, although memcached clients use other points.
         if (requested == Algorithm.KETAMA && client == null && group.product() == Algorithm.NGINX) {
@@ -269,6 +304,9 @@ final class PlacementChooser {
         group.ambiguities().forEach(ambiguity -> ambiguities.add(prefix + ambiguity));
         if (own) {
             group.warnings().forEach(warning -> warnings.add(prefix + warning));
+        }
+        if (simulatesOwnPolicy(group)) {
+            return;
         }
         if (group.unsupported() != null) {
             warnings.add(prefix + group.title() + " uses " + group.unsupported() + ". The result shows what "

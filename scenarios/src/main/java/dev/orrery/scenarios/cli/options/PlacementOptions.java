@@ -97,10 +97,15 @@ public final class PlacementOptions {
      * @throws FolderException if a node file cannot be read
      */
     public ChosenPlacement resolve(boolean strict) throws FolderException, UnreadableFileException {
+        return resolve(strict, false);
+    }
+
+    /** Reads the nodes. For a simulation, they may also have a policy that does not hash. */
+    public ChosenPlacement resolve(boolean strict, boolean simulates) throws FolderException, UnreadableFileException {
         checkText(nodes);
         checkText(String.valueOf(then));
         try {
-            return choose(strict);
+            return choose(strict, simulates);
         } catch (IllegalArgumentException impossible) {
             throw wrong(ControlCharacters.escape(String.valueOf(impossible.getMessage())));
         } catch (OutOfMemoryError full) {
@@ -110,10 +115,11 @@ public final class PlacementOptions {
         }
     }
 
-    private ChosenPlacement choose(boolean strict) throws FolderException, UnreadableFileException {
+    private ChosenPlacement choose(boolean strict, boolean simulates) throws FolderException, UnreadableFileException {
         Algorithm requested =
                 algorithm == null ? null : PlacementChooser.oneOf("algorithm", algorithm, List.of(Algorithm.values()));
-        PlacementChooser chooser = new PlacementChooser(requested, method, hash, hashTag, order, size, client);
+        PlacementChooser chooser =
+                new PlacementChooser(requested, method, hash, hashTag, order, size, client, simulates);
         NodeGroup group = NodeList.read(nodes, requested, upstream, "");
         if (upstream != null && group.name().isEmpty()) {
             throw wrong("--upstream needs a configuration file with named upstreams, backends or pools");
@@ -127,7 +133,7 @@ public final class PlacementOptions {
         if (strict && !chooser.ambiguities().isEmpty()) {
             throw wrong(chooser.ambiguities().get(0));
         }
-        return chooser.result(first, changed);
+        return chooser.result(first, group, changed);
     }
 
     /**

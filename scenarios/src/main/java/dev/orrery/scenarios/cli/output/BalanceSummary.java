@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.balance.BalanceReport;
+import dev.orrery.reports.balance.SimulationReport;
 import dev.orrery.reports.balance.Threshold;
 import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.text.Format;
@@ -17,9 +18,14 @@ public record BalanceSummary(BalanceReport report, CommandOutput output) {
     /** Prints the summary, or only its conclusion if the output is quiet. */
     public void print(Path page) {
         StatusSymbols symbols = output.symbols();
-        List<String> lines = output.quiet() ? new ArrayList<>() : details();
-        lines.add(symbols.strong(report.headline()));
+        SimulationReport simulation = report.simulation();
+        List<String> lines = new ArrayList<>();
         if (!output.quiet()) {
+            lines.addAll(simulation == null ? details() : details(simulation));
+        }
+        (simulation == null ? List.of(report.headline()) : simulation.headlines())
+                .forEach(line -> lines.add(symbols.strong(line)));
+        if (!output.quiet() && simulation == null) {
             lines.addAll(TextLayout.field("advice", report.recommendation(), Math.min(110, Terminal.columns())));
         }
         List<Threshold.Verdict> verdicts = report.verdicts();
@@ -31,13 +37,33 @@ public record BalanceSummary(BalanceReport report, CommandOutput output) {
                     + verdicts.stream().filter(Threshold.Verdict::passed).count() + " of "
                     + Format.count(verdicts.size(), "threshold") + " met");
         }
+        if (simulation != null) {
+            lines.add(TextLayout.field(
+                    "scenario", page.resolveSibling(SimulationReport.SCENARIO).toString()));
+        }
         lines.add(TextLayout.field("report", page.toString()));
         output.print(lines);
     }
 
-    private List<String> details() {
-        List<String> lines = new ArrayList<>(List.of("balance  " + report.subject()));
+    private List<String> heading(String subject) {
+        List<String> lines = new ArrayList<>(List.of("balance  " + subject));
         field(lines, "input", report.origin().notes());
+        field(lines, "assumed", report.assumptions());
+        return lines;
+    }
+
+    private List<String> details(SimulationReport simulation) {
+        List<String> lines = heading(simulation.subject());
+        simulation.basis().forEach((name, texts) -> field(lines, name, texts));
+        lines.add("");
+        lines.addAll(TextLayout.table(
+                simulation.table().columns(), simulation.table().rows(), 3));
+        lines.add("");
+        return lines;
+    }
+
+    private List<String> details() {
+        List<String> lines = heading(report.subject());
         lines.add("");
         Table nodes = report.nodes(output.verbose() ? Integer.MAX_VALUE : MAX_NODES);
         lines.addAll(TextLayout.table(nodes.columns(), nodes.rows(), 1));

@@ -1,0 +1,172 @@
+package dev.orrery.reports.balance;
+
+import dev.orrery.reports.nodes.KeyExpression;
+import dev.orrery.reports.nodes.NodeGroup;
+import dev.orrery.scenarios.input.InvalidLineException;
+import dev.orrery.scenarios.input.Sample;
+import dev.orrery.scenarios.input.TextStream;
+import dev.orrery.scenarios.keys.KeyCounts;
+import dev.orrery.scenarios.keys.KeyFields;
+import dev.orrery.scenarios.keys.KeyFileException;
+import dev.orrery.scenarios.keys.KeyReader;
+import dev.orrery.scenarios.log.LogField;
+import dev.orrery.scenarios.log.LogOptions;
+import dev.orrery.scenarios.log.RequestReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A reader that takes from a key file what a configuration would hash: the right part of the requests for the right servers. */
+public final class TrafficReader {
+    private static final Pattern URL = Pattern.compile("(?m)(?:^|[\\s,;\"])(?:/|https?://)");
+
+    /** The keys of a file, with what was detected and with the reasons why the real servers may get other requests. */
+    public record Traffic(KeyCounts keys, List<String> notes, List<String> warnings) {}
+
+    private final NodeGroup group;
+    private final KeyFields fields;
+    private final LogOptions format;
+    private final @Nullable ReplayWindow window;
+    private final List<String> notes = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+    private final BackendFilter filter;
+
+    /**
+     * Prepares to read a file once.
+     *
+     * @param window the receiver of the requests to simulate, or null if only keys are needed
+     */
+    public TrafficReader(
+            NodeGroup group, KeyFields fields, LogOptions format, BackendFilter filter, @Nullable ReplayWindow window) {
+        this.group = group;
+        this.fields = fields;
+        this.format = format;
+        this.filter = filter;
+        this.window = window;
+    }
+
+    /** Counts the keys of a file. */
+    public Traffic read(InputStream file) throws IOException, KeyFileException {
+        try {
+            return read(TextStream.open(file));
+        } catch (InvalidLineException invalid) {
+            throw new KeyFileException(invalid);
+        }
+    }
+
+    private Traffic read(TextStream input) throws IOException, KeyFileException {
+        LogOptions options = format.format() == null && group.source().matches("(?s).*\\blog_format\\s.*")
+                ? format.withFormat(group.source())
+                : format;
+        boolean isLog = window != null || format.format() != null || isLog(input, options);
+        KeyCounts keys = KeyCounts.read(isLog ? ofLog(input, options) : ofList(input));
+        notes.add(0, keys.description());
+        notes.addAll(filter.notes());
+        warnings.addAll(keys.warnings());
+        warnings.addAll(filter.warnings());
+        return new Traffic(keys, notes, warnings);
+    }
+
+    /** Returns whether a file is a log. A table is not, because its rows may stand for several requests. */
+    private boolean isLog(TextStream input, LogOptions options) throws IOException {
+        if (String.valueOf(fields.key()).matches("\\d+|" + KeyFields.LINE)
+                || !RequestReader.recognizes(input, options)) {
+            return false;
+        }
+        return input.head().stripLeading().startsWith("{")
+                || RequestReader.isAccessLog(Sample.of(input.head()))
+                || !RequestReader.recognizes(input, format);
+    }
+
+    private KeyReader ofList(TextStream input) throws IOException, KeyFileException {
+        KeyReader keys = KeyReader.open(input, fields);
+        return evaluation(input)
+                .map(function -> keys.mapped(String.valueOf(fields.hashedByBalancer()), function))
+                .orElse(keys);
+    }
+
+    /** Returns the function from a listed URL to its key, or nothing if the file lists the keys themselves. */
+    private Optional<UnaryOperator<String>> evaluation(TextStream input) {
+        String hashed = fields.hashedByBalancer();
+        if (hashed == null || hashed.matches("url|target") || KeyFields.LINE.equals(fields.key())) {
+            return Optional.empty();
+        }
+        KeyExpression expression = new KeyExpression(hashed);
+        boolean hasUrls = URL.matcher(input.head()).find()
+                && (fields.key() == null || fields.key().matches("(?i).*ur[il].*"));
+        if (hasUrls
+                && expression.fields().equals(List.of("url"))
+                && (input.head().contains("?") || hashed.contains("uri"))) {
+            notes.add("the key is " + hashed + ", computed from each URL");
+            return Optional.of(expression::evaluateOn);
+        }
+        if (hasUrls) {
+            warnings.add("the balancer hashes " + hashed + ", which these URLs do not show, so each URL was taken as"
+                    + " that value. For exact results, use a log or a list that has the value");
+        } else {
+            notes.add("each key is taken as the value of " + hashed);
+        }
+        return Optional.empty();
+    }
+
+    private KeyReader ofLog(TextStream input, LogOptions options) throws IOException {
+        if (window != null
+                && Sample.of(input.head()).content().stream().noneMatch(line -> line.matches(".*[\\s,;|].*"))) {
+            throw new InvalidLineException(
+                    1, "--simulate needs the time of each request: use an access log instead of a list of keys");
+        }
+        RequestReader log = RequestReader.open(input, options);
+        if (fields.namesNumberColumns()) {
+            throw new InvalidLineException(1, "this is a request log, so it has no columns for requests or bytes");
+        }
+        String name = keyName(log);
+        KeyExpression expression = new KeyExpression(name);
+        for (String field : expression.fields()) {
+            if (log.field(field) == null) {
+                throw new InvalidLineException(
+                        1,
+                        (name.equals(fields.hashedByBalancer()) ? "the balancer hashes " + name + ", but " : "")
+                                + "this log has no field '" + field + "'; its fields are "
+                                + String.join(", ", log.fieldNames())
+                                + ". Add the value to the log format, or choose another key with --field NAME");
+            }
+        }
+        UnaryOperator<String> ofColumn = name.equals("key") ? evaluation(input).orElse(key -> key) : key -> key;
+        return KeyReader.of(log, name, request -> {
+            String key = ofColumn.apply(expression.evaluate(log::field));
+            if (!filter.accepts(request, key, log)) {
+                return null;
+            }
+            if (window != null) {
+                window.add(request, key, log);
+            }
+            return key;
+        });
+    }
+
+    private String keyName(RequestReader log) {
+        String hashed = fields.hashedByBalancer();
+        if (fields.key() != null) {
+            if (hashed != null && !hashed.equalsIgnoreCase(fields.key())) {
+                warnings.add("the configuration hashes " + hashed + ", but --field selects " + fields.key()
+                        + ", so the real servers may get different requests than shown");
+            }
+            return fields.key().toLowerCase(Locale.ROOT);
+        }
+        if (hashed != null && (log.has(LogField.URL) || log.field("key") == null)) {
+            return hashed;
+        }
+        return Stream.of("key", "url", "client", "label")
+                .filter(name -> log.field(name) != null)
+                .findFirst()
+                .orElse("url");
+    }
+}

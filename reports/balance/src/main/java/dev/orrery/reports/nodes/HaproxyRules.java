@@ -1,0 +1,140 @@
+package dev.orrery.reports.nodes;
+
+import dev.orrery.algorithms.hashing.Server;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A reader of the policy, timeouts, retries, health checks and rewrites of an HAProxy backend. */
+record HaproxyRules(ProxyRules rules) {
+    private static final Map<String, String> POLICIES = Map.of(
+            "", "round-robin",
+            "roundrobin", "round-robin",
+            "static-rr", "round-robin",
+            "leastconn", "least-connections",
+            "random", "two-choices",
+            "random(2)", "two-choices",
+            "random(1)", "random");
+
+    /** Starts with HAProxy's defaults. It has no default timeout, and an hour stands for that. */
+    HaproxyRules {
+        rules.options.put("rules", "haproxy");
+        rules.options.put("timeout", "1h");
+        rules.options.put("retries", "3");
+        rules.options.put("retry-on", "refused");
+        rules.options.put("redispatch", "false");
+        rules.options.put("check", "tcp");
+    }
+
+    void directive(Line line) {
+        String text = String.join(" ", line.words());
+        String last = text.substring(text.lastIndexOf(' ') + 1);
+        if (text.matches("(timeout server|srvtimeout) (?!0$).*")) {
+            rules.time(line, last, "ms").ifPresent(time -> rules.options.put("timeout", time));
+        } else if (text.startsWith("retries ")) {
+            rules.count(line, last).ifPresent(count -> rules.options.put("retries", count));
+        } else if (text.startsWith("hash-balance-factor ")) {
+            rules.count(line, last).ifPresent(factor -> rules.options.put("balance-factor", factor));
+        } else if (text.matches("(no )?(option )?redispatch( .*)?")) {
+            rules.options.put("redispatch", String.valueOf(!text.startsWith("no") && !last.equals("0")));
+            if (!last.matches("redispatch|0|-1")) {
+                rules.omit(line, "redispatch " + last);
+            }
+        } else if (text.startsWith("retry-on ")) {
+            String cases = text.matches(".* (response-timeout|all-retryable-errors).*") ? "any" : "refused";
+            rules.options.put("retry-on", last.equals("none") ? last : cases);
+        } else if (text.matches("option (\\S+chk|(?!tcp)\\w+-check)( .*)?|tcp-check expect .*")) {
+            rules.options.put("check", "http");
+        } else if (text.matches("option (allbackups|prefer-last-server)")) {
+            rules.omit(line, text);
+        }
+    }
+
+    /** Adds a server, given the value of each of its options. A switch such as {@code check} is present if it is on. */
+    void server(Line line, Server server, Map<String, String> options) {
+        boolean checked = options.containsKey("check") || options.containsKey("track");
+        List<String> flags = new ArrayList<>();
+        if (options.containsKey("backup")) {
+            flags.add("backup");
+        }
+        if (options.containsKey("disabled") || server.weight() == 0) {
+            flags.add("down");
+        }
+        if (checked) {
+            check(
+                    line,
+                    "inter",
+                    rules.time(line, options.getOrDefault("inter", "2s"), "ms").orElse("2s"));
+            check(
+                    line,
+                    "fall",
+                    rules.count(line, options.getOrDefault("fall", "3")).orElse("3"));
+            check(
+                    line,
+                    "rise",
+                    rules.count(line, options.getOrDefault("rise", "2")).orElse("2"));
+        } else {
+            flags.add("unchecked");
+        }
+        Stream.of("maxconn", "slowstart", "observe", "fastinter", "agent-check", "track")
+                .filter(options::containsKey)
+                .forEach(option -> rules.omit(line, option));
+        rules.backends.add(new ProxyRules.Backend(server, flags));
+    }
+
+    /** Keeps the first server's value, because the simulation checks all servers alike. */
+    private void check(Line line, String option, String value) {
+        String first = rules.options.putIfAbsent("check-" + option.replace("inter", "interval"), value);
+        if (first != null && !first.equals(value)) {
+            rules.omit(line, option + " " + value);
+        }
+    }
+
+    /** Sets the policy for the algorithm of the balance directive, and removes the settings that have no effect. */
+    void finish(String algorithm, NodeGroup group) {
+        BalancerSettings hashing = group.unhashed == null ? group.settings : null;
+        if (group.unsupported == null && group.unhashed == null) {
+            rules.options.put("policy", "hash");
+        } else if (POLICIES.containsKey(algorithm)) {
+            rules.options.put("policy", POLICIES.get(algorithm));
+        }
+        rules.options.remove("balance-factor", "0");
+        if (hashing == null || !hashing.method().equals(BalancerSettings.CONSISTENT)) {
+            rules.options.remove("balance-factor");
+        }
+        if (rules.options.remove("retry-on", "none")) {
+            rules.options.put("retries", "0");
+        }
+        if (!rules.options.containsKey("check-interval")) {
+            rules.options.remove("check");
+        }
+    }
+
+    /** Warns about the rules that change what a backend hashes. */
+    static void findRewrites(List<Line> lines, NodeGroup group) {
+        String field = group.settings == null ? null : group.settings.key().field();
+        if (field == null) {
+            return;
+        }
+        String header = "(set|add|del|replace)-(header|value)";
+        String url = "(set|replace|normalize)-(uri|pathq|query)";
+        String actions = switch (field.replaceFirst("[ (].*", "")) {
+            case "client" -> "set-src";
+            case "url", "target" -> url + "|(set|replace)-path";
+            case "url_param" -> url;
+            case "hdr" -> header + "(?= (?i)" + Pattern.quote(field.replaceAll(".*\\(|\\).*", "")) + "( |$))";
+            default -> "(set|add|del|replace|normalize)-\\S+";
+        };
+        String always = field.equals("client") ? "" : "|lua\\.\\S+|reqi?rep";
+        Pattern rule = Pattern.compile("(?:http-request |tcp-request \\w+ )?(" + actions + always + ")( .*)?");
+        for (Line line : lines) {
+            Matcher matcher = rule.matcher(String.join(" ", line.words()));
+            if (matcher.matches()) {
+                group.changesKey(line, matcher.group(1));
+            }
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package dev.orrery.reports.nodes;
+
+import dev.orrery.algorithms.hashing.Server;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The parts of a configuration that decide what happens when a server is busy, slow or down. */
+public final class ProxyRules {
+    private static final Pattern TIME = Pattern.compile("(\\d{1,8})(us|ms|s|m|h|d|)");
+
+    /** The fate of the requests for a server that refuses connections. */
+    public enum Failover {
+        /** The balancer treats the server as down. */
+        DETECTED,
+        /** The server stays in the table, and HAProxy chooses again for the last retry. */
+        REDISPATCHED,
+        /** The requests fail. */
+        NONE
+    }
+
+    /**
+     * A server line.
+     *
+     * @param flags its other settings, as words for the option {@code servers} of the {@code load-balancer} system
+     */
+    public record Backend(Server server, List<String> flags) {}
+
+    // The reader of the format fills in these fields.
+    final List<Backend> backends = new ArrayList<>();
+    final Map<String, String> options = new LinkedHashMap<>();
+    private final Set<String> omitted = new LinkedHashSet<>();
+
+    /** Records a setting that the simulation does not model. */
+    void omit(Line line, String setting) {
+        if (omitted.stream().noneMatch(known -> known.startsWith("'" + setting + "'"))) {
+            omitted.add("'" + setting + "' on line " + line.number());
+        }
+    }
+
+    /** Returns a time with its unit. Any other value, such as a variable, is recorded as omitted. */
+    Optional<String> time(Line line, String value, String defaultUnit) {
+        Matcher time = TIME.matcher(value);
+        if (!time.matches()) {
+            omit(line, value);
+            return Optional.empty();
+        }
+        return Optional.of(time.group(2).isEmpty() ? value + defaultUnit : value);
+    }
+
+    /** Returns a count. Any other value is recorded as omitted. */
+    Optional<String> count(Line line, String value) {
+        if (!value.matches("\\d{1,6}")) {
+            omit(line, value);
+            return Optional.empty();
+        }
+        return Optional.of(String.valueOf(Integer.parseInt(value)));
+    }
+
+    /** Returns all server lines in order; empty unless the source is an nginx or HAProxy configuration. */
+    public List<Backend> backends() {
+        return List.copyOf(backends);
+    }
+
+    /** Returns the settings as options of the {@code load-balancer} system. The policy is absent if that system lacks it. */
+    public Map<String, String> options() {
+        return new LinkedHashMap<>(options);
+    }
+
+    /** Returns the settings that the simulation does not model, each with its line. */
+    public List<String> omitted() {
+        return List.copyOf(omitted);
+    }
+
+    /** Returns the servers that get requests only while all others are down. */
+    public List<String> backups() {
+        return backends.stream()
+                .filter(backend ->
+                        backend.flags().contains("backup") && !backend.flags().contains("down"))
+                .map(backend -> backend.server().name())
+                .toList();
+    }
+
+    /** Returns whether the balancer bounds the load of each server. */
+    public boolean boundsLoad() {
+        return options.containsKey("balance-factor");
+    }
+
+    /** Returns what happens to the requests for a server that refuses connections. */
+    public Failover failover(String server) {
+        List<String> flags = backends.stream()
+                .filter(backend -> backend.server().name().equals(server))
+                .flatMap(backend -> backend.flags().stream())
+                .toList();
+        boolean retries = !"0".equals(options.get("retries"));
+        if (flags.contains("unchecked")) {
+            return retries && "true".equals(options.get("redispatch")) ? Failover.REDISPATCHED : Failover.NONE;
+        }
+        return flags.contains("max-fails=0") && !retries ? Failover.NONE : Failover.DETECTED;
+    }
+}

@@ -1,0 +1,116 @@
+package dev.orrery.scenarios.nodes;
+
+import static dev.orrery.scenarios.nodes.BalanceRun.lines;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+/** The effect of a configuration on the requests that {@code balance} counts, and on its advice. */
+final class ConfiguredBalanceTest {
+    private static final String SERVERS = "~server a x:1 check~server b x:2 check";
+    private static final String NGINX_LINE =
+            "192.0.2.1 - - [03/Mar/2026:10:00:00 +0000] \"GET /a?user=%d HTTP/1.1\" 200 9 \"-\" \"x\"";
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @CsvSource({"u, 3", "v, 6", "absent, 9"})
+    void haproxyLogIsFilteredByBackendIfItHasThatBackend(String backend, int requests) throws IOException {
+        List<String> log = lines(
+                9,
+                i -> "192.0.2." + i + ":4000 [29/Dec/2026:05:38:50.157] f " + (i < 3 ? "u" : "v")
+                        + "/a 0/0/1/1/2 200 50 - - ---- 1/1/1/1/0 0/0 \"GET / HTTP/1.1\"");
+        assertEquals(
+                requests,
+                report("backend " + backend + "~balance source" + SERVERS, log)
+                        .get("keys")
+                        .asInt());
+    }
+
+    @Test
+    void nginxLogIsFilteredByServer() throws IOException {
+        String text = "log_format f '$remote_addr|$msec|$request_uri|$cookie_id|$upstream_addr';"
+                + "~upstream u { hash $cookie_id consistent; server a:1; } upstream v { server b:1; }";
+        JsonNode report = report(
+                text,
+                lines(
+                        9,
+                        i -> "192.0.2.1|1772532000.000|/|c" + i + "|"
+                                + List.of("a:1", "b:1", "-").get(i % 3)));
+        assertEquals(List.of("c0", "c3", "c6"), report.get("hotKeys").findValuesAsString("key"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 0", "server b:1;, 1"})
+    void loggedServersThatContradictThePredictionAreAWarning(String other, int warnings) throws IOException {
+        JsonNode report = report(
+                "upstream u { hash $arg_user consistent; server a:1; " + other + " }",
+                lines(50, i -> NGINX_LINE.formatted(i) + " ua=\"a:1\""));
+        assertEquals(warnings, report.get("warnings").size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 0", "location /static { root /srv; }, 1"})
+    void logWithoutServersIsAWarningIfNginxServesFiles(String other, int warnings) throws IOException {
+        JsonNode report = report(
+                "upstream u { hash $uri consistent; server a; } server { location / { proxy_pass http://u; } " + other
+                        + " }",
+                lines(5, NGINX_LINE::formatted));
+        assertEquals(warnings, report.get("warnings").size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"%d", "/x?user=%d", "https://example.com/?a=1&user=%d", NGINX_LINE})
+    void argumentIsTheKeyInEveryKindOfFile(String line) throws IOException {
+        JsonNode report = report("upstream u { hash $arg_user; server a; }", lines(3, line::formatted));
+        assertEquals(List.of("0", "1", "2"), report.get("hotKeys").findValuesAsString("key"));
+    }
+
+    @Test
+    void logWithoutTheHashedValueIsRejected() throws IOException {
+        String error = new BalanceRun(
+                        directory, "upstream u { hash $uri$cookie_id; server a; }", lines(3, NGINX_LINE::formatted))
+                .outcome()
+                .err();
+        assertTrue(error.contains("no field 'cookie_id'"), error);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "check, 1",
+        "check~server b x:2 backup, 0",
+        "~server b x:2 backup, 1",
+        "check~server b x:2 backup disabled, 1"
+    })
+    void backupProtectsTheOnlyServerIfThatIsChecked(String rest, int unprotected) throws IOException {
+        assertEquals(
+                unprotected,
+                report("backend u~balance uri~server a x:1 " + rest, List.of("/"))
+                        .get("unprotected")
+                        .size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"consistent, true", "map-based, false", "consistent~hash-balance-factor 150, false"})
+    void balanceFactorIsAdvisedOnlyWhereItHasAnEffect(String type, boolean advised) throws IOException {
+        String advice = report(
+                        "backend u~balance uri~hash-type " + type + SERVERS, lines(1000, i -> "/" + Math.min(i, 100)))
+                .get("recommendation")
+                .asString();
+        assertEquals(advised, advice.contains("set hash-balance-factor"), advice);
+    }
+
+    private JsonNode report(String configuration, List<String> keys) throws IOException {
+        return new BalanceRun(directory, configuration, keys).json();
+    }
+}

@@ -1,0 +1,155 @@
+package dev.orrery.scenarios.nodes;
+
+import static dev.orrery.scenarios.cli.CommandLineRun.orrery;
+import static dev.orrery.scenarios.nodes.BalanceRun.lines;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
+import dev.orrery.sim.time.Durations;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+/** Tests of {@code balance --simulate}, which always uses seed 1. The expected values are computed by hand. */
+final class SimulatedBalanceTest {
+    private static final long MS = 1_000_000;
+    private static final String PAIR = "upstream u { server a:1; server b:1; }";
+
+    @TempDir
+    private Path directory;
+
+    @ParameterizedTest
+    @CsvSource({"baseline, 100", "slow server, 5100", "dead server, 200", "extra server, 100"})
+    void queueGrowsOnlyOnAnOverloadedServer(String condition, long millis) throws IOException {
+        // The slow server gets 300 ms of work every 200 ms, so its 49th request waits for 4.8 s.
+        // The dead server drops a request, whose retry delays all later requests by 100 ms.
+        assertEquals(
+                millis * MS,
+                own(simulate(PAIR, log(100, 100)), condition).get("p99Nanos").asLong());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 1", "10, 5"})
+    void estimatedWorkersAreTheRequestsInFlight(int gap, int workers) throws IOException {
+        assertEquals(
+                workers, simulate(PAIR, log(100, gap)).at("/simulation/workers").asInt());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, true", "1, false"})
+    void baselineFitsOnlyWithEnoughWorkers(int workers, boolean fits) throws IOException {
+        assertEquals(
+                fits,
+                simulate(PAIR, log(100, 10), "--workers=" + workers)
+                        .at("/simulation/fit/latencyFits")
+                        .asBoolean());
+    }
+
+    @Test
+    void fitIsUnknownWithoutDurations() throws IOException {
+        List<String> log = lines(3, i -> "192.0.2.1 - - [03/Mar/2026:10:00:00 +0000] \"GET / HTTP/1.1\" 200 9");
+        assertTrue(simulate(PAIR, log).at("/simulation/fit/latencyFits").isNull());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            upstream u { least_conn; server a:1; server b:1; }          | 0
+            upstream u { server a:1; }                                  | 30
+            upstream u { server a:1; server a:2 backup; }               | 0
+            backend u~server a x:1~server b x:2                         | 15
+            backend u~option redispatch~server a x:1~server b x:2       | 0
+            """)
+    void errorsOfADeadServerFollowTheConfiguration(String configuration, int errors) throws IOException {
+        assertEquals(
+                errors,
+                own(simulate(configuration, log(40, 200)), "dead server")
+                        .get("errors")
+                        .asInt());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "upstream u { hash $arg_user consistent; server a:1 weight=2; server b:1; server c:1; }",
+                "upstream u { server d:1 backup; hash $uri; server a:1 down; server b:1; server c:1; }",
+                "upstream u { ip_hash; server a:1; server b:1; server c:1; }",
+                "upstream u { hash $binary_remote_addr; server a:1; server b:1; server c:1; }",
+                "backend u~balance uri~hash-type consistent djb2~server a x:1 backup~server b x:2 id 9~server c x:3",
+                "backend u~balance source~server a x:1 weight 0~server b x:2~server c x:3 weight 3",
+                "a,b=2,c"
+            })
+    void baselineHasTheLoadOfThePlacement(String configuration) throws IOException {
+        JsonNode report = simulate(configuration, log(101, 100));
+        assertEquals(
+                report.at("/balance/requests/maxOverMean"),
+                own(report, "baseline").get("maxOverMean"));
+    }
+
+    @Test
+    void writtenScenarioReproducesARow() throws IOException {
+        JsonNode row = simulate("upstream u { hash $uri; server a:1; server b:1; }", log(100, 30))
+                .at("/simulation/results/9");
+        List<String> words = new ArrayList<>(List.of(
+                "run", directory.resolve("report/scenario.yaml").toString(), "--out=" + directory.resolve("runs")));
+        row.get("set").forEach(value -> words.add("--set=" + value.asString()));
+        Outcome run = orrery(words.toArray(String[]::new));
+        assertTrue(
+                run.exitCode() == 0
+                        && run.out()
+                                .contains("p99 "
+                                        + Durations.brief(row.get("p99Nanos").asLong())),
+                run + " " + row);
+    }
+
+    @Test
+    void busiestHourIsReplayed() throws IOException {
+        List<String> log = new ArrayList<>(log(3, 1000));
+        log.addAll(lines(20, i -> 10_000_000 + i * 1000 + ",100,/,192.0.2.1"));
+        log.addAll(lines(2, i -> 20_000_000 + i + ",100,/,192.0.2.1"));
+        assertEquals(20, simulate(PAIR, log).at("/simulation/requests").asInt());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            upstream u { fair; server a; }       | --simulate                 | fair
+            upstream u { least_conn; server a; } | --quiet                    | --simulate
+            upstream u { least_conn; server a; } | --simulate --threshold=2   | threshold
+            a,b                                  | --simulate -a=redis        | redis
+            a,b                                  | --simulate --workers=0     | --workers
+            a,b                                  | --workers=2                | --simulate
+            """)
+    void impossibleRequestIsRejected(String configuration, String options, String cause) throws IOException {
+        Outcome outcome = new BalanceRun(directory, configuration, log(4, 1)).outcome(options.split(" ", -1));
+        assertTrue(outcome.exitCode() == 2 && outcome.err().contains(cause), outcome.toString());
+    }
+
+    /** Returns requests of 100 ms, with a fixed number of milliseconds between their starts. */
+    private static List<String> log(int count, int gap) {
+        List<String> log = new ArrayList<>(List.of("start_ms,duration_ms,url,client"));
+        log.addAll(lines(
+                count, i -> i * gap + ",100,/caf\u00e9/" + i + "?user=" + i % 17 + ",10.0." + i + "." + i * i % 251));
+        return log;
+    }
+
+    private JsonNode simulate(String configuration, List<String> log, String... options) throws IOException {
+        return new BalanceRun(directory, configuration, log)
+                .json(Stream.concat(Stream.of("--simulate"), Stream.of(options)).toArray(String[]::new));
+    }
+
+    private static JsonNode own(JsonNode report, String condition) {
+        return report.at("/simulation/results")
+                .valueStream()
+                .filter(row -> row.get("condition").asString().equals(condition))
+                .findFirst()
+                .orElseThrow();
+    }
+}
