@@ -2,7 +2,6 @@ package dev.orrery.algorithms.proxy;
 
 import dev.orrery.algorithms.proxy.ProxyMessage.Forward;
 import dev.orrery.algorithms.proxy.ProxyMessage.Get;
-import dev.orrery.algorithms.proxy.ProxyMessage.Lookup;
 import dev.orrery.algorithms.proxy.ProxyMessage.Reset;
 import dev.orrery.algorithms.proxy.ProxyMessage.Served;
 import dev.orrery.algorithms.proxy.ProxyMessage.Unavailable;
@@ -117,7 +116,7 @@ final class Proxy implements Server {
 
     @Override
     public void dispose() {
-        open.forEach(attempt -> attempt.entry.end(Lookup.NONE));
+        open.forEach(attempt -> attempt.entry.abandon());
     }
 
     /** One attempt to get a response from a server. */

@@ -29,6 +29,7 @@ final class Traffic implements Observer {
         private final long sentAt = now();
         private long nanos;
         private boolean hasFailed;
+        private boolean isUnfinished;
         private Lookup lookup = Lookup.NONE;
 
         private Entry(int index) {
@@ -38,6 +39,11 @@ final class Traffic implements Observer {
         void end(Lookup result) {
             nanos = now() - sentAt;
             lookup = result;
+        }
+
+        void abandon() {
+            end(Lookup.NONE);
+            isUnfinished = true;
         }
 
         void fail() {
@@ -82,13 +88,14 @@ final class Traffic implements Observer {
         List<Entry> measured =
                 to(backend).stream().filter(entry -> entry.sentAt >= from).toList();
         if (measured.isEmpty()) {
-            return new BackendLoad(backend.name(), 0, 0, 0, 0, 0, 0, 0);
+            return new BackendLoad(backend.name(), 0, 0, 0, 0, 0, 0, 0, 0);
         }
         LatencyDistribution latencies = LatencyDistribution.of(measured.stream().mapToLong(entry -> entry.nanos));
         return new BackendLoad(
                 backend.name(),
                 measured.size(),
                 measured.stream().filter(entry -> entry.hasFailed).count(),
+                measured.stream().filter(entry -> entry.isUnfinished).count(),
                 count(measured, Lookup.HIT),
                 count(measured, Lookup.MISS),
                 latencies.mean(),

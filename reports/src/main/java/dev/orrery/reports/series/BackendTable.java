@@ -28,6 +28,7 @@ public final class BackendTable {
         columns.put("server", BackendLoad::name);
         columns.put("requests", server -> Format.count(server.requests()));
         columns.put("failed", server -> Format.count(server.failures()));
+        columns.put("unfinished", server -> Format.count(server.unfinished()));
         if (!busy.isEmpty()) {
             columns.put("busy", server -> busy.getOrDefault(server.name(), NONE));
         }

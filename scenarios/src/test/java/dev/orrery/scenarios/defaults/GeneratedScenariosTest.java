@@ -56,7 +56,8 @@ final class GeneratedScenariosTest {
     private static final String CHOSEN = System.getProperty("scenarios");
 
     /** The workloads in which each arrival is one operation, until the end of the run. */
-    private static final List<String> PLAIN = List.of("register", "mv-register", "bank", "list-append", "rw-register");
+    private static final List<String> PLAIN =
+            List.of("register", "mv-register", "bank", "list-append", "rw-register", "requests");
 
     private GeneratedScenario generated;
     private Scenario scenario;

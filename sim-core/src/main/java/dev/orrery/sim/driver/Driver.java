@@ -191,7 +191,7 @@ public final class Driver {
 
     /** Breaks ties at random, so that the clients do not all measure the same server first. */
     private NodeId nearest(List<NodeId> available) {
-        long shortest = available.stream().mapToLong(this::responseNanos).min().orElseThrow();
+        long shortest = available.stream().mapToLong(this::responseNanos).min().orElse(0);
         return host.random()
                 .pick(available.stream()
                         .filter(server -> responseNanos(server) == shortest)

@@ -10,6 +10,7 @@ import org.apiguardian.api.API;
  *
  * @param name the name of the node
  * @param failures the number of requests that were refused or reset, or that timed out
+ * @param unfinished the number of requests that were still waiting at the end of the run, or when their proxy crashed
  * @param hits the number of responses from the server's cache
  * @param misses the number of responses whose key was not in the cache; 0 without a cache
  */
@@ -18,6 +19,7 @@ public record BackendLoad(
         String name,
         long requests,
         long failures,
+        long unfinished,
         long hits,
         long misses,
         long meanNanos,

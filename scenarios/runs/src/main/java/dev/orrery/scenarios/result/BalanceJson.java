@@ -40,6 +40,7 @@ final class BalanceJson {
             keys.key("name", BackendLoad::name, TEXT),
             keys.key("requests", BackendLoad::requests, NUMBER),
             keys.key("failures", BackendLoad::failures, NUMBER),
+            keys.key("unfinished", BackendLoad::unfinished, NUMBER),
             keys.key("hits", BackendLoad::hits, NUMBER),
             keys.key("misses", BackendLoad::misses, NUMBER),
             keys.key("meanNanos", BackendLoad::meanNanos, NUMBER),

@@ -167,6 +167,11 @@ final class LoadBalancerTest {
     }
 
     @Test
+    void requestsThatAHungServerStillHoldsAreUnfinished() {
+        assertEquals("0 0 40", each(run(pool("", STEADY, "{pause: n3, at: 0s}")), BackendLoad::unfinished));
+    }
+
+    @Test
     void machineThatIsOffCostsTheConnectTimeout() {
         assertEquals(
                 List.of(201L),
