@@ -111,6 +111,17 @@ final class SimulatedBalanceTest {
     }
 
     @Test
+    void clientsDoNotLimitTheRequestsInFlight() throws IOException {
+        List<String> log = new ArrayList<>(log(600, 0));
+        log.add("100000,100,/,192.0.2.1");
+        assertEquals(
+                100 * MS,
+                own(simulate(PAIR, log, "--workers=300"), "baseline")
+                        .get("p99Nanos")
+                        .asLong());
+    }
+
+    @Test
     void busiestHourIsReplayed() throws IOException {
         List<String> log = new ArrayList<>(log(3, 1000));
         log.addAll(lines(20, i -> 10_000_000 + i * 1000 + ",100,/,192.0.2.1"));

@@ -93,6 +93,9 @@ record Findings(BalanceAnalysis analysis) {
             lines.add(
                     "the ring is the same as in HAProxy 2.6; versions 3.0.0 and 3.2.0 build another ring, which was fixed in October 2025");
         }
+        if (input.assumed()) {
+            lines.add("results for hashing are hypothetical, and use " + input.description());
+        }
         if (!input.rules().backends().isEmpty() && !input.assumed()) {
             lines.add("a failed server refuses connections, and all other servers are healthy");
         }

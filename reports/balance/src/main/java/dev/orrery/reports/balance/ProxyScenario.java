@@ -33,7 +33,8 @@ record ProxyScenario(List<Backend> servers, Map<String, String> options, int wor
     static final String FILE = "scenario.yaml";
     static final int SLOWDOWN = 3;
 
-    private static final long MINUTE = 60_000_000_000L;
+    private static final long SECOND = 1_000_000_000;
+    private static final long MINUTE = 60 * SECOND;
     private static final int SPARE_CLIENTS = 500;
     private static final Seed SEED = new Seed(1);
 
@@ -44,7 +45,7 @@ record ProxyScenario(List<Backend> servers, Map<String, String> options, int wor
         return new ProxyScenario(servers, options, count, arrivals);
     }
 
-    /** Returns the nanoseconds for which a client waits. The run lasts that much longer than the log, so that every request ends. */
+    /** Returns the nanoseconds for which a client waits.  */
     long patience() {
         long longest =
                 arrivals.stream().mapToLong(TimedRequest::workNanos).max().orElse(0);
@@ -62,6 +63,16 @@ record ProxyScenario(List<Backend> servers, Map<String, String> options, int wor
         return (long) Math.min(arrivals.size(), SPARE_CLIENTS + 2 * SLOWDOWN * inFlight);
     }
 
+    /** Returns the duration of the written scenario. It ends soon after the log, because idle time would lower the utilisation. */
+    private String shortDuration() {
+        long end = arrivals.stream()
+                .mapToLong(request -> request.at() + request.workNanos())
+                .max()
+                .orElse(0);
+        return (end / SECOND + 2) + "s";
+    }
+
+    /** Returns a duration in which every request ends, even on an overloaded server. */
     private String duration() {
         return Durations.format((span() / MINUTE + 2) * MINUTE + patience());
     }
@@ -125,9 +136,8 @@ record ProxyScenario(List<Backend> servers, Map<String, String> options, int wor
 
     private String text(List<TimedRequest> listed) {
         List<String> text = new ArrayList<>();
-        text.add(
-                "# Written by orrery balance --simulate. Copy this file, edit the copy, and start it with orrery run.");
-        text.addAll(List.of("name: balance", "seed: " + SEED, "duration: " + duration()));
+        text.add("# Written by orrery balance --simulate. Edit this file, and start it with orrery run.");
+        text.addAll(List.of("name: balance", "seed: " + SEED, "duration: " + shortDuration()));
         text.addAll(List.of("system:", "  name: load-balancer", "  nodes:   # a core processes one request at a time"));
         nodes(servers).forEach(node -> text.add("    - " + node));
         text.addAll(List.of("  options:", "    servers:   # in the order of the nodes"));
@@ -151,13 +161,14 @@ record ProxyScenario(List<Backend> servers, Map<String, String> options, int wor
      * @throws IllegalArgumentException if the system does not accept a setting
      */
     Replay run(List<String> variant) {
-        FinishedRun run = execute(variant);
-        if (run.requests().ledger().due().stream().allMatch(request -> request.sentAt() == request.dueAt())) {
-            return new Replay(variant, run);
+        List<String> set = new ArrayList<>(variant);
+        set.add("duration=" + duration());
+        FinishedRun run = execute(set);
+        if (run.requests().ledger().due().stream().anyMatch(request -> request.sentAt() > request.dueAt())) {
+            set.add("workload.clients=" + arrivals.size());
+            run = execute(set);
         }
-        List<String> unlimited = Stream.concat(variant.stream(), Stream.of("workload.clients=" + arrivals.size()))
-                .toList();
-        return new Replay(unlimited, execute(unlimited));
+        return new Replay(set, run);
     }
 
     private FinishedRun execute(List<String> variant) {

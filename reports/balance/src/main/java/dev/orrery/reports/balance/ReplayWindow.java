@@ -3,8 +3,9 @@ package dev.orrery.reports.balance;
 import dev.orrery.scenarios.language.form.Flow;
 import dev.orrery.scenarios.log.LoggedRequest;
 import dev.orrery.scenarios.log.RequestReader;
-import dev.orrery.sim.random.Mix;
-import dev.orrery.sim.time.Durations;
+import dev.orrery.scenarios.measured.ArrivalSample;
+import dev.orrery.scenarios.measured.MeasurementException;
+import dev.orrery.sim.workload.TimedRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.List;
 /** The part of a log that is simulated. The log is cut into parts that fit into a scenario, and the busiest part is kept. */
 public final class ReplayWindow {
     private static final int MAX_REQUESTS = 10_000;
-    private static final long MILLISECOND = 1_000_000;
+
     private static final long MAX_NANOS = 3_600_000_000_000L;
 
     /** The space for requests in a scenario file of 1 MiB. */
@@ -40,21 +41,21 @@ public final class ReplayWindow {
         if (request.start() == LoggedRequest.UNKNOWN) {
             return;
         }
-        long at = request.start()
-                + (log.resolution() > MILLISECOND ? Math.floorMod(Mix.mix64(total), log.resolution()) : 0);
-        String work = log.field("work_ms");
-        Entry entry = new Entry(
-                at,
-                work != null && work.matches("\\d{1,9}(\\.\\d{1,6})?")
-                        ? Durations.parse(work + "ms")
-                        : request.duration(),
-                key,
-                request);
+        Entry entry = new Entry(ArrivalSample.start(request, log, total), work(request, log), key, request);
         if (!part.isEmpty() && (part.size() == MAX_REQUESTS || partBytes > MAX_BYTES || distance(entry) > MAX_NANOS)) {
             close(Math.min(MAX_NANOS, distance(entry)));
         }
         part.add(entry);
         partBytes += BYTES_PER_ENTRY + Flow.quoted(key).length();
+    }
+
+    private static long work(LoggedRequest request, RequestReader log) {
+        try {
+            long work = ArrivalSample.work(log);
+            return work == TimedRequest.NO_WORK ? request.duration() : work;
+        } catch (MeasurementException invalid) {
+            throw new IllegalArgumentException("line " + log.line() + " of --keys: " + invalid.getMessage(), invalid);
+        }
     }
 
     /** Returns the time from the first line of the current part to a line. A server writes a line when its request ends. */

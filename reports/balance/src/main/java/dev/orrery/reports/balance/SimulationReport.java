@@ -107,7 +107,9 @@ public final class SimulationReport {
                 > 1;
         List<String> lines = new ArrayList<>();
         lines.add(Format.count(scenario.workers(), "worker") + " per server" + (weighted ? ", scaled by weight" : "")
-                + (settings.workers() != null ? "" : ": assumed, as the fewest without long queues (--workers)"));
+                + (settings.workers() != null
+                        ? ""
+                        : ": assumed, as the fewest that add at most 10% to p50 and p99 (--workers)"));
         long assumed =
                 comparison.entries.stream().filter(comparison::hasAssumedWork).count();
         if (assumed < comparison.entries.size()) {
@@ -131,7 +133,7 @@ public final class SimulationReport {
                 .map(option -> option.getKey() + " " + option.getValue())
                 .collect(Collectors.joining(", "));
         return "one process, " + (options.isEmpty() ? "assumed to time out and retry as nginx does" : configured)
-                + "; clients wait up to " + Durations.format(scenario.patience());
+                + "; requests are idempotent, and clients wait up to " + Durations.format(scenario.patience());
     }
 
     /** Returns the reasons to distrust the results. */

@@ -119,6 +119,9 @@ final class NginxConfig {
         if (group.settings == null && !group.name().isEmpty()) {
             group.unhashed = "no hash directive, so nginx uses round robin";
         }
+        if (hostNames && group.settings == null) {
+            group.assumptions.add("each host name resolves to one address");
+        }
         if (hostNames && group.settings != null && !group.settings.method().equals(BalancerSettings.CONSISTENT)) {
             group.warnings.add(
                     "each host name is assumed to resolve to one address; nginx counts every address as a server");

@@ -82,21 +82,26 @@ public final class ArrivalSample {
         if (request.start() == LoggedRequest.UNKNOWN) {
             throw new MeasurementException(log.line(), "this request has no valid time: correct or remove the line");
         }
-        // Otherwise all requests of one second would arrive in a burst.
-        long spread =
-                isCoarse() ? Math.floorMod(Mix.combine(request.start(), total), log.resolution()) / 1000 * 1000 : 0;
+
         String bytes = field == null ? request.key() : Objects.requireNonNullElse(log.field(field), "");
-        earliest.add(new Entry(request.start() + spread, log.line(), work(), Lines.decoded(bytes)));
+        earliest.add(new Entry(start(request, log, total), log.line(), work(log), Lines.decoded(bytes)));
         if (++total > MAX_REQUESTS) {
             earliest.pollLast();
         }
     }
 
-    private boolean isCoarse() {
+    /** Returns the start of a request in nanoseconds. Whole seconds are spread at random, so that they do not arrive in bursts. */
+    public static long start(LoggedRequest request, RequestReader log, long ordinal) {
+        long spread = Math.floorMod(Mix.combine(request.start(), ordinal), Math.max(1, log.resolution())) / 1000 * 1000;
+        return request.start() + (isCoarse(log) ? spread : 0);
+    }
+
+    private static boolean isCoarse(RequestReader log) {
         return log.resolution() > MILLISECOND;
     }
 
-    private long work() throws MeasurementException {
+    /** Returns the service time of the current request in nanoseconds, or {@link TimedRequest#NO_WORK}. */
+    public static long work(RequestReader log) throws MeasurementException {
         String text = Objects.requireNonNullElse(log.field(WORK), "").strip();
         if (text.isEmpty()) {
             return TimedRequest.NO_WORK;
@@ -141,7 +146,7 @@ public final class ArrivalSample {
     /** Returns the detected format, and how the requests were derived from it. */
     public String description() {
         return log.description()
-                + (isCoarse() ? ", spread at random within each " + Durations.format(log.resolution()) : "")
+                + (isCoarse(log) ? ", spread at random within each " + Durations.format(log.resolution()) : "")
                 + (field == null && !log.has(LogField.KEY) ? ", without keys" : "")
                 + ", service times from " + (log.field(WORK) == null ? "'cpu'" : WORK);
     }
