@@ -24,7 +24,8 @@ public final class Spectrum {
 
     private final LatencyDistribution latencies;
 
-    private Spectrum(String f, LatencyDistribution latencies) {
+    /** Creates the spectrum of at least one latency. */
+    public Spectrum(String f, LatencyDistribution latencies) {
         this.f = f;
         this.latencies = latencies;
     }

@@ -53,7 +53,7 @@ public record TimeWindows(long width, long end) {
     }
 
     /** Returns a point at the start of each window, in seconds, and a point that continues the last value to the end. */
-    List<Point> steps(IntToDoubleFunction valueOfWindow) {
+    public List<Point> steps(IntToDoubleFunction valueOfWindow) {
         List<Point> points = new ArrayList<>();
         for (int i = 0; i < count(); i++) {
             points.add(new Point(start(i) / 1e9, valueOfWindow.applyAsDouble(i)));

@@ -3,8 +3,10 @@ package dev.orrery.scenarios;
 import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 
 import dev.orrery.sim.fault.Trigger.Comparison;
+import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.time.Durations;
 import java.math.BigDecimal;
+import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
@@ -58,6 +60,20 @@ public record Threshold(
     public BigDecimal quantile() {
         String digits = name.substring(name.lastIndexOf(".p") + 2);
         return new BigDecimal("0." + digits);
+    }
+
+    /** Returns the statistic that a latency threshold limits; empty if there are no latencies. */
+    @API(status = API.Status.INTERNAL)
+    public Optional<BigDecimal> statistic(LatencyDistribution latencies) {
+        if (latencies.count() == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(BigDecimal.valueOf(
+                switch (measure) {
+                    case MAX -> latencies.max();
+                    case MEAN -> latencies.mean();
+                    default -> latencies.quantile(quantile().doubleValue());
+                }));
     }
 
     /** Returns whether a measured value, in the metric's unit, is within the limit. */

@@ -2,10 +2,12 @@ package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.cli.options.Converters;
+import dev.orrery.scenarios.cli.options.LogFormatOption;
 import dev.orrery.scenarios.cli.options.OutputOptions;
 import dev.orrery.scenarios.cli.options.ScenarioArgument;
 import dev.orrery.scenarios.cli.options.ScenarioSource;
 import dev.orrery.scenarios.cli.options.ScenarioText;
+import dev.orrery.scenarios.cli.options.UnreadableFileException;
 import dev.orrery.scenarios.cli.options.VariantOptions;
 import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.Browser;
@@ -52,11 +54,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "compare",
         description = {
-            "Compares variants of a scenario under the same seeds.",
+            "Compares variants of a scenario under the same seeds, or two logs.",
             "",
             "Each variant is compared with the baseline: the unchanged scenario, or the first of several systems or"
                     + " scenarios. Latency, throughput, outages, failures and events are compared seed by seed, and"
-                    + " each difference has a 95%% confidence interval."
+                    + " each difference has a 95%% confidence interval.",
+            "For two request logs, compares their latency and errors, in total and by endpoint."
         },
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,
@@ -78,6 +81,7 @@ import picocli.CommandLine.Spec;
             "  orrery compare raft-steady --base duration=2m --set system.options.heartbeat=20ms,100ms",
             "  orrery compare raft-leader-isolated --system raft-kv,multi-paxos-kv",
             "  orrery compare raft-nemesis --set nemesis=null --seeds 10000 --resume",
+            "  orrery compare before.log after.log",
             "  orrery compare old.yaml new.yaml --json | jq '.variants[0].result'"
         })
 final class CompareCommand implements Callable<Integer> {
@@ -94,7 +98,7 @@ final class CompareCommand implements Callable<Integer> {
             paramLabel = "SCENARIO",
             arity = "1..*",
             description = "Scenario files, or names of bundled scenarios. If you specify several, the first is the"
-                    + " baseline.")
+                    + " baseline. You can also specify two request logs.")
     private List<String> scenarios = List.of();
 
     @Mixin
@@ -136,12 +140,31 @@ final class CompareCommand implements Callable<Integer> {
     private boolean open;
 
     @Mixin
+    private LogFormatOption logFormat = new LogFormatOption();
+
+    @Option(
+            names = "--time-unit",
+            paramLabel = "UNIT",
+            description = "For a request log: the unit of its times, if the file does not state it: ns, us, ms or s.")
+    private @Nullable String timeUnit;
+
+    @Mixin
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    public Integer call() throws FolderException {
-        checkOptions();
+    public Integer call() throws FolderException, UnreadableFileException {
         CommandOutput output = outputOptions.of(spec.commandLine(), json);
+        LogComparisonRun logs =
+                new LogComparisonRun(spec, scenarios, LogFile.options(spec, logFormat, timeUnit), output);
+        if (logs.applies()) {
+            show(logs.run(out), output);
+            return ExitCode.OK;
+        }
+        return compareScenarios(output);
+    }
+
+    private int compareScenarios(CommandOutput output) throws FolderException {
+        checkOptions();
         Map<Variant, ScenarioArgument> variants = variants(output);
         if (variants == null) {
             return ExitCode.USAGE;
@@ -307,6 +330,10 @@ final class CompareCommand implements Callable<Integer> {
         if (output.isDetailed()) {
             output.printField("report", page.toString());
         }
+        show(page, output);
+    }
+
+    private void show(Path page, CommandOutput output) {
         if (open && !Browser.open(page)) {
             output.report("orrery: no browser found");
         }

@@ -1,42 +1,58 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.Report;
+import dev.orrery.reports.latency.LogAnalysis;
+import dev.orrery.reports.latency.LogReport;
+import dev.orrery.reports.latency.LogThresholds;
+import dev.orrery.reports.latency.RequestTable;
 import dev.orrery.reports.run.RunFolderException;
+import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.cli.options.HistoryArgument;
+import dev.orrery.scenarios.cli.options.LogFormatOption;
+import dev.orrery.scenarios.cli.options.OutputOptions;
 import dev.orrery.scenarios.cli.options.ScenarioSource;
 import dev.orrery.scenarios.cli.options.UnreadableFileException;
 import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.Browser;
+import dev.orrery.scenarios.cli.output.CommandOutput;
+import dev.orrery.scenarios.cli.output.LogSummary;
 import dev.orrery.scenarios.cli.output.Reproduction;
 import dev.orrery.scenarios.cli.output.TextLayout;
 import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.folder.FolderName;
 import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.history.TimedHistory;
 import dev.orrery.scenarios.input.LatencyUnit;
+import dev.orrery.scenarios.log.LogOptions;
 import dev.orrery.scenarios.measured.MeasurementException;
+import dev.orrery.scenarios.result.Verdict;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code orrery report}: writes the HTML report and the charts of a run or a recorded history, or the index of a directory of runs. */
+/** {@code orrery report}: writes the HTML report and the charts of a request log, a run or a recorded history, or the index of a directory of runs. */
 @Command(
         name = "report",
         description = {
-            "Writes an HTML report with latency charts for a run or history.",
+            "Writes a latency report for a request log, a run or a history.",
             "",
+            "For a request log, reports the rate, latency and errors over time, by endpoint and by server. It reads"
+                    + " nginx, ingress-nginx, Apache, HAProxy, AWS ALB, Envoy, Caddy, k6, JMeter, vegeta, hey, and CSV"
+                    + " or JSON with named fields.",
             "For a history with timestamps, in any format that `orrery check` reads, prints the latency percentiles"
                     + " and draws the latency and throughput charts.",
             "For a directory with many runs, sweeps and studies, writes index.html, which lists and compares them."
@@ -46,11 +62,15 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            " 0:written",
-            " 2:the input does not exist or cannot be read, the history has no timestamps, or a file cannot be written"
+            " 0:written, and all thresholds are met",
+            " 1:a threshold is missed",
+            " 2:the input does not exist or cannot be read, the history has no timestamps, or a file cannot be written",
+            " 3:inconclusive: the log cannot show whether a threshold is met"
         },
         footer = {
             "%nExamples:%n",
+            "  orrery report access.log --log-format @nginx.conf",
+            "  orrery report results.jtl --threshold 'p99<500ms' --threshold 'failed<1%%'",
             "  orrery report runs/latest --open",
             "  orrery report runs",
             "  orrery report store/latest/history.edn",
@@ -62,10 +82,10 @@ final class ReportCommand implements Callable<Integer> {
     private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
-            paramLabel = "RUN|HISTORY",
+            paramLabel = "LOG|RUN|HISTORY",
             arity = "1..*",
-            description = "A run directory, a directory of runs, or a history: a file, one file per client, a Jepsen"
-                    + " or Maelstrom store, or - for standard input.")
+            description = "Request logs, a run directory, a directory of runs, or a history: a file, one file per"
+                    + " client, or a Jepsen or Maelstrom store. Use - for standard input.")
     private List<String> words = List.of();
 
     @Option(names = "--open", description = "Open the HTML report in your browser.")
@@ -74,13 +94,14 @@ final class ReportCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "For a history: the directory for the report. Default: runs/history/NAME.")
+            description = "For a log or history: the directory for the report. Default: runs/history/NAME.")
     private @Nullable Path directory;
 
     @Option(
             names = "--time-unit",
             paramLabel = "UNIT",
-            description = "For a history: the unit of its timestamps, if the file does not state it: ns, us, ms or s.")
+            description =
+                    "For a log or history: the unit of its times, if the file does not state it: ns, us, ms or s.")
     private @Nullable String timeUnit;
 
     @Option(
@@ -89,33 +110,103 @@ final class ReportCommand implements Callable<Integer> {
             description = "For a history: its format. Default: detected from the content. See `orrery check --help`.")
     private @Nullable String format;
 
+    @Mixin
+    private LogFormatOption logFormat = new LogFormatOption();
+
+    @Option(
+            names = "--threshold",
+            paramLabel = "LIMIT",
+            description = "For a log: exit with 1 unless a limit is met, such as 'p99<500ms', 'failed<1%%',"
+                    + " 'throughput>100/s' or 'GET /cart:p95<1s'. Can be repeated.")
+    private List<String> thresholds = new ArrayList<>();
+
+    @Option(names = "--json", description = "For a log: print the report as JSON instead of text.")
+    private boolean json;
+
+    @Option(
+            names = "--no-charts",
+            description = "For a log: do not write chart files. The HTML report still contains the charts.")
+    private boolean noCharts;
+
+    @Mixin
+    private OutputOptions outputOptions = new OutputOptions();
+
     @Override
     public Integer call() throws FolderException, UnreadableFileException {
         Path first = Path.of(words.get(0));
         if (Files.notExists(first) && !words.get(0).equals(ScenarioSource.STANDARD_INPUT)) {
             throw new ParameterException(spec.commandLine(), "the file or directory " + first + " does not exist");
         }
-        Path page = Files.isDirectory(first) && !HistoryArgument.isStore(first) ? reportRuns(first) : reportHistory();
+        if (Files.isDirectory(first) && !HistoryArgument.isStore(first)) {
+            rejectLogOptions("a directory of runs");
+            return show(reportRuns(first), Verdict.PASS);
+        }
+        LogOptions options = LogFile.options(spec, logFormat, timeUnit);
+        CommandOutput output = outputOptions.of(spec.commandLine(), json);
+        Path target = directory != null ? directory : Path.of("runs", "history", LogFile.directoryName(words.get(0)));
+        Draft.check(target, OutputKind.LATENCY, RunFolder.REPORT);
+        try (LogFile file = new LogFile(words.get(0), options, output)) {
+            // These history formats are also the released names for logs in CSV and JSON.
+            if ((format == null || format.matches("events-csv|elle-json")) && file.isLog()) {
+                return reportLogs(file, options, target, output);
+            }
+            return show(reportHistory(file.pipedContent(), options.timeUnit(), target), Verdict.PASS);
+        }
+    }
+
+    private int reportLogs(LogFile first, LogOptions options, Path target, CommandOutput output)
+            throws FolderException, UnreadableFileException {
+        List<Threshold> limits;
+        try {
+            limits = thresholds.stream().map(LogThresholds::parse).toList();
+        } catch (IllegalArgumentException invalid) {
+            throw new ParameterException(spec.commandLine(), String.valueOf(invalid.getMessage()), invalid);
+        }
+        RequestTable table = new RequestTable();
+        first.readInto(table);
+        for (String word : words.subList(1, words.size())) {
+            try (LogFile file = new LogFile(word, options, output)) {
+                file.readInto(table);
+            }
+        }
+        LogReport report = LogReport.of(new LogAnalysis(table, limits));
+        Path page = report.write(target, command(), !noCharts);
+        LogSummary.print(report, page, output);
+        if (output.isDetailed() && !noCharts) {
+            output.printField("charts", target.resolve(Report.CHARTS).toString());
+        }
+        return show(page, report.verdict());
+    }
+
+    private void rejectLogOptions(String input) {
+        for (String option : List.of("--log-format", "--threshold", "--json", "--no-charts", "--quiet")) {
+            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+                throw new ParameterException(
+                        spec.commandLine(),
+                        option + " applies only to a request log, but " + words.get(0) + " is " + input);
+            }
+        }
+    }
+
+    private String command() {
+        return Reproduction.anywhere(spec.root().commandLine().getParseResult().originalArgs());
+    }
+
+    private int show(Path page, Verdict verdict) {
         spec.commandLine().getOut().flush();
         if (open && !Browser.open(page)) {
             spec.commandLine().getErr().println("orrery: no browser found");
             spec.commandLine().getErr().flush();
         }
-        return ExitCode.OK;
+        return ExitCode.of(verdict);
     }
 
-    private Path reportHistory() throws FolderException, UnreadableFileException {
-        LatencyUnit unit = timeUnit == null ? null : LatencyUnit.named(timeUnit);
-        if (timeUnit != null && unit == null) {
-            throw new ParameterException(
-                    spec.commandLine(), "--time-unit must be ns, us, ms or s, not '" + timeUnit + "'");
-        }
+    private Path reportHistory(@Nullable InputStream piped, @Nullable LatencyUnit unit, Path target)
+            throws FolderException, UnreadableFileException {
         HistoryArgument argument = HistoryArgument.of(spec, words, format);
-        Path target = directory != null ? directory : Path.of("runs", "history", directoryName());
-        Draft.check(target, OutputKind.LATENCY, RunFolder.REPORT);
         TimedHistory history;
         try {
-            history = TimedHistory.of(argument.readLatencies(unit == null ? "" : unit.toString()), unit);
+            history = TimedHistory.of(argument.readLatencies(unit == null ? "" : unit.toString(), piped), unit);
         } catch (MeasurementException unusable) {
             throw new ParameterException(
                     spec.commandLine(),
@@ -123,22 +214,14 @@ final class ReportCommand implements Callable<Integer> {
                     unusable);
         }
 
+        rejectLogOptions("a history");
         HistoryReport report = new HistoryReport(argument.name(), history);
-        Path page = report.write(
-                target,
-                Reproduction.anywhere(spec.root().commandLine().getParseResult().originalArgs()));
+        Path page = report.write(target, command());
         PrintWriter out = spec.commandLine().getOut();
         report.summary().forEach(out::println);
         out.println(TextLayout.field("report", page.toString()));
         out.println(TextLayout.field("charts", target.resolve(Report.CHARTS).toString()));
         return page;
-    }
-
-    private String directoryName() {
-        Path name = Path.of(words.get(0)).toAbsolutePath().normalize().getFileName();
-        return name == null || words.get(0).equals(ScenarioSource.STANDARD_INPUT)
-                ? "stdin"
-                : FolderName.of(name.toString());
     }
 
     private Path reportRuns(Path run) throws FolderException {

@@ -33,8 +33,7 @@ final class EventFields {
             "workload",
             "options",
             "checks",
-            "debug",
-            RequestLog.NANOS);
+            "debug");
 
     private static final Keyword INVOKE = new Keyword("invoke");
     private static final Keyword OK = new Keyword("ok");
@@ -98,9 +97,7 @@ final class EventFields {
     private void choose() throws UnreadableHistoryException {
         if (!choose(FieldRole.TYPE, value -> type(value) != null) || !hasInvocations()) {
             boolean isWhole = choose(FieldRole.START, EventTimes::isTime) && choose(FieldRole.END, EventTimes::isTime);
-            if (text.isForLatencies()) {
-                isWhole = chooseOfRequestLog(isWhole);
-            }
+
             if (!isWhole) {
                 rejectInvalidInterval();
                 chosen.remove(FieldRole.START);
@@ -145,27 +142,6 @@ final class EventFields {
 
     private static boolean hasTransaction(RecordedEvent event) {
         return event.names().stream().anyMatch(name -> TransactionFormat.isTransaction(event.get(name)));
-    }
-
-    /** Chooses the columns of a {@link RequestLog}, and returns whether each row is a whole operation. */
-    private boolean chooseOfRequestLog(boolean hasEnd) throws UnreadableHistoryException {
-        if (!hasEnd) {
-            List<String> starts = chosen.getOrDefault(FieldRole.START, FieldRole.TIME.among(names));
-            String duration = starts.isEmpty() ? null : RequestLog.durations(text, events, names);
-            if (duration == null || duration.equals(starts.get(0))) {
-                return false;
-            }
-            // The duration is added to the end after the times have been converted to nanoseconds.
-            chosen.put(FieldRole.START, starts.subList(0, 1));
-            chosen.put(FieldRole.END, starts.subList(0, 1));
-            chosen.put(FieldRole.DURATION, List.of(duration));
-        }
-        RequestLog.rejectTotal(text, events, field(hasEnd ? FieldRole.END : FieldRole.DURATION));
-        String outcomes = RequestLog.outcomes(text, events, names);
-        if (outcomes != null) {
-            chosen.put(FieldRole.TYPE, List.of(outcomes));
-        }
-        return true;
     }
 
     /** Chooses the field with this meaning, or all of them for a value; returns whether there is one. */

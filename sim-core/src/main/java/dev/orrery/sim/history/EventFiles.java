@@ -62,8 +62,7 @@ record EventFiles(List<RecordedEvent> events, boolean hasClock, Reading reading)
         }
 
         private List<RecordedEvent> read(int file, List<RecordedEvent> recorded) throws UnreadableHistoryException {
-            EventFields.Named named =
-                    EventFields.rename(text, text.isForLatencies() ? RequestLog.requests(recorded) : recorded);
+            EventFields.Named named = EventFields.rename(text, recorded);
             files.add(named);
             List<RecordedEvent> events = named.events();
             boolean isWhole = named.names().containsKey(FieldRole.START);
@@ -73,9 +72,7 @@ record EventFiles(List<RecordedEvent> events, boolean hasClock, Reading reading)
             }
             if (isWhole) {
                 hasWholeOperations = true;
-                if (named.names().containsKey(FieldRole.DURATION)) {
-                    events.forEach(Joiner::addDuration);
-                }
+
                 events = OperationLanes.separateWhole(text, events);
             }
             if (text.files().size() > 1) {
@@ -88,14 +85,6 @@ record EventFiles(List<RecordedEvent> events, boolean hasClock, Reading reading)
                 separateProcesses(file, events);
             }
             return events;
-        }
-
-        private static void addDuration(RecordedEvent event) {
-            if (!"invoke".equals(event.word("type"))
-                    && event.get(EventTimes.FIELD) instanceof Long start
-                    && event.get(RequestLog.NANOS) instanceof Long nanos) {
-                event.set(EventTimes.FIELD, start + nanos);
-            }
         }
 
         /** Gives new names to the processes that are already in another file: the files belong to different clients. */
@@ -152,10 +141,7 @@ record EventFiles(List<RecordedEvent> events, boolean hasClock, Reading reading)
             scales.forEach(scale -> units.add(scale.unit()));
             String input = names(FieldRole.INPUT);
             String output = names(FieldRole.OUTPUT);
-            String duration = names(FieldRole.DURATION);
-            String whole = duration.isEmpty()
-                    ? names(FieldRole.START) + " and " + names(FieldRole.END)
-                    : duration + ", after " + names(FieldRole.START);
+            String whole = names(FieldRole.START) + " and " + names(FieldRole.END);
             return new Reading(
                     isIndexed ? "index" : "",
                     isWhole ? whole : names(FieldRole.TIME),

@@ -30,12 +30,7 @@ enum FieldRole {
             "start begin call invoke invoked invocation starttime begintime calltime invoketime startedat invokedat"),
     /** The time of the completion, in a record of a whole operation. */
     END("end", "end finish return complete completed endtime finishtime returntime completetime endedat completedat"),
-    /** The latency, in a {@link RequestLog} without an end. */
-    DURATION("duration", "duration elapsed latency responsetime took"),
-    /** The outcome, in a {@link RequestLog}. */
-    STATUS(
-            "status",
-            "success succeeded ok expectedresponse status outcome statuscode httpstatus responsecode code result state"),
+
     /** Whether the operation succeeded, if its type does not say so. */
     SUCCESS("success", "ok success succeeded"),
     /** The identifier that an invocation and its completion share. */
@@ -69,7 +64,7 @@ enum FieldRole {
     }
 
     private boolean isTime() {
-        return this == TIME || this == START || this == END || this == DURATION;
+        return this == TIME || this == START || this == END;
     }
 
     /** Returns those of the names that have this meaning, the preferred ones first. */
@@ -84,7 +79,7 @@ enum FieldRole {
     static String unit(String name) {
         String plain = plain(name);
         Matcher withUnit = WITH_UNIT.matcher(plain);
-        boolean isWhole = Stream.of(TIME, START, END, DURATION).anyMatch(role -> role.names.contains(plain));
+        boolean isWhole = Stream.of(TIME, START, END).anyMatch(role -> role.names.contains(plain));
         if (isWhole || !withUnit.matches()) {
             return "";
         }

@@ -12,13 +12,13 @@ public final class LatencyDistribution {
 
     private final long[] sorted;
 
-    /** For each position in {@link #sorted}, the number of requests up to and including it. */
+    /** For each position in {@link #sorted}, the number of requests up to and including it. Empty without batches. */
     private final long[] ranks;
 
     private LatencyDistribution(long[] latencies, List<Request> batches) {
         sorted = latencies;
         Arrays.sort(sorted);
-        ranks = new long[sorted.length];
+        ranks = new long[batches.isEmpty() ? 0 : sorted.length];
         for (Request batch : batches) {
             ranks[Arrays.binarySearch(sorted, batch.latency())] += batch.count() - 1;
         }
@@ -39,9 +39,14 @@ public final class LatencyDistribution {
                 requests.stream().filter(request -> request.count() > 1).toList());
     }
 
+    /** Returns the distribution of an array, which it sorts and keeps, because a copy may not fit in memory. */
+    public static LatencyDistribution owning(long[] latencies) {
+        return new LatencyDistribution(latencies, List.of());
+    }
+
     /** Returns the number of requests. */
     public long count() {
-        return ranks.length == 0 ? 0 : ranks[ranks.length - 1];
+        return ranks.length == 0 ? sorted.length : ranks[ranks.length - 1];
     }
 
     /** Returns the smallest latency that at least this fraction of the requests did not exceed. */
@@ -51,7 +56,7 @@ public final class LatencyDistribution {
                 .multiply(BigDecimal.valueOf(count()))
                 .setScale(0, RoundingMode.CEILING)
                 .longValue();
-        int found = Arrays.binarySearch(ranks, rank);
+        int found = ranks.length == 0 ? (int) Math.max(0, rank - 1) : Arrays.binarySearch(ranks, rank);
         return sorted[found < 0 ? -found - 1 : found];
     }
 
@@ -68,10 +73,17 @@ public final class LatencyDistribution {
     /** Returns the mean, rounded down. */
     public long mean() {
         BigInteger sum = BigInteger.ZERO;
+        long small = 0;
         for (int i = 0; i < sorted.length; i++) {
-            long requests = ranks[i] - (i == 0 ? 0 : ranks[i - 1]);
-            sum = sum.add(BigInteger.valueOf(sorted[i]).multiply(BigInteger.valueOf(requests)));
+            long requests = ranks.length == 0 ? 1 : ranks[i] - (i == 0 ? 0 : ranks[i - 1]);
+            if (requests == 1 && sorted[i] >= 0 && sorted[i] <= Long.MAX_VALUE - small) {
+                small += sorted[i];
+            } else {
+                sum = sum.add(BigInteger.valueOf(sorted[i]).multiply(BigInteger.valueOf(requests)));
+            }
         }
-        return sum.divide(BigInteger.valueOf(count())).longValue();
+        return sum.add(BigInteger.valueOf(small))
+                .divide(BigInteger.valueOf(count()))
+                .longValue();
     }
 }

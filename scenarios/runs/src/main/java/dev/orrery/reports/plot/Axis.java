@@ -1,5 +1,7 @@
 package dev.orrery.reports.plot;
 
+import java.util.List;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,8 +10,17 @@ import org.jspecify.annotations.Nullable;
  * @param label its quantity and unit: {@code time without leader (ms)}
  * @param scale the spacing of its numbers
  * @param time the period of a time axis, whose numbers are seconds; null for any other axis
+ * @param ticks creates at most a given number of ticks for a time axis; null for ticks that count from 0
  */
-public record Axis(String label, Scale scale, @Nullable TimeFrame time) {
+public record Axis(
+        String label,
+        Scale scale,
+        @Nullable TimeFrame time,
+        @Nullable IntFunction<List<AxisLayout.Tick>> ticks) {
+    /** Creates an axis with the default ticks. */
+    public Axis(String label, Scale scale, @Nullable TimeFrame time) {
+        this(label, scale, time, null);
+    }
 
     /** Creates an axis whose range follows from its numbers. */
     public Axis(String label, Scale scale) {

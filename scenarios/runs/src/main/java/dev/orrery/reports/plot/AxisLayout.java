@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleFunction;
+import java.util.function.IntFunction;
 import java.util.stream.DoubleStream;
 
 /**
@@ -38,7 +39,11 @@ public record AxisLayout(Scale scale, double low, double high, List<Tick> ticks)
     public static AxisLayout of(Axis axis, DoubleStream numbers, int maxTicks) {
         TimeFrame time = axis.time();
         if (time != null) {
-            return time(time.start(), time.end(), maxTicks);
+            AxisLayout layout = time(time.start(), time.end(), maxTicks);
+            IntFunction<List<Tick>> ticks = axis.ticks();
+            return ticks == null
+                    ? layout
+                    : new AxisLayout(layout.scale, layout.low, layout.high, ticks.apply(maxTicks));
         }
         boolean logarithmic = axis.scale() == Scale.LOGARITHMIC || axis.scale() == Scale.DURATION;
         double[] shown = numbers.filter(number -> Double.isFinite(number) && (!logarithmic || number > 0))

@@ -57,8 +57,6 @@ enum Dialect {
     static final List<String> PATTERNS = List.of(
             INGRESS + "[$proxy_alternative_upstream_name] " + UPSTREAM,
             INGRESS + UPSTREAM,
-            "^$host " + COMMON + "\n" + AGENT,
-            COMMON + "\n" + AGENT,
             "$client [$time] $frontend $pool/$server $TR/$Tw/$Tc/$Tr/$Ta $status $bytes_sent $_ $_ $termination_state"
                     + " $_ $_ $_\"$request\"",
             "$_ $time $elb $client $server $request_processing_time $target_processing_time $response_processing_time"
@@ -66,7 +64,9 @@ enum Dialect {
                     + " \"$_\" \"$_\" \"$_\" $_ $request_creation_time",
             ENVOY_START + "$_ $_ \"$_\" " + ISTIO_END,
             ENVOY_START + "\"$_\" \"$_\" " + ISTIO_END,
-            ENVOY_START + ENVOY_END);
+            ENVOY_START + ENVOY_END,
+            "^$host " + COMMON + "\n" + AGENT,
+            COMMON + "\n" + AGENT);
 
     final String tool;
     final Stamp stamp;

@@ -8,6 +8,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -20,6 +22,7 @@ import tools.jackson.core.json.JsonFactory;
  */
 final class JsonRows implements Rows {
     private static final JsonFactory JSON = new JsonFactory();
+    private static final Pattern OBJECT = Pattern.compile("\\s*+[^{\",;\t]*+(\\{)\\s*+\"");
 
     /** A field with the fields nested in it. */
     private static final class Node {
@@ -51,12 +54,23 @@ final class JsonRows implements Rows {
         return parse(line);
     }
 
+    /** Returns where a line's object starts, after any header from syslog or a container runtime; -1 without one. */
+    static int startOfObject(String line) {
+        if (line.startsWith("{\"")) {
+            return 0;
+        }
+        Matcher object = OBJECT.matcher(line);
+        return object.lookingAt() ? object.start(1) : -1;
+    }
+
     private Line parse(String line) {
-        if (!line.stripLeading().startsWith("{")) {
+        int start = startOfObject(line);
+        if (start < 0) {
             return line.contains("\":") ? Line.UNREADABLE : Line.MESSAGE;
         }
         Collections.fill(values, "");
-        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), line.getBytes(ISO_8859_1))) {
+        try (JsonParser parser = JSON.createParser(
+                ObjectReadContext.empty(), line.substring(start).getBytes(ISO_8859_1))) {
             parser.nextToken();
             readValue(parser, root);
             return parser.nextToken() == null ? Line.ROW : Line.UNREADABLE;

@@ -15,7 +15,7 @@ public enum LogField {
     START("start begin starttime begintime startedat call invoke invoked invocation calltime invoketime invokedat"),
     END("end finish endtime finishtime endedat completedat complete completed completetime return returntime"),
     /** A timestamp that the dialect defines as the start or the end. */
-    TIME("msec timeiso8601 timelocal time t ts timestamp at clock datetime date monotonic"),
+    TIME("msec timeiso8601 timelocal timestamp ts time t at clock datetime date monotonic"),
     DURATION("duration elapsed latency responsetime requesttime took"),
     LABEL("label name endpoint route f op operation function func fn command cmd action"),
     /** A request line, such as {@code GET /a HTTP/1.1}. */

@@ -5,8 +5,10 @@ import dev.orrery.scenarios.input.Lines;
 import dev.orrery.scenarios.input.Sample;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.ToLongFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -41,9 +43,8 @@ final class LogFormats {
         if (given != null) {
             return given;
         }
-        long objects = lines.stream()
-                .filter(line -> line.stripLeading().startsWith("{") && line.contains("\""))
-                .count();
+        long objects =
+                lines.stream().filter(line -> JsonRows.startOfObject(line) >= 0).count();
         if (2 * objects > lines.size()) {
             return new JsonRows(lines);
         }
@@ -57,7 +58,7 @@ final class LogFormats {
                 return rows;
             }
         }
-        if (2 * requests > lines.size()) {
+        if (sample.mostly(RequestLineRows.QUOTED.asPredicate())) {
             return new RequestLineRows();
         }
         Rows table = new TableRows(lines);
@@ -73,20 +74,7 @@ final class LogFormats {
         List<String> patterns = isConfiguration
                 ? patternsOf(format)
                 : List.of(format.contains("$") ? format : ofApache(unescaped(format)));
-        PatternRows best = null;
-        long bestLines =
-                lines.stream().filter(PatternRows.REQUEST.asPredicate()).count() / 2;
-        for (String pattern : patterns) {
-            PatternRows rows = new PatternRows(joinQuery(Lines.encoded(pattern.strip())), lines);
-            long fitting = lines.stream().filter(rows::matchesToEnd).count();
-            if (fitting > bestLines
-                    || (best != null
-                            && fitting == bestLines
-                            && rows.names().size() > best.names().size())) {
-                best = rows;
-                bestLines = fitting;
-            }
-        }
+        PatternRows best = best(patterns, lines);
         if (best == null && !isConfiguration) {
             throw new InvalidLineException(
                     1,
@@ -96,11 +84,38 @@ final class LogFormats {
         return best;
     }
 
+    /** Returns the pattern that matches the most whole lines, and then has the most fields; null if none fits. */
+    private static @Nullable PatternRows best(List<String> patterns, List<String> lines) throws InvalidLineException {
+        ToLongFunction<PatternRows> fitting =
+                rows -> lines.stream().filter(rows::matchesToEnd).count();
+        Comparator<PatternRows> quality = Comparator.comparingLong(fitting)
+                .thenComparingInt(rows -> rows.names().size());
+        long requests = lines.stream().filter(PatternRows.REQUEST.asPredicate()).count();
+        List<PatternRows> ranked = patterns.stream()
+                .map(pattern -> new PatternRows(joinQuery(Lines.encoded(pattern.strip())), lines))
+                .filter(rows -> 2 * fitting.applyAsLong(rows) > requests)
+                .sorted(quality.reversed())
+                .toList();
+        if (ranked.size() > 1
+                && quality.compare(ranked.get(0), ranked.get(1)) == 0
+                && !durations(ranked.get(0)).equals(durations(ranked.get(1)))) {
+            throw new InvalidLineException(
+                    1,
+                    "several formats in the configuration match this log; give the right format string with --log-format");
+        }
+        return ranked.isEmpty() ? null : ranked.get(0);
+    }
+
+    /** Returns the positions and names of the fields with a duration. */
+    private static List<String> durations(Rows rows) {
+        return LogField.DURATION.among(rows.names()).stream()
+                .map(name -> rows.names().indexOf(name) + name)
+                .toList();
+    }
+
     /** Joins variables that have no separator between them. */
     private static String joinQuery(String pattern) {
-        return pattern.replace("$uri$is_args$args", "$request_uri")
-                .replace("${uri}${args}", "${request_uri}")
-                .replaceAll("\\$scheme://\\$(?:http_)?host\\$request_uri", "\\$request_uri");
+        return pattern.replace("$uri$is_args$args", "$request_uri").replace("${uri}${args}", "${request_uri}");
     }
 
     /** Returns the patterns of all {@code log_format} and {@code LogFormat} directives. */

@@ -2,6 +2,7 @@ package dev.orrery.scenarios.log;
 
 import dev.orrery.scenarios.input.Lines;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -13,10 +14,11 @@ import java.util.regex.Pattern;
  * has no name. Pairs such as {@code rt=0.012} after the pattern are fields too.
  */
 final class PatternRows implements Rows {
-    static final Pattern REQUEST = Pattern.compile("(?:^|(?<!request:) )\"[A-Z]{3,16} [^ \"]++ HTTP/");
+    /** A sign of a request in any layout. nginx's error log only repeats the requests of its access log. */
+    static final Pattern REQUEST = Pattern.compile("(?<!request: \")\\b(?:GET|HEAD|POST|PUT|PATCH|DELETE)\\b");
 
     private static final Pattern VARIABLE = Pattern.compile("\\$(?:\\{(\\w+)}|(\\w+))");
-    private static final Pattern PAIR = Pattern.compile(" (\\w+)=(\"[^\"]*+\"|\\S*+)");
+    private static final Pattern PAIR = Pattern.compile("\"[^\"]*+\"| (\\w+)=(\"[^\"]*+\"|\\S*+)");
     private static final Pattern SECONDS = Pattern.compile(" rt=\"?\\d+\\.\\d{3}\"?");
     private static final Pattern ADDRESS = Pattern.compile(" ua=\"?(?:unix:|[\\w.:\\[\\]-]+:\\d+\\b).*");
     private static final int MAX_PREFIX = 256;
@@ -57,9 +59,13 @@ final class PatternRows implements Rows {
     /** The text before each variable, and after the last variable. */
     private final String[] literals;
 
+    /** The text at which each variable ends. */
+    private final String[] delimiters;
+
     private final int[] starts;
     private final int[] ends;
     private String line = "";
+    private boolean hasEscapes;
     private int matched;
     private int tail;
     private int fittingLines;
@@ -70,12 +76,23 @@ final class PatternRows implements Rows {
         required = (int) VARIABLE.matcher(pattern.split("\n", -1)[0]).results().count();
         literals = VARIABLE.split(pattern.substring(anchored ? 1 : 0).replace("\n", ""), -1);
         shapes = names.stream().map(Shape::of).toArray(Shape[]::new);
+        delimiters = Arrays.copyOfRange(literals, 1, literals.length);
+        for (int i = 1; i < names.size(); i++) {
+            // As in $host$request_uri.
+            if (literals[i].isEmpty() && names.get(i).endsWith("uri")) {
+                delimiters[i - 1] = "/";
+            }
+        }
         starts = new int[shapes.length];
         ends = new int[shapes.length];
         for (String each : sample) {
             if (matches(each)) {
                 fittingLines++;
-                PAIR.matcher(each).region(tail, each.length()).results().forEach(this::addPair);
+                PAIR.matcher(each)
+                        .region(tail, each.length())
+                        .results()
+                        .filter(pair -> pair.group(1) != null)
+                        .forEach(this::addPair);
             }
         }
     }
@@ -106,11 +123,14 @@ final class PatternRows implements Rows {
         if (matches(text)) {
             return Line.ROW;
         }
-        return REQUEST.matcher(text).find() ? Line.UNREADABLE : Line.MESSAGE;
+        return REQUEST.matcher(text).find() || !(names.contains("request") || names.contains("request_method"))
+                ? Line.UNREADABLE
+                : Line.MESSAGE;
     }
 
     private boolean matches(String text) {
         line = text;
+        hasEscapes = text.indexOf('\\') >= 0;
         int from = 0;
         while (!matchesFrom(from)) {
             from = line.indexOf(' ', from) + 1;
@@ -125,8 +145,7 @@ final class PatternRows implements Rows {
         tail = from;
         for (matched = 0; matched < shapes.length; matched++) {
             int start = tail + literals[matched].length();
-            int end =
-                    line.startsWith(literals[matched], tail) ? end(start, shapes[matched], literals[matched + 1]) : -1;
+            int end = line.startsWith(literals[matched], tail) ? end(start, shapes[matched], delimiters[matched]) : -1;
             if (end < 0 || !isValid(shapes[matched], start, end)) {
                 return matched >= required;
             }
@@ -151,9 +170,11 @@ final class PatternRows implements Rows {
             }
             return shape == Shape.DATE ? endOfWord(end + 1) : end;
         }
-        int end = line.indexOf(next, start);
-        while (end > start && next.charAt(0) == '"' && isEscaped(end)) {
-            end = line.indexOf(next, end + 1);
+        // Searching for one character is much faster than searching for a string.
+        char first = next.charAt(0);
+        int end = line.indexOf(first, start);
+        while (end >= 0 && (!line.startsWith(next, end) || (first == '"' && isEscaped(end)))) {
+            end = line.indexOf(first, end + 1);
         }
         return end;
     }
@@ -193,7 +214,7 @@ final class PatternRows implements Rows {
         String value = field >= shapes.length
                 ? pair(pairs.get(field - shapes.length))
                 : field < matched ? line.substring(starts[field], ends[field]) : "";
-        return value.equals("-") ? "" : unescaped(value);
+        return value.equals("-") ? "" : hasEscapes ? unescaped(value) : value;
     }
 
     private String pair(String prefix) {
@@ -208,9 +229,7 @@ final class PatternRows implements Rows {
 
     /** Restores the bytes that the server escaped when it wrote the log. */
     private static String unescaped(String logged) {
-        if (logged.indexOf('\\') < 0) {
-            return logged;
-        }
+
         StringBuilder text = new StringBuilder();
         int at = 0;
         while (at < logged.length()) {

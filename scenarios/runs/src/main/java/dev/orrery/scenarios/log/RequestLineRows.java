@@ -3,9 +3,12 @@ package dev.orrery.scenarios.log;
 import dev.orrery.scenarios.input.Lines;
 import java.io.IOException;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** The lines of an access log in an unknown layout, of which only the quoted request line can be read. */
 final class RequestLineRows implements Rows {
+    static final Pattern QUOTED = Pattern.compile("(?:^|(?<!request:) )\"[A-Z]{3,16} [^ \"]++ HTTP/");
+
     private final Rows quoted = new PatternRows("^\"$request\"", List.of());
 
     @Override

@@ -43,6 +43,10 @@ public final class RequestReader {
     private final boolean isAccessLog;
     private final boolean isHttp;
     private final boolean hasHosts;
+
+    /** The field with the query of the URL, or -1. */
+    private final int query;
+
     private RequestLine request = RequestLine.INVALID;
     private long unreadable;
     private long requests;
@@ -68,6 +72,18 @@ public final class RequestReader {
                                                 .isEmpty())
                                         .count()
                         > columns.sampleSize();
+        query = Math.max(
+                columns.rows.names().indexOf("args"), columns.rows.names().indexOf("query_string"));
+        addAssumptions();
+    }
+
+    private void addAssumptions() {
+        if ((isAccessLog || columns.dialect == Dialect.NGINX)
+                && query < 0
+                && !columns.has(LogField.REQUEST)
+                && columns.name(LogField.URL).equals("uri")) {
+            anomalies.add("the field uri may lack the query of the URL");
+        }
         if (clock.assumesStart()) {
             String name = columns.name(LogField.TIME);
             anomalies.add("assumed that '" + name
@@ -89,7 +105,7 @@ public final class RequestReader {
 
     /** Prepares to read the requests of a file that is already decoded. */
     public static RequestReader open(TextStream input, LogOptions options) throws IOException {
-        String notText = input.whyNotText();
+        String notText = conversion(input) != null ? conversion(input) : input.whyNotText();
         if (notText != null) {
             throw new InvalidLineException(1, notText);
         }
@@ -109,9 +125,10 @@ public final class RequestReader {
     /** Returns whether a file has one request per row, unlike a list of keys or a history of events. Reads only its head. */
     public static boolean recognizes(TextStream input, LogOptions options) throws IOException {
         Columns columns = input.whyNotText() == null ? columns(input, options) : null;
-        if (columns == null
-                || columns.values("type").anyMatch("invoke"::equals)
-                || columns.rows.names().contains("ClientId")) {
+        if (conversion(input) != null) {
+            return true;
+        }
+        if (columns == null || isHistory(columns)) {
             return false;
         }
         return isAccessLog(columns)
@@ -120,6 +137,24 @@ public final class RequestReader {
                 || (Stream.of(LogField.START, LogField.TIME, LogField.END).anyMatch(columns::has)
                         && Stream.of(LogField.DURATION, LogField.URL, LogField.REQUEST)
                                 .anyMatch(columns::has));
+    }
+
+    /** Returns whether the rows are Porcupine's operations, or separate events for invocations and responses. */
+    private static boolean isHistory(Columns columns) {
+        return columns.rows.names().containsAll(List.of("Call", "Return"))
+                || Stream.of("type", "event", "phase")
+                        .flatMap(columns::values)
+                        .anyMatch(type -> type.matches("(?i):?invoke|invocation|call"));
+    }
+
+    /** Returns how to convert a known tool's log that cannot be read, or null for any other file. */
+    private static @Nullable String conversion(TextStream input) {
+        if (input.head().startsWith("<") && input.head().contains("<testResults")) {
+            return "this is JMeter's XML format; run JMeter with -Jjmeter.save.saveservice.output_format=csv";
+        }
+        return input.whyNotText() != null && input.head().contains("BytesOut")
+                ? "this is vegeta's binary format; convert it with vegeta encode"
+                : null;
     }
 
     /** Returns whether a file is the text log of a web server or a load balancer. Reads only its head. */
@@ -179,12 +214,12 @@ public final class RequestReader {
             throw new InvalidLineException(line, problem);
         }
         if (problem != null) {
-            anomalies.add("could not read the time or the duration in %s", line);
+            anomalies.add("could not read the time or the duration in %s; check --log-format and --time-unit", line);
         }
         rejectTotal(line);
         request = columns.has(LogField.REQUEST)
                 ? RequestLine.parse(columns.get(LogField.REQUEST))
-                : new RequestLine(columns.get(LogField.METHOD), columns.get(LogField.URL), "");
+                : new RequestLine(columns.get(LogField.METHOD), target(), "");
         String status = columns.get(LogField.STATUS);
         return new LoggedRequest(
                 clock.start(),
@@ -212,6 +247,12 @@ public final class RequestReader {
         totalDuration += Math.max(0, clock.duration());
     }
 
+    private String target() {
+        String url = columns.get(LogField.URL);
+        String arguments = query < 0 || url.contains("?") ? "" : columns.rows.get(query);
+        return arguments.isEmpty() || arguments.startsWith("?") ? url + arguments : url + "?" + arguments;
+    }
+
     private String label() {
         String label = columns.get(LogField.LABEL);
         // k6 names a request after its URL by default.
@@ -231,6 +272,9 @@ public final class RequestReader {
         Outcome outcome;
         if (!flag.isEmpty()) {
             outcome = Outcomes.ofFlag(flag);
+        } else if (columns.dialect == Dialect.CADDY && status.equals("0")) {
+            // No handler wrote a response: the client got an empty response, or was already gone.
+            outcome = Outcome.UNKNOWN;
         } else if (!status.isEmpty()) {
             outcome = Outcomes.ofStatus(status, isHttp);
         } else {
@@ -264,7 +308,7 @@ public final class RequestReader {
 
     private String server(long line) {
         String server = columns.get(LogField.SERVER);
-        if (server.contains(", ") || server.contains(" : ")) {
+        if (server.indexOf(' ') > 0 && (server.contains(", ") || server.contains(" : "))) {
             anomalies.add("counted %s with several attempts for the last server, with the time of all attempts", line);
             server = server.substring(server.lastIndexOf(' ') + 1);
         }

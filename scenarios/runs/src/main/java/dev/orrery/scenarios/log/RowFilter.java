@@ -45,6 +45,12 @@ final class RowFilter {
             case JMETER -> ofJMeter(value, line);
             // The error log repeats the request, its duration and its status.
             case CADDY -> value.startsWith("http.log.access") ? null : "skipped %s from other loggers";
+            case HAPROXY -> {
+                if (columns.get(LogField.DURATION).startsWith("+")) {
+                    anomalies.add("option logasap omits the transfer of the response from the duration in %s", line);
+                }
+                yield null;
+            }
             case ENVOY ->
                 columns.get(LogField.REQUEST).equals("- - -")
                                 || (columns.has(LogField.METHOD)
@@ -76,6 +82,7 @@ final class RowFilter {
         String value = columns.rows.number(columns.indices(LogField.DURATION)[0]);
         if (metric.equals("dropped_iterations") && value.matches("\\d{1,15}(\\.0*)?")) {
             dropped += new BigDecimal(value).longValue();
+            return "found %s with dropped iterations, which were never sent";
         }
         return metric.equals("http_req_duration") && !value.isEmpty()
                 ? null

@@ -56,7 +56,12 @@ public record LatencyFigures(String f, long count, long p50, long p90, long p99,
     }
 
     private static LatencyFigures of(String name, List<Request> requests) {
-        LatencyDistribution all = LatencyDistribution.of(requests);
+        return of(name, LatencyDistribution.of(requests));
+    }
+
+    /** Returns the statistics of at least one latency. */
+    @API(status = API.Status.INTERNAL)
+    public static LatencyFigures of(String name, LatencyDistribution all) {
         return new LatencyFigures(
                 name,
                 all.count(),

@@ -145,7 +145,7 @@ final class ThresholdCheck {
             }
             return switch (threshold.measure()) {
                 case PERCENTILE, MAX, MEAN ->
-                    statistic(
+                    threshold.statistic(
                             threshold.f().equals(Threshold.STABLE)
                                     ? stableLatencies()
                                     : LatencyDistribution.of(timed(measured.ledger())));
@@ -263,7 +263,8 @@ final class ThresholdCheck {
                             ? request.ending(end.applyAsLong(request), request.outcome(), 0)
                             : request)
                     .toList();
-            return !threshold.holds(statistic(LatencyDistribution.of(longer)).orElseThrow());
+            return !threshold.holds(
+                    threshold.statistic(LatencyDistribution.of(longer)).orElseThrow());
         }
 
         private ToLongFunction<Request> nextSuccess() {
@@ -295,18 +296,6 @@ final class ThresholdCheck {
                     .toList();
             return LatencyDistribution.of(
                     StableLatencies.of(operations, add -> add.intendedAt() >= from && add.intendedAt() <= until));
-        }
-
-        private Optional<BigDecimal> statistic(LatencyDistribution latencies) {
-            if (latencies.count() == 0) {
-                return Optional.empty();
-            }
-            return Optional.of(BigDecimal.valueOf(
-                    switch (threshold.measure()) {
-                        case MAX -> latencies.max();
-                        case MEAN -> latencies.mean();
-                        default -> latencies.quantile(threshold.quantile().doubleValue());
-                    }));
         }
     }
 }

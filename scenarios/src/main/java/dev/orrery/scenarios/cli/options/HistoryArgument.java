@@ -8,6 +8,7 @@ import dev.orrery.scenarios.history.HistoryFile;
 import dev.orrery.scenarios.history.format.HistoryFormat;
 import dev.orrery.scenarios.input.NotTextException;
 import dev.orrery.scenarios.input.TextDecoder;
+import dev.orrery.scenarios.log.RequestReader;
 import dev.orrery.sim.history.HistoryText;
 import dev.orrery.sim.history.UnreadableHistoryException;
 import java.io.IOException;
@@ -50,6 +51,8 @@ public final class HistoryArgument {
     private @Nullable String format;
 
     private HistorySize size = HistorySize.UNKNOWN;
+    private @Nullable InputStream piped;
+    private String advice = "";
 
     /**
      * Creates the argument for a command that declares its own parameters.
@@ -101,8 +104,15 @@ public final class HistoryArgument {
         return read(UnaryOperator.identity());
     }
 
-    /** Reads the history as {@link #read()} does, but {@linkplain HistoryText#forLatencies for its latencies}. */
-    public HistoryFile readLatencies(String timeUnit) throws FolderException, UnreadableFileException {
+    /**
+     * Reads the history as {@link #read()} does, but {@linkplain HistoryText#forLatencies for its latencies}.
+     *
+     * @param first the content of the first file if it is already open
+     */
+    public HistoryFile readLatencies(String timeUnit, @Nullable InputStream first)
+            throws FolderException, UnreadableFileException {
+        piped = first;
+        advice = ". If this is a request log, " + RequestReader.FORMAT_ADVICE;
         return read(text -> text.forLatencies(timeUnit));
     }
 
@@ -120,11 +130,16 @@ public final class HistoryArgument {
                                     + String.join(", ", HistoryFormat.names())
                                     + (name().contains(".csv")
                                             ? ". A CSV file must start with its header, so remove any lines above it"
-                                            : "")));
+                                            : "")
+                                    + advice));
         } catch (UnreadableHistoryException wrong) {
             HistoryText.File file = text.files().get(wrong.file());
             throw new UnreadableFileException(
-                    file.name(), text.text().substring(file.begin()), wrong.line(), wrong.column(), wrong.what());
+                    file.name(),
+                    text.text().substring(file.begin()),
+                    wrong.line(),
+                    wrong.column(),
+                    wrong.what() + (text.text().contains("invoke") ? "" : advice));
         }
     }
 
@@ -189,6 +204,9 @@ public final class HistoryArgument {
     }
 
     private InputStream open(String word, Path path) throws IOException {
+        if (piped != null && word.equals(word())) {
+            return piped;
+        }
         if (word.equals(ScenarioSource.STANDARD_INPUT)) {
             return System.in;
         }

@@ -3,6 +3,9 @@ package dev.orrery.scenarios.cli.output;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.time.Durations;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.util.function.LongFunction;
 
@@ -15,6 +18,9 @@ public final class ProgressDisplay {
 
     /** A run that is over sooner shows no progress. */
     private static final long FIRST_OF_RUN_NANOS = 1_000_000_000L;
+
+    /** A smaller file is read before a progress bar would help. */
+    private static final long MIN_BYTES_FOR_BAR = 100_000_000;
 
     private static final int TENTHS = 10;
     private static final int BAR_WIDTH = 20;
@@ -87,6 +93,25 @@ public final class ProgressDisplay {
             return activity + " [" + "#".repeat(filled) + ".".repeat(BAR_WIDTH - filled) + "] " + 100 * done / total
                     + "%" + timeLeft(done, total, nanos);
         });
+    }
+
+    /** Returns a stream that shows a bar while it is read, if the file has enough bytes. */
+    public InputStream reading(String activity, InputStream file, long size, boolean compressed) {
+        if (size < (compressed ? MIN_BYTES_FOR_BAR / 20 : MIN_BYTES_FOR_BAR)) {
+            return file;
+        }
+        Progress progress = ofBar(activity);
+        return new FilterInputStream(file) {
+            private long done;
+
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                int count = super.read(bytes, offset, length);
+                done = Math.min(size, done + Math.max(0, count));
+                progress.report(done, size);
+                return count;
+            }
+        };
     }
 
     /** Returns the progress of a run, which is shown on a terminal only. */

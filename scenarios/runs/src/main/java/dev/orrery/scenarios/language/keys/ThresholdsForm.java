@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * {@code thresholds: {op-latency.p99: "< 500ms", unavailable: "< 8s"}}. A key names a measure; its value is a comparison
  * and a limit in the unit of the measure, or a mapping that restricts it to some clients or to a time, or a list of these.
  */
-final class ThresholdsForm implements Form<List<Threshold>> {
+public final class ThresholdsForm implements Form<List<Threshold>> {
 
     private static final String LATENCY = "-latency.";
     private static final List<String> USUAL_PERCENTILES = List.of("p50", "p90", "p95", "p99", "p999");
@@ -165,6 +165,15 @@ final class ThresholdsForm implements Form<List<Threshold>> {
                 scope.problem(ProblemCode.NOT_A_THRESHOLD, value, String.valueOf(wrong.getMessage()));
             }
         }
+    }
+
+    /**
+     * Parses a limit such as {@code < 500ms} for a metric.
+     *
+     * @throws IllegalArgumentException if the limit is invalid
+     */
+    public static Threshold parse(String name, Measure measure, String limit) {
+        return parse(name, measure, new Restricted(limit, Part.WHOLE));
     }
 
     private static Threshold parse(String name, Measure measure, Restricted restricted) {

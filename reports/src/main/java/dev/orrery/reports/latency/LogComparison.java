@@ -1,0 +1,172 @@
+package dev.orrery.reports.latency;
+
+import dev.orrery.reports.plot.Plot;
+import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.sim.request.RequestCounts;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The differences between two logs, in total and by endpoint. */
+public record LogComparison(LogAnalysis before, LogAnalysis after) {
+    private static final double NOTABLE_RATIO = 1.25;
+
+    /** The same requests in both logs. */
+    private record Pair(RequestGroup before, RequestGroup after) {
+        double ratio(ToLongFunction<LatencyFigures> statistic) {
+            return after.millis(statistic) / before.millis(statistic);
+        }
+
+        String change(ToLongFunction<LatencyFigures> statistic) {
+            return percentChange(ratio(statistic));
+        }
+
+        String sentence(ToLongFunction<LatencyFigures> statistic) {
+            return "from " + before.text(statistic) + " to " + after.text(statistic)
+                    + (Double.isFinite(ratio(statistic)) ? " (" + change(statistic) + ")" : "");
+        }
+
+        List<String> row(String name, ToLongFunction<LatencyFigures> statistic) {
+            return List.of(name, before.text(statistic), after.text(statistic), change(statistic));
+        }
+
+        String both(Function<RequestGroup, String> cell) {
+            return cell.apply(before) + " -> " + cell.apply(after);
+        }
+    }
+
+    /** Returns the report on both logs. */
+    public LogReport report() {
+        List<String> notes = new ArrayList<>();
+        Stream.of(before, after).forEach(log -> log.notes().forEach(note -> notes.add(log.name() + ": " + note)));
+        notes.add("each log is a single measurement, so a difference can also come from other traffic or from chance");
+        Plot plot = LogPlots.percentiles(
+                List.of(new LogPlots(before).percentiles("before"), new LogPlots(after).percentiles("after")));
+        return new LogReport(
+                "Latency of " + before.name() + " (before) and " + after.name() + " (after)",
+                findings(),
+                List.of(),
+                List.of(period("before", before), period("after", after)),
+                rows -> List.of(totals(), endpointTable(rows)),
+                plot.hasData() ? List.of(plot) : List.of(),
+                Stream.concat(before.sources.stream(), after.sources.stream()).toList(),
+                notes,
+                this::json);
+    }
+
+    private static LogReport.Fact period(String name, LogAnalysis log) {
+        return new LogReport.Fact(name, log.timeline.length(), log.timeline.period());
+    }
+
+    private List<String> findings() {
+        Pair total = new Pair(before.total, after.total);
+        List<String> findings = new ArrayList<>();
+        findings.add(
+                before.total.latency() == null || after.total.latency() == null
+                        ? "The latencies cannot be compared, because a log has no durations."
+                        : "The median latency went " + total.sentence(LatencyFigures::p50) + ", and the p99 "
+                                + total.sentence(LatencyFigures::p99) + ".");
+        if (before.total.errors() + after.total.errors() > 0 && before.hasAllFailures() && after.hasAllFailures()) {
+            // More errors matter more than any latency, which they can even improve.
+            findings.add(
+                    errorPoints() >= 1 ? 0 : 1,
+                    "The error rate went from " + before.total.errorRate() + " to " + after.total.errorRate() + ".");
+        }
+        endpoints().stream()
+                .filter(pair -> Math.min(pair.before.timed(), pair.after.timed()) >= LogFindings.MIN_REQUESTS
+                        && pair.ratio(LatencyFigures::p50) >= NOTABLE_RATIO)
+                .max(Comparator.comparingDouble(pair -> pair.ratio(LatencyFigures::p50)))
+                .ifPresent(pair -> findings.add(pair.before.shown() + " slowed down most: its median went "
+                        + pair.sentence(LatencyFigures::p50) + "."));
+        return findings;
+    }
+
+    private double errorPoints() {
+        return 100.0 * after.total.errors() / after.total.requests()
+                - 100.0 * before.total.errors() / before.total.requests();
+    }
+
+    private List<Pair> endpoints() {
+        Map<String, Pair> pairs = new LinkedHashMap<>();
+        before.endpoints.forEach(group -> pairs.put(group.name(), new Pair(group, absent(group))));
+        after.endpoints.forEach(group ->
+                pairs.merge(group.name(), new Pair(absent(group), group), (old, added) -> new Pair(old.before, group)));
+        return pairs.values().stream()
+                .sorted(Comparator.comparingLong(pair -> -pair.before.requests() - pair.after.requests()))
+                .toList();
+    }
+
+    private static RequestGroup absent(RequestGroup group) {
+        return new RequestGroup(group.name(), RequestCounts.NONE, null, 0);
+    }
+
+    private Table totals() {
+        Pair total = new Pair(before.total, after.total);
+        return new Table(
+                "totals",
+                "All requests",
+                List.of("metric", "before", "after", "change"),
+                List.of(
+                        row("requests", "", log -> log.total.requests()),
+                        row(
+                                "throughput",
+                                "/s",
+                                log -> log.perSecond(log.total.counts().ok()).doubleValue()),
+                        List.of(
+                                "errors",
+                                before.total.errorRate(),
+                                after.total.errorRate(),
+                                String.format(Locale.ROOT, "%+.2f points", errorPoints())),
+                        total.row("p50", LatencyFigures::p50),
+                        total.row("p90", LatencyFigures::p90),
+                        total.row("p99", LatencyFigures::p99),
+                        total.row("max", LatencyFigures::max),
+                        total.row("mean", LatencyFigures::mean)));
+    }
+
+    private List<String> row(String name, String unit, ToDoubleFunction<LogAnalysis> metric) {
+        double first = metric.applyAsDouble(before);
+        double second = metric.applyAsDouble(after);
+        return List.of(
+                name, LogTables.number(first) + unit, LogTables.number(second) + unit, percentChange(second / first));
+    }
+
+    private Table endpointTable(int maxRows) {
+        return LogTables.table(
+                "Endpoints",
+                List.of("endpoint", "requests", "errors", "p50", "p99"),
+                endpoints().stream()
+                        .map(pair -> List.of(
+                                pair.before.shown(),
+                                pair.both(group -> Format.count(group.requests())),
+                                pair.both(RequestGroup::errorRate),
+                                pair.both(group -> group.text(LatencyFigures::p50)),
+                                pair.both(group -> group.text(LatencyFigures::p99)))),
+                maxRows);
+    }
+
+    private static String percentChange(double ratio) {
+        return Double.isFinite(ratio)
+                ? String.format(Locale.ROOT, "%+,d%%", Math.round(100 * (ratio - 1)))
+                        .replace("+0%", "0%")
+                : "-";
+    }
+
+    private String json() {
+        Map<String, @Nullable Object> json = LogJson.document("orrery-latency-comparison", findings());
+        json.put("before", new LogJson(before).metrics());
+        json.put("after", new LogJson(after).metrics());
+        return JsonText.of(json);
+    }
+}

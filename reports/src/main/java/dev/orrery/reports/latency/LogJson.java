@@ -1,0 +1,108 @@
+package dev.orrery.reports.latency;
+
+import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.scenarios.version.Version;
+import dev.orrery.sim.request.RequestCounts;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The metrics of a log as JSON values. Durations are in nanoseconds, and an unknown value is null. */
+record LogJson(LogAnalysis log) {
+    Map<String, @Nullable Object> metrics() {
+        Map<String, @Nullable Object> json = object(
+                "files",
+                log.sources.stream()
+                        .map(source -> object(
+                                "name",
+                                source.name(),
+                                "format",
+                                source.format(),
+                                "times",
+                                source.times(),
+                                "unreadable",
+                                source.unreadable()))
+                        .toList());
+        json.put("notes", log.notes());
+        json.put("start", log.timeline.iso(0));
+        json.put("durationNanos", log.timeline.windows.end());
+        json.put("throughput", log.perSecond(log.total.counts().ok()));
+        json.put("concurrency", ifTimed(log.concurrency(log.total)));
+        json.put("total", group(log.total, "neverSent", log.total.counts().neverSent()));
+        json.put(
+                "endpoints",
+                log.endpoints.stream()
+                        .map(endpoint -> group(endpoint, "name", endpoint.name()))
+                        .toList());
+        json.put("servers", log.servers.stream().map(this::server).toList());
+        json.put(
+                "errors",
+                log.errors.stream()
+                        .map(error -> object(
+                                "endpoint",
+                                error.getKey().endpoint(),
+                                "status",
+                                error.getKey().status(),
+                                "requests",
+                                error.getValue()))
+                        .toList());
+        json.put(
+                "windows",
+                IntStream.range(0, log.windows.size()).mapToObj(this::window).toList());
+        return json;
+    }
+
+    private Map<String, @Nullable Object> server(LogAnalysis.ServerLoad server) {
+        Map<String, @Nullable Object> json =
+                group(server.group(), "name", server.server().name());
+        json.put("pool", server.server().pool());
+        json.put("load", Double.isNaN(server.load()) ? null : server.load());
+        json.put("concurrency", ifTimed(log.concurrency(server.group())));
+        return json;
+    }
+
+    private Map<String, @Nullable Object> window(int index) {
+        Map<String, @Nullable Object> json =
+                group(log.windows.get(index), "fromNanos", log.timeline.windows.start(index));
+        json.put("ended", ifTimed(log.completions[index]));
+        json.put("concurrency", ifTimed(log.concurrency[index]));
+        return json;
+    }
+
+    private @Nullable Object ifTimed(Object value) {
+        return log.total.latency() == null ? null : value;
+    }
+
+    private static Map<String, @Nullable Object> group(RequestGroup group, String key, Object value) {
+        RequestCounts counts = group.counts();
+        LatencyFigures latency = group.latency();
+        Map<String, @Nullable Object> json =
+                object(key, value, "requests", counts.due(), "ok", counts.ok(), "failed", counts.failed());
+        json.put("unknown", counts.unknown());
+        json.put("latencyNanos", latency == null ? null : latency(latency));
+        return json;
+    }
+
+    private static Map<String, @Nullable Object> latency(LatencyFigures latency) {
+        Map<String, @Nullable Object> json =
+                object("count", latency.count(), "p50", latency.p50(), "p90", latency.p90(), "p99", latency.p99());
+        json.putAll(object("p999", latency.p999(), "max", latency.max(), "mean", latency.mean()));
+        return json;
+    }
+
+    /** Starts a document. */
+    static Map<String, @Nullable Object> document(String format, List<String> findings) {
+        return object("format", format, "v", 1, "orrery", Version.current().toString(), "findings", findings);
+    }
+
+    /** Creates an object from alternating keys and values. */
+    static Map<String, @Nullable Object> object(Object... pairs) {
+        Map<String, @Nullable Object> json = new LinkedHashMap<>();
+        for (int i = 0; i < pairs.length; i += 2) {
+            json.put((String) pairs[i], pairs[i + 1]);
+        }
+        return json;
+    }
+}

@@ -1,0 +1,164 @@
+package dev.orrery.reports.latency;
+
+import dev.orrery.reports.plot.Axis;
+import dev.orrery.reports.plot.BarPlot;
+import dev.orrery.reports.plot.Csv;
+import dev.orrery.reports.plot.Hue;
+import dev.orrery.reports.plot.LinePlot;
+import dev.orrery.reports.plot.LinePlot.Line;
+import dev.orrery.reports.plot.LinePlot.Point;
+import dev.orrery.reports.plot.LinePlot.Stroke;
+import dev.orrery.reports.plot.Plot;
+import dev.orrery.reports.plot.Style;
+import dev.orrery.reports.series.TimeWindows;
+import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.result.LatencyFigures;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.IntToLongFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** The charts of a log's report. Their size does not depend on the number of requests. */
+record LogPlots(LogAnalysis log) {
+    private static final Axis LATENCY = Axis.duration("latency");
+    private static final int MAX_SERVERS = 16;
+
+    List<Plot> all() {
+        List<Plot> plots = new ArrayList<>(
+                List.of(quantiles(), throughput(), concurrency(), percentiles(List.of(percentiles("all requests")))));
+        if (log.servers.size() > 1) {
+            plots.add(servers());
+        }
+        return plots.stream().filter(Plot::hasData).toList();
+    }
+
+    private Plot quantiles() {
+        return overTime(
+                "quantiles",
+                "Latency by start time",
+                LATENCY,
+                List.of(
+                        latency("p50", LatencyFigures::p50),
+                        latency("p90", LatencyFigures::p90),
+                        latency("p99", LatencyFigures::p99)));
+    }
+
+    private Line latency(String name, ToLongFunction<LatencyFigures> statistic) {
+        return new Line(
+                name,
+                Stroke.STEPS,
+                log.timeline.windows.steps(i -> log.windows.get(i).millis(statistic)));
+    }
+
+    private Plot throughput() {
+        Stream<Line> lines = Stream.of(
+                rate(
+                        "started and succeeded",
+                        Stroke.STACKED,
+                        i -> log.windows.get(i).counts().ok(),
+                        Style.Area.plain(Hue.BLUE, 0.55)),
+                rate(
+                        "started and did not succeed",
+                        Stroke.STACKED,
+                        i -> log.windows.get(i).errors(),
+                        Style.Area.plain(Hue.VERMILION, 1)),
+                rate(
+                        "ended",
+                        Stroke.STEPS,
+                        i -> log.completions[i],
+                        new Style.Pen(Hue.INK, Style.Dashes.SOLID, Style.Mark.NONE)));
+        return overTime(
+                "throughput",
+                "Request rate and errors",
+                Axis.linear("requests per second"),
+                lines.filter(line -> line.points().stream().anyMatch(point -> point.y() > 0))
+                        .toList());
+    }
+
+    private Line rate(String name, Stroke stroke, IntToLongFunction count, Style style) {
+        TimeWindows windows = log.timeline.windows;
+        return new Line(name, stroke, windows.steps(i -> windows.perSecond(i, count.applyAsLong(i))), style);
+    }
+
+    private Plot concurrency() {
+        return overTime(
+                "concurrency",
+                "Concurrency",
+                Axis.linear("requests in progress"),
+                List.of(new Line("mean", Stroke.STEPS, log.timeline.windows.steps(i -> log.concurrency[i]))));
+    }
+
+    private Plot overTime(String name, String title, Axis y, List<Line> lines) {
+        return new LinePlot(
+                name,
+                title + ", in windows of " + Format.duration(log.timeline.windows.width()),
+                log.timeline.axis(),
+                y,
+                lines,
+                List.of(),
+                () -> csv(y, lines));
+    }
+
+    private String csv(Axis y, List<Line> lines) {
+        Csv csv = new Csv("line", "from (s)", "time", y.label());
+        for (int i = 0; i < log.windows.size(); i++) {
+            String time = Objects.requireNonNullElse(log.timeline.iso(log.timeline.windows.start(i)), "");
+            for (Line line : lines) {
+                csv.row(
+                        line.name(),
+                        line.points().get(i).x(),
+                        time,
+                        line.points().get(i).y());
+            }
+        }
+        return csv.toString();
+    }
+
+    Line percentiles(String name) {
+        return new Line(
+                name,
+                log.percentiles.size() == 1 ? Stroke.MEASURED : Stroke.LINE,
+                log.percentiles.stream()
+                        .map(point -> new Point(point.percentile(), point.length() / 1e6))
+                        .toList());
+    }
+
+    static Plot percentiles(List<Line> lines) {
+        return new LinePlot(
+                "percentiles",
+                "Latency by percentile",
+                new Axis("percentile", Axis.Scale.PERCENTILE),
+                LATENCY,
+                lines,
+                List.of());
+    }
+
+    private Plot servers() {
+        List<RequestGroup> shown = log.servers.stream()
+                .limit(MAX_SERVERS)
+                .map(LogAnalysis.ServerLoad::group)
+                .sorted(Comparator.comparing(RequestGroup::name))
+                .toList();
+        return new BarPlot(
+                "servers",
+                "Latency by server"
+                        + (log.servers.size() > MAX_SERVERS ? " (the " + MAX_SERVERS + " with the most requests)" : ""),
+                Axis.linear("latency (ms)"),
+                shown.stream().map(RequestGroup::shown).toList(),
+                List.of(
+                        new BarPlot.Group(
+                                "p50",
+                                shown.stream()
+                                        .map(server -> server.millis(LatencyFigures::p50))
+                                        .toList()),
+                        new BarPlot.Group(
+                                "p99",
+                                shown.stream()
+                                        .map(server -> server.millis(LatencyFigures::p99))
+                                        .toList())),
+                null);
+    }
+}

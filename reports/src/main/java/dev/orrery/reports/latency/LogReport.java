@@ -1,0 +1,155 @@
+package dev.orrery.reports.latency;
+
+import dev.orrery.reports.chart.PlotFiles;
+import dev.orrery.reports.figure.Figure;
+import dev.orrery.reports.plot.Plot;
+import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.series.TimeWindows;
+import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.scenarios.folder.Draft;
+import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.OutputKind;
+import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.sim.request.RequestCounts;
+import dev.orrery.sim.time.Durations;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The content of a report on one log or two logs, for the terminal, the HTML report and JSON.
+ *
+ * @param findings sentences, with the most important first
+ * @param tables creates the tables with a maximum number of rows
+ * @param notes what was skipped, assumed or missing
+ */
+public record LogReport(
+        String title,
+        List<String> findings,
+        List<RunResult.Threshold> thresholds,
+        List<Fact> facts,
+        IntFunction<List<Table>> tables,
+        List<Plot> plots,
+        List<LogSource> sources,
+        List<String> notes,
+        Supplier<String> json) {
+    /** A key number with its explanation. */
+    public record Fact(String name, String value, String detail) {}
+
+    /** Returns the report on one log. */
+    public static LogReport of(LogAnalysis log) {
+        List<String> findings = new LogFindings(log).all();
+        List<RunResult.Threshold> thresholds = log.thresholds.stream()
+                .map(threshold -> LogThresholds.check(threshold, log))
+                .toList();
+        return new LogReport(
+                "Latency of " + log.name(),
+                findings,
+                thresholds,
+                facts(log),
+                rows -> new LogTables(log, rows).all(),
+                new LogPlots(log).all(),
+                log.sources,
+                log.notes(),
+                () -> toJson(log, findings, thresholds));
+    }
+
+    private static List<Fact> facts(LogAnalysis log) {
+        RequestCounts counts = log.total.counts();
+        TimeWindows windows = log.timeline.windows;
+        double peak = IntStream.range(0, windows.count())
+                .mapToDouble(i -> windows.perSecond(i, log.windows.get(i).requests()))
+                .max()
+                .orElseThrow();
+        String busiest = " in the busiest " + Durations.brief(windows.width());
+        List<Fact> facts = new ArrayList<>();
+        facts.add(new Fact("period", log.timeline.length(), log.timeline.period()));
+        facts.add(new Fact(
+                "requests",
+                Format.count(counts.due()),
+                Format.count(counts.ok()) + " ok" + ifAny(counts.failed(), "failed")
+                        + ifAny(counts.unknown(), "unknown") + ifAny(counts.neverSent(), "never sent")));
+        facts.add(new Fact(
+                "rate",
+                LogTables.number(
+                                log.perSecond(counts.due() - counts.neverSent()).doubleValue()) + "/s",
+                LogTables.number(peak) + "/s" + busiest));
+        if (log.total.latency() != null) {
+            facts.add(new Fact(
+                    "concurrency",
+                    LogTables.number(log.concurrency(log.total)),
+                    LogTables.number(Arrays.stream(log.concurrency).max().orElseThrow()) + busiest));
+            facts.add(new Fact(
+                    "p99",
+                    log.total.text(LatencyFigures::p99),
+                    "p50 " + log.total.text(LatencyFigures::p50) + ", p99.9 " + log.total.text(LatencyFigures::p999)));
+        }
+        return facts;
+    }
+
+    private static String ifAny(long count, String word) {
+        return count == 0 ? "" : ", " + Format.count(count) + " " + word;
+    }
+
+    private static String toJson(LogAnalysis log, List<String> findings, List<RunResult.Threshold> thresholds) {
+        Map<String, @Nullable Object> json = LogJson.document("orrery-latency", findings);
+        json.put("verdict", thresholds.isEmpty() ? null : worst(thresholds).word());
+        json.put(
+                "thresholds",
+                thresholds.stream()
+                        .map(each -> LogJson.object(
+                                "name",
+                                each.name(),
+                                "limit",
+                                each.limit(),
+                                "value",
+                                each.value(),
+                                "verdict",
+                                each.verdict().word()))
+                        .toList());
+        json.putAll(new LogJson(log).metrics());
+        return JsonText.of(json);
+    }
+
+    /** Returns the worst verdict of the thresholds, or a pass if there are none. */
+    public Verdict verdict() {
+        return worst(thresholds);
+    }
+
+    private static Verdict worst(List<RunResult.Threshold> thresholds) {
+        List<Verdict> verdicts =
+                thresholds.stream().map(RunResult.Threshold::verdict).toList();
+        return Stream.of(Verdict.FAIL, Verdict.INCONCLUSIVE)
+                .filter(verdicts::contains)
+                .findFirst()
+                .orElse(Verdict.PASS);
+    }
+
+    /**
+     * Writes the HTML report, and returns its path.
+     *
+     * @param command the command that writes it again
+     * @param charts whether to write chart files too
+     */
+    public Path write(Path directory, String command, boolean charts) throws FolderException {
+        try (Draft draft = Draft.begin(directory, OutputKind.LATENCY)) {
+            draft.write(RunFolder.REPORT, LogPage.html(this, command));
+            if (charts) {
+                PlotFiles.write(draft, PlotFiles.of(plots, Figure.WIDTH));
+            }
+            draft.replaceResult();
+        }
+        return directory.resolve(RunFolder.REPORT);
+    }
+}

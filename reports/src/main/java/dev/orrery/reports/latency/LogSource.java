@@ -1,0 +1,64 @@
+package dev.orrery.reports.latency;
+
+import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.log.LogField;
+import dev.orrery.scenarios.log.RequestReader;
+import dev.orrery.sim.history.ControlCharacters;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A file that was read, with what was detected and what it lacks.
+ *
+ * @param times the fields and units of its times
+ * @param zone null for local times without a zone
+ * @param resolution the nanoseconds between two possible timestamps
+ * @param dropped the requests that were due but never sent
+ * @param unreadable the lines that seem to be requests, but were skipped
+ */
+public record LogSource(
+        String name,
+        String format,
+        String times,
+        boolean hasDates,
+        @Nullable ZoneOffset zone,
+        long resolution,
+        boolean hasAllFailures,
+        long dropped,
+        long unreadable,
+        long withoutDuration,
+        List<String> notes) {
+    static LogSource of(String name, RequestReader log, long withoutStart, long withoutDuration) {
+        List<String> notes = new ArrayList<>(log.warnings());
+        if (withoutStart > 0) {
+            notes.add("skipped " + Format.count(withoutStart, "request") + " without a valid time");
+        }
+        if (!log.has(LogField.DURATION)) {
+            notes.add("found no durations; if the lines have them, give the format with --log-format, and otherwise log"
+                    + " $request_time in nginx or %D in Apache");
+        } else if (withoutDuration > 0) {
+            notes.add("the latencies omit " + Format.count(withoutDuration, "request") + " without a duration");
+        }
+        if (!log.has(LogField.STATUS)) {
+            notes.add(
+                    "found no status, so requests count as successful; to name the field, add --log-format status=NAME");
+        }
+        if (!log.ignoredFields().isEmpty()) {
+            notes.add("ignored fields: " + Format.brief(String.join(", ", log.ignoredFields()), 300));
+        }
+        return new LogSource(
+                ControlCharacters.escape(name),
+                log.description(),
+                log.clock().description(),
+                log.clock().hasDates(),
+                log.clock().zone(),
+                log.resolution(),
+                log.hasAllFailures(),
+                log.dropped(),
+                log.unreadable() + withoutStart,
+                withoutDuration,
+                notes);
+    }
+}

@@ -1,0 +1,108 @@
+package dev.orrery.reports.latency;
+
+import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.Measure;
+import dev.orrery.scenarios.Threshold;
+import dev.orrery.scenarios.language.keys.ThresholdsForm;
+import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.sim.request.RequestCounts;
+import java.math.BigDecimal;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Limits on the metrics of a log, with the names that they have in scenarios. */
+public final class LogThresholds {
+    private static final Pattern LIMIT = Pattern.compile("\\s*(?:(.+):)?([^:<>]+?):?\\s*([<>][^<>]*)");
+
+    /** A limit is not shown as met if more than one in this many requests could not be measured. */
+    private static final int REQUESTS_PER_GAP = 1000;
+
+    private LogThresholds() {}
+
+    /**
+     * Parses a limit such as {@code p99<500ms}, {@code failed<1%} or {@code GET /cart:p99<1s}.
+     *
+     * @throws IllegalArgumentException if it is invalid
+     */
+    public static Threshold parse(String text) {
+        Matcher limit = LIMIT.matcher(text);
+        String word = limit.matches() ? limit.group(2).strip().replaceFirst("^(p\\d\\d)\\.", "$1") : "";
+        String name = word.matches("p\\d+|max|mean") ? "op-latency." + word : word;
+        // By the rule for p999, p100 would be the 10th percentile.
+        Measure measure = Measure.named(name)
+                .filter(named -> !name.endsWith(".p100")
+                        && (named.isLatency() || named.isShare() || named == Measure.THROUGHPUT))
+                .orElseThrow(
+                        () -> new IllegalArgumentException(
+                                "'" + text
+                                        + "' is not a threshold: write a metric and a limit in quotes, such as 'p99<500ms' or"
+                                        + " 'failed<1%'. The metrics are percentiles, mean, max, failed, unknown, answered and throughput"));
+        Threshold parsed = ThresholdsForm.parse(name, measure, limit.group(3));
+        String endpoint = limit.group(1);
+        return endpoint == null
+                ? parsed
+                : new Threshold(
+                        endpoint + ":" + name,
+                        measure,
+                        endpoint,
+                        parsed.comparison(),
+                        parsed.limit(),
+                        parsed.limitText(),
+                        parsed.part());
+    }
+
+    static RunResult.Threshold check(Threshold threshold, LogAnalysis log) {
+        RequestGroup group = threshold.f().equals(Threshold.ALL_OPERATIONS)
+                ? log.total
+                : log.endpoints.stream()
+                        .filter(endpoint -> endpoint.name().equals(threshold.f()))
+                        .findFirst()
+                        .orElse(null);
+        if (group == null) {
+            return result(threshold, "the log has no such endpoint", Verdict.INCONCLUSIVE);
+        }
+        Measure measure = threshold.measure();
+        BigDecimal value = measure == Measure.THROUGHPUT
+                ? log.perSecond(group.counts().ok())
+                : measure.of(group.counts()).orElse(log.limitedLatencies.get(threshold));
+        if (value == null) {
+            return result(threshold, "no request has a latency", Verdict.INCONCLUSIVE);
+        }
+        String text = measure.unit().rounded(value, threshold.limit());
+        if (!threshold.holds(value)) {
+            return result(threshold, text, Verdict.FAIL);
+        }
+        String doubt = doubt(threshold, group.counts(), log);
+        return doubt == null ? result(threshold, text, Verdict.PASS) : result(threshold, doubt, Verdict.INCONCLUSIVE);
+    }
+
+    /** Returns why a limit may be met only because of what the log lacks; otherwise null. */
+    private static @Nullable String doubt(Threshold threshold, RequestCounts counts, LogAnalysis log) {
+        Measure measure = threshold.measure();
+        long tolerated = measure == Measure.MAX ? 0 : counts.due() / REQUESTS_PER_GAP;
+        long unreadable = log.sources.stream().mapToLong(LogSource::unreadable).sum();
+        if (unreadable > tolerated) {
+            return Format.count(unreadable, "line") + " could not be read";
+        }
+        if (measure.isLatency()) {
+            long untimed = log.sources.stream()
+                    .mapToLong(source -> source.withoutDuration() + source.dropped())
+                    .sum();
+            return counts.ok() == 0
+                    ? "no request succeeded"
+                    : untimed > tolerated ? "the log has no duration for " + Format.count(untimed, "request") : null;
+        }
+        if (measure == Measure.FAILED
+                && !threshold.holds(Measure.ratio(counts.due() - counts.ok(), 100, counts.due())
+                        .orElseThrow())) {
+            return "depends on " + Format.count(counts.unknown(), "request") + " with an unknown outcome";
+        }
+        return measure.isShare() && !log.hasAllFailures() ? "the log does not record every failure" : null;
+    }
+
+    private static RunResult.Threshold result(Threshold threshold, String value, Verdict verdict) {
+        return new RunResult.Threshold(threshold.label(), threshold.bound(), value, verdict);
+    }
+}

@@ -1,0 +1,181 @@
+package dev.orrery.reports.latency;
+
+import static dev.orrery.scenarios.log.LoggedRequest.UNKNOWN;
+
+import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.input.InvalidLineException;
+import dev.orrery.scenarios.log.LogField;
+import dev.orrery.scenarios.log.LoggedRequest;
+import dev.orrery.scenarios.log.RequestReader;
+import dev.orrery.sim.request.Request.Outcome;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
+
+/** The requests of one or more log files, in 21 bytes each, so that ten million requests have exact percentiles. */
+public final class RequestTable {
+    /** The maximum number of endpoints, of servers and of error kinds. The last number stands for all others. */
+    static final int MAX_NAMES = 10_000;
+
+    static final String OTHER = "(other)";
+
+    private static final int MAX_NAME_LENGTH = 500;
+    private static final Server OTHER_SERVER = new Server("", OTHER);
+    private static final int BLOCK = 1 << 14;
+    private static final Outcome[] OUTCOMES = Outcome.values();
+
+    /** A server, whose name is empty for the requests that reached no server. */
+    record Server(String pool, String name) {
+        @Override
+        public String toString() {
+            // An AWS target group is an ARN with the name in its middle.
+            return (pool.isEmpty() ? "" : pool.replaceFirst("^arn:.*:targetgroup/([^/]+)/.*", "$1") + "/")
+                    + (name.isEmpty() ? "(no server)" : name);
+        }
+    }
+
+    /** A kind of error. */
+    record ErrorKind(String endpoint, String status) {}
+
+    /** A part of the table. Growing by blocks needs no copies. */
+    private static final class Block {
+        final long[] starts = new long[BLOCK];
+        final long[] durations = new long[BLOCK];
+        final short[] endpoints = new short[BLOCK];
+        final short[] servers = new short[BLOCK];
+        final byte[] outcomes = new byte[BLOCK];
+    }
+
+    final Map<String, Integer> endpoints = new LinkedHashMap<>();
+    final Map<Server, Integer> servers = new LinkedHashMap<>();
+    final Map<ErrorKind, Long> errors = new LinkedHashMap<>();
+    final List<LogSource> sources = new ArrayList<>();
+    private Block[] blocks = {};
+    private int size;
+    private int timedSuccesses;
+    private long first = Long.MAX_VALUE;
+    private long last = Long.MIN_VALUE;
+
+    /**
+     * Adds all requests of a file.
+     *
+     * @throws InvalidLineException if it is invalid, has no requests, or cannot be merged with the earlier files
+     */
+    public void read(String name, RequestReader log) throws IOException {
+        if (!log.has(LogField.START)) {
+            throw new InvalidLineException(
+                    1, "found no timestamps in this " + log.format() + "; " + RequestReader.FORMAT_ADVICE);
+        }
+        if (!sources.isEmpty() && sources.get(0).hasDates() != log.clock().hasDates()) {
+            throw new InvalidLineException(
+                    1, "only some files have dates, so they cannot be merged; report them separately");
+        }
+        // A timestamp in whole seconds is rounded down, so the middle of that second is the best estimate.
+        long correction = log.resolution() == Timeline.SECOND ? Timeline.SECOND / 2 : 0;
+        int before = size;
+        long withoutStart = 0;
+        long withoutDuration = 0;
+        for (LoggedRequest request = log.next(); request != null; request = log.next()) {
+            if (request.start() == UNKNOWN) {
+                withoutStart++;
+            } else {
+                withoutDuration += request.duration() == UNKNOWN ? 1 : 0;
+                add(request, request.start() + correction);
+            }
+        }
+        if (size == before) {
+            throw new InvalidLineException(
+                    1,
+                    "found no requests in this " + log.format()
+                            + log.warnings().stream()
+                                    .map(warning -> "; " + warning)
+                                    .collect(Collectors.joining()) + ". If it has another format, use --log-format");
+        }
+        sources.add(LogSource.of(name, log, withoutStart, withoutDuration));
+    }
+
+    private void add(LoggedRequest request, long start) {
+        int at = size++ % BLOCK;
+        if (at == 0) {
+            blocks = Arrays.copyOf(blocks, blocks.length + 1);
+            blocks[blocks.length - 1] = new Block();
+        }
+        Block block = blocks[blocks.length - 1];
+        String endpoint = Format.brief(Endpoints.of(request.label()), MAX_NAME_LENGTH);
+        block.starts[at] = start;
+        block.durations[at] = request.duration();
+        block.endpoints[at] = number(endpoints, endpoint, OTHER);
+        block.servers[at] = number(servers, new Server(request.pool(), request.server()), OTHER_SERVER);
+        block.outcomes[at] = (byte) Arrays.binarySearch(OUTCOMES, request.outcome());
+        first = Math.min(first, start);
+        last = Math.max(last, start + Math.max(0, request.duration()));
+        if (request.outcome() != Outcome.OK) {
+            ErrorKind kind = new ErrorKind(endpoint, request.status());
+            errors.merge(
+                    errors.size() < MAX_NAMES || errors.containsKey(kind) ? kind : new ErrorKind(OTHER, ""),
+                    1L,
+                    Long::sum);
+        } else if (request.duration() != UNKNOWN) {
+            timedSuccesses++;
+        }
+    }
+
+    private static <T> short number(Map<T, Integer> numbers, T name, T other) {
+        Integer known = numbers.get(name);
+        return (known != null
+                        ? known
+                        : numbers.computeIfAbsent(numbers.size() < MAX_NAMES ? name : other, unused -> numbers.size()))
+                .shortValue();
+    }
+
+    /** Visits the index of each request. */
+    void forEach(IntConsumer visitor) {
+        for (int request = 0; request < size; request++) {
+            visitor.accept(request);
+        }
+    }
+
+    /** Returns the number of successful requests with a duration. */
+    int timedSuccesses() {
+        return timedSuccesses;
+    }
+
+    int size() {
+        return size;
+    }
+
+    /** Returns the earliest start in nanoseconds. */
+    long first() {
+        return first;
+    }
+
+    /** Returns the latest end in nanoseconds. */
+    long last() {
+        return last;
+    }
+
+    long start(int request) {
+        return blocks[request / BLOCK].starts[request % BLOCK];
+    }
+
+    long duration(int request) {
+        return blocks[request / BLOCK].durations[request % BLOCK];
+    }
+
+    int endpoint(int request) {
+        return blocks[request / BLOCK].endpoints[request % BLOCK];
+    }
+
+    int server(int request) {
+        return blocks[request / BLOCK].servers[request % BLOCK];
+    }
+
+    Outcome outcome(int request) {
+        return OUTCOMES[blocks[request / BLOCK].outcomes[request % BLOCK]];
+    }
+}

@@ -1,0 +1,76 @@
+package dev.orrery.scenarios.cli;
+
+import dev.orrery.reports.latency.LogAnalysis;
+import dev.orrery.reports.latency.LogComparison;
+import dev.orrery.reports.latency.LogReport;
+import dev.orrery.reports.latency.RequestTable;
+import dev.orrery.scenarios.cli.options.UnreadableFileException;
+import dev.orrery.scenarios.cli.output.CommandOutput;
+import dev.orrery.scenarios.cli.output.LogSummary;
+import dev.orrery.scenarios.cli.output.Reproduction;
+import dev.orrery.scenarios.folder.Draft;
+import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.FolderName;
+import dev.orrery.scenarios.folder.OutputKind;
+import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.log.LogOptions;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+
+/** {@code orrery compare BEFORE AFTER} for two request logs. */
+record LogComparisonRun(CommandSpec spec, List<String> words, LogOptions options, CommandOutput output) {
+    private static final List<String> OPTIONS =
+            List.of("--log-format", "--time-unit", "--out", "--json", "--open", "--color", "--quiet", "--verbose");
+
+    /** Returns whether the arguments are logs rather than scenarios. */
+    boolean applies() throws FolderException, UnreadableFileException {
+        for (String word : words) {
+            if (!word.matches(".*\\.ya?ml") && new File(word).isFile()) {
+                try (LogFile file = new LogFile(word, options, output)) {
+                    if (word.matches(".*\\.(log|csv|jtl)(\\.\\d+)?(\\.gz)?") || file.isLog()) {
+                        return true;
+                    }
+                }
+            }
+        }
+        return !options.equals(LogOptions.DETECT);
+    }
+
+    /** Prints and writes the comparison, and returns the path of the HTML report. */
+    Path run(Path out) throws FolderException, UnreadableFileException {
+        if (words.size() != 2) {
+            throw new ParameterException(
+                    spec.commandLine(), "to compare request logs, specify two files: before and after");
+        }
+        for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
+            if (!OPTIONS.contains(option.longestName())) {
+                throw new ParameterException(
+                        spec.commandLine(),
+                        option.longestName() + " applies to scenarios, not to request logs; remove it");
+            }
+        }
+        Path directory = out.resolve("history")
+                .resolve(
+                        FolderName.of(LogFile.directoryName(words.get(0)) + "+" + LogFile.directoryName(words.get(1))));
+        Draft.check(directory, OutputKind.LATENCY, RunFolder.REPORT);
+        LogReport report = new LogComparison(analysis(words.get(0)), analysis(words.get(1))).report();
+        Path page = report.write(
+                directory,
+                Reproduction.anywhere(spec.root().commandLine().getParseResult().originalArgs()),
+                false);
+        LogSummary.print(report, page, output);
+        return page;
+    }
+
+    private LogAnalysis analysis(String word) throws FolderException, UnreadableFileException {
+        RequestTable table = new RequestTable();
+        try (LogFile file = new LogFile(word, options, output)) {
+            file.readInto(table);
+        }
+        return new LogAnalysis(table, List.of());
+    }
+}

@@ -1,0 +1,115 @@
+package dev.orrery.scenarios.cli;
+
+import dev.orrery.reports.latency.RequestTable;
+import dev.orrery.scenarios.cli.options.LogFormatOption;
+import dev.orrery.scenarios.cli.options.ScenarioSource;
+import dev.orrery.scenarios.cli.options.UnreadableFileException;
+import dev.orrery.scenarios.cli.output.CommandOutput;
+import dev.orrery.scenarios.cli.output.ProgressDisplay;
+import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.FolderName;
+import dev.orrery.scenarios.input.InvalidLineException;
+import dev.orrery.scenarios.input.LatencyUnit;
+import dev.orrery.scenarios.input.TextStream;
+import dev.orrery.scenarios.log.LogOptions;
+import dev.orrery.scenarios.log.RequestReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+
+/** An open file that may be a request log. It is opened only once, because it may be a pipe. */
+final class LogFile implements AutoCloseable {
+    private final String word;
+    private final LogOptions options;
+    private final ProgressDisplay display;
+    private @Nullable InputStream file;
+    private @Nullable TextStream text;
+
+    LogFile(String word, LogOptions options, CommandOutput output) {
+        this.word = word;
+        this.options = options;
+        display = output.progress();
+    }
+
+    /** Returns the options for reading logs. */
+    static LogOptions options(CommandSpec spec, LogFormatOption format, @Nullable String timeUnit)
+            throws FolderException {
+        LatencyUnit unit = timeUnit == null ? null : LatencyUnit.named(timeUnit);
+        if (timeUnit != null && unit == null) {
+            throw new ParameterException(
+                    spec.commandLine(), "--time-unit must be ns, us, ms or s, not '" + timeUnit + "'");
+        }
+        return new LogOptions(format.options().format(), unit);
+    }
+
+    /** Returns the name of the directory for a file's report. */
+    static String directoryName(String word) {
+        Path name = Path.of(word).toAbsolutePath().normalize().getFileName();
+        return name == null || word.equals(ScenarioSource.STANDARD_INPUT) ? "stdin" : FolderName.of(name.toString());
+    }
+
+    /** Returns whether the user or the file's first lines say that it is a request log. */
+    boolean isLog() throws FolderException, UnreadableFileException {
+        try {
+            return options.format() != null
+                    || (!Files.isDirectory(Path.of(word)) && RequestReader.recognizes(text(), options));
+        } catch (IOException failed) {
+            throw unreadable(failed);
+        }
+    }
+
+    /** Adds the requests to a table. */
+    void readInto(RequestTable table) throws FolderException, UnreadableFileException {
+        try {
+            table.read(ScenarioSource.name(word), RequestReader.open(text(), options));
+        } catch (IOException failed) {
+            throw unreadable(failed);
+        } finally {
+            display.end();
+        }
+    }
+
+    /** Returns the content of a pipe that turned out to be something else, or null if the file can be opened again. */
+    @Nullable
+    InputStream pipedContent() {
+        return text == null || Files.isRegularFile(Path.of(word)) ? null : text.content();
+    }
+
+    private TextStream text() throws IOException {
+        if (text == null && word.equals(ScenarioSource.STANDARD_INPUT)) {
+            text = TextStream.open(System.in);
+        } else if (text == null) {
+            Path path = Path.of(word);
+            file = Files.newInputStream(path);
+            text = TextStream.open(display.reading("reading requests", file, Files.size(path), word.endsWith(".gz")));
+        }
+        return text;
+    }
+
+    private UnreadableFileException unreadable(IOException cause) throws FolderException {
+        if (cause instanceof InvalidLineException invalid) {
+            return new UnreadableFileException(
+                    ScenarioSource.name(word),
+                    "",
+                    (int) Math.min(Integer.MAX_VALUE, invalid.line()),
+                    1,
+                    String.valueOf(invalid.getMessage()));
+        }
+        throw FolderException.of("read", Path.of(word), cause);
+    }
+
+    @Override
+    public void close() throws FolderException {
+        try {
+            if (file != null) {
+                file.close();
+            }
+        } catch (IOException failed) {
+            throw FolderException.of("read", Path.of(word), failed);
+        }
+    }
+}
