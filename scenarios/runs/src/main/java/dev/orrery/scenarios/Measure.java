@@ -139,7 +139,7 @@ public enum Measure {
             "balance.requests",
             Unit.RATIO,
             -1,
-            "For a system with a hash ring: the largest number of requests that a server received, divided by its fair share by"
+            "For a hash ring or a load balancer: the largest number of requests that a server received, divided by its fair share by"
                     + " weight for the time that it was running (max/mean)."),
     MOVED_KEYS(
             "moved-keys",

@@ -46,6 +46,7 @@ public final class ReadmeIT {
             "docs/histories.md",
             "docs/placement.md",
             "docs/load-balance.md",
+            "docs/load-balancer.md",
             "docs/latency.md",
             "docs/real-servers.md",
             "docs/maelstrom.md",

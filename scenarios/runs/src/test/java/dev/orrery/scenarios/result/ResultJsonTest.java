@@ -15,6 +15,7 @@ import dev.orrery.sim.check.certificate.Anomaly;
 import dev.orrery.sim.check.certificate.Explanation;
 import dev.orrery.sim.check.certificate.Explanation.Attempt;
 import dev.orrery.sim.check.certificate.Explanation.Refusal;
+import dev.orrery.sim.exhibit.BackendLoad;
 import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.exhibit.Ring;
 import dev.orrery.sim.random.Seed;
@@ -75,7 +76,8 @@ final class ResultJsonTest {
                     "n1 was overloaded",
                     List.of("1 client cannot send 9/s"),
                     List.of(new CapacityFigures.ServerLoad("n1", 2, 99, 7, 4, 1)),
-                    List.of(new CapacityFigures.HotKey("x", 90))),
+                    List.of(new CapacityFigures.HotKey("x", 90)),
+                    List.of(new BackendLoad("n1", 10, 1, 2, 3, 4, 5, 6, 7))),
             List.of(new Exhibit.Bars(
                     "keys",
                     "Keys on each server",

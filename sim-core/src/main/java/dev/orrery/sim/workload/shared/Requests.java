@@ -85,8 +85,7 @@ public record Requests(List<TimedRequest> arrivals) implements WorkloadProvider 
     private record Replay(List<TimedRequest> arrivals) implements LogReplay {
         @Override
         public Invocation next(int client, long ordinal, RandomStream random) {
-            // An exhaustive search asks for a fixed number of operations, however short the log is.
-            TimedRequest request = arrivals.get((int) (ordinal % arrivals.size()));
+            TimedRequest request = arrivals.get((int) ordinal);
             return new Invocation(
                     OPERATION,
                     request.key().isEmpty() ? null : request.key(),

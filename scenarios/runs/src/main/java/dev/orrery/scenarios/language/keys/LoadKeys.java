@@ -143,13 +143,7 @@ final class LoadKeys {
     static final Key<WorkloadSpec, Boolean> DISPATCH = Key.<WorkloadSpec, Boolean>of(
                     "dispatch",
                     DISPATCHES,
-                    workload -> workload.load() instanceof Load.Open open
-                                    && !workload.provider().setsOwnPace()
-                                    && open.isShared()
-                                            != isSharedByDefault(
-                                                    workload.provider(), new Spacing(open.arrival(), open.inPairs()))
-                            ? open.isShared()
-                            : null,
+                    LoadKeys::dispatch,
                     "The client that sends a request, with constant or poisson arrivals.")
             .defaultDescription("own-client, but idle-client for the requests workload")
             .examples("own-client", "idle-client")
@@ -284,6 +278,15 @@ final class LoadKeys {
                                 .equals(rate)
                 ? null
                 : rate;
+    }
+
+    /** Returns the value of {@code dispatch} to write; null if it is the default or has no effect. */
+    private static @Nullable Boolean dispatch(WorkloadSpec workload) {
+        if (!(workload.load() instanceof Load.Open open) || workload.provider().setsOwnPace()) {
+            return null;
+        }
+        boolean usual = isSharedByDefault(workload.provider(), new Spacing(open.arrival(), open.inPairs()));
+        return open.isShared() == usual ? null : open.isShared();
     }
 
     private static boolean isPlain(Load load) {
