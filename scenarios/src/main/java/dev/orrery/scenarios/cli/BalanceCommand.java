@@ -31,7 +31,6 @@ import dev.orrery.scenarios.keys.KeyFields;
 import dev.orrery.scenarios.keys.KeyFileException;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.history.ControlCharacters;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -77,8 +76,6 @@ import picocli.CommandLine.Spec;
         })
 final class BalanceCommand implements Callable<Integer> {
     /** Smaller inputs are done before a progress bar would help. */
-    private static final long MIN_BYTES_FOR_PROGRESS = 100_000_000;
-
     private static final int MIN_KEYS_FOR_PROGRESS = 200_000;
 
     @Spec
@@ -227,9 +224,8 @@ final class BalanceCommand implements Callable<Integer> {
         try (InputStream file = keyOptions.open()) {
             Path path = keyOptions.path();
             long size = path == null ? 0 : Files.size(path);
-            InputStream in =
-                    size < MIN_BYTES_FOR_PROGRESS ? file : reporting(file, size, display.ofBar("reading keys"));
-            return reader.read(in);
+            return reader.read(display.reading(
+                    "reading keys", file, size, keyOptions.name().endsWith(".gz")));
         } catch (KeyFileException invalid) {
             if (!filter.rejectedAll()) {
                 throw keyOptions.invalid(invalid);
@@ -247,20 +243,6 @@ final class BalanceCommand implements Callable<Integer> {
         } finally {
             display.end();
         }
-    }
-
-    private static InputStream reporting(InputStream file, long size, Progress progress) {
-        return new FilterInputStream(file) {
-            private long done;
-
-            @Override
-            public int read(byte[] bytes, int offset, int length) throws IOException {
-                int count = super.read(bytes, offset, length);
-                done = Math.min(size, done + Math.max(0, count));
-                progress.report(done, size);
-                return count;
-            }
-        };
     }
 
     private BalanceReport.Origin origin(

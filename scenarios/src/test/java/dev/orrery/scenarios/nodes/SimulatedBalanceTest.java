@@ -122,6 +122,15 @@ final class SimulatedBalanceTest {
     }
 
     @Test
+    void writtenScenarioRunsUnchanged() throws IOException {
+        simulate("backend u~balance leastconn~server a x:1 check~server b x:2 check", log(20, 100));
+        Outcome run = orrery(
+                "run", directory.resolve("report/scenario.yaml").toString(), "--out=" + directory.resolve("runs"));
+        assertTrue(
+                run.exitCode() == 0 && run.out().contains("20 ok") && !run.err().contains("warning"), run.toString());
+    }
+
+    @Test
     void busiestHourIsReplayed() throws IOException {
         List<String> log = new ArrayList<>(log(3, 1000));
         log.addAll(lines(20, i -> 10_000_000 + i * 1000 + ",100,/,192.0.2.1"));

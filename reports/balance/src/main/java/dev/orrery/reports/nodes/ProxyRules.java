@@ -28,7 +28,7 @@ public final class ProxyRules {
     /**
      * A server line.
      *
-     * @param flags its other settings, as words for the option {@code servers} of the {@code load-balancer} system
+     * @param flags its other settings, in the words of the {@code load-balancer} system
      */
     public record Backend(Server server, List<String> flags) {}
 
