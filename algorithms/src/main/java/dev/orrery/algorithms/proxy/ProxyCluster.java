@@ -3,6 +3,7 @@ package dev.orrery.algorithms.proxy;
 import dev.orrery.algorithms.dynamo.load.RequestShares;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.ProcessFactory;
+import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.exhibit.BackendLoad;
 import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.exhibit.LoadBalance;
@@ -11,12 +12,14 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.NodeConditions;
 import dev.orrery.sim.system.Options;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The proxies, backends and clients of one run. */
@@ -27,6 +30,7 @@ final class ProxyCluster implements Cluster {
     private final Options options;
     private final Traffic traffic = new Traffic();
     private final RequestShares shares = new RequestShares();
+    private final NodeConditions conditions = new NodeConditions();
 
     ProxyCluster(List<ServerConfig> servers, List<String> proxyNames, Options options) {
         this.servers = servers;
@@ -59,7 +63,17 @@ final class ProxyCluster implements Cluster {
 
     @Override
     public Observer observer() {
-        return Observer.all(traffic, shares);
+        return Observer.all(traffic, shares, conditions);
+    }
+
+    @Override
+    public StallReason stallReason() {
+        List<NodeId> nodes = Stream.concat(proxies.stream(), servers.stream().map(ServerConfig::node))
+                .toList();
+        return (from, to) -> {
+            String stopped = conditions.stopped(nodes, from, to);
+            return stopped.isEmpty() ? null : stopped;
+        };
     }
 
     @Override

@@ -38,6 +38,12 @@ final class ChartFilesTest {
     private Path folder;
 
     @Test
+    void chartsOfALoadBalancerMatchTheResult() throws IOException {
+        assertTrue(ChartData.assertMatchesResult(run("balancer/dead-cache", "--charts"))
+                .containsAll(List.of("balance", "hit-rate")));
+    }
+
+    @Test
     void chartsOfConsensusMatchTheResult() throws IOException {
         Path run = run("raft-leader-isolated", "--set", "workload.rate=20/s", "--set", "warm-up=1s", "--charts");
 

@@ -42,6 +42,7 @@ final class RunHistoriesTest {
                     case "paxos-synod" -> "consensus";
                     case "lock-db", "raft-txn" -> "list-append";
                     case "ring-fs" -> "files";
+                    case "load-balancer" -> "requests";
                     default -> "register";
                 };
         int nodes = switch (system) {

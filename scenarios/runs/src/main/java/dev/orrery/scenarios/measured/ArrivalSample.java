@@ -108,7 +108,7 @@ public final class ArrivalSample {
         }
         if (!MILLISECONDS.matcher(text).matches()) {
             throw new MeasurementException(
-                    log.line(), WORK + " must be a number such as 12.5, not " + Problem.quoted(text));
+                    log.line(), WORK + " must be a number such as 12.5, not " + Problem.quoted(Lines.decoded(text)));
         }
         return new BigDecimal(text).multiply(BigDecimal.valueOf(MILLISECOND)).longValue();
     }

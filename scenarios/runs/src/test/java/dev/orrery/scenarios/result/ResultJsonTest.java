@@ -169,6 +169,8 @@ final class ResultJsonTest {
                       {"node":"n1","cores":2,"busyPercent":99,"longestQueue":7,"handled":4,"lost":1}
                     ],"hotKeys":[
                       {"key":"x","percent":90}
+                    ],"backends":[
+                      {"name":"n1","requests":10,"failures":1,"unfinished":2,"hits":3,"misses":4,"meanNanos":5,"p50Nanos":6,"p99Nanos":7}
                     ]},
                   "exhibits": [
                     {"kind":"bars","name":"keys","title":"Keys on each server","unit":"keys","things":["n1","n2"],"groups":[

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The reasons that systems give for outages describe the time of the outage, not what was so later or at the end of the run. */
 final class OutageReasonsTest {
     private static final List<String> WORKLOADS =
-            List.of("critical-section", "register", "mv-register", "list-append", "files");
+            List.of("critical-section", "register", "mv-register", "list-append", "files", "requests");
 
     /** The words before points in time; durations follow others, such as "for". */
     private static final Pattern TIME = Pattern.compile("\\b(?:from|to|since|at|until) ([0-9.]+(?:ns|us|ms|s|m|h))\\b");
