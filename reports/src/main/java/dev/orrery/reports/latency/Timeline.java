@@ -36,8 +36,10 @@ final class Timeline {
         zone = Objects.requireNonNullElse(source.zone(), ZoneOffset.UTC);
         long resolution =
                 table.sources.stream().mapToLong(LogSource::resolution).max().orElseThrow();
-        origin = Math.floorDiv(table.first(), resolution) * resolution;
-        long span = Math.max(1, (table.last() - origin + resolution - 1) / resolution) * resolution;
+        long tick = resolution == SECOND ? SECOND : 1;
+        origin = Math.floorDiv(table.first(), tick) * tick;
+        long span = Math.max(1, (table.last() - origin + tick - 1) / tick) * tick;
+        span = span == 1 ? resolution : span;
         int count = Math.max(MIN_WINDOWS, Math.min(MAX_WINDOWS, table.size() / REQUESTS_PER_WINDOW));
         windows = new TimeWindows(Math.max(resolution, step(span, count)), span);
     }

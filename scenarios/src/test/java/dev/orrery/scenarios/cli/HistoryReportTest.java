@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of {@code orrery report HISTORY}. In the tables of histories, a slash separates lines. */
 final class HistoryReportTest {
@@ -33,10 +32,10 @@ final class HistoryReportTest {
     @Test
     void summaryAndChartsHaveTheRecordedLatencies() throws IOException {
         String rows = IntStream.rangeClosed(1, 100)
-                .mapToObj(i -> "read,ok," + 200 * i + "," + 201 * i + "/")
+                .mapToObj(i -> "read,invoke,0," + 200 * i + "/read,ok,0," + 201 * i + "/")
                 .collect(Collectors.joining());
 
-        Outcome outcome = report("op,outcome,start_ms,end_ms/" + rows + "read,fail,0,900");
+        Outcome outcome = report("op,type,process,time_ms/" + rows + "read,invoke,1,30000/read,fail,1,30900");
 
         assertTrue(outcome.out().contains("100 ok  1 failed"), outcome::toString);
         assertTrue(outcome.out().contains("100  50ms  90ms  99ms  100ms  100ms  50.5ms"), outcome::out);
@@ -51,8 +50,6 @@ final class HistoryReportTest {
     @CsvSource(
             delimiterString = " | ",
             value = {
-                "op,start,end/read,1.5,1.508 | s",
-                "url,start,end/home,2,10 | ms",
                 "time,type,process,f/0,invoke,0,read/8,ok,0,read | ms",
                 "time,type,process,f/90000000,invoke,0,read/90008000,ok,0,read | us",
                 PORCUPINE + " | ms"
@@ -73,13 +70,13 @@ final class HistoryReportTest {
             value = {
                 "type,process,f/invoke,0,read/ok,0,read | it has no timestamps",
                 "w(1,1,0,0)/r(1,1,1,1) | it has no timestamps",
-                "op,start,end/read,1,9 | the unit of start and end is unknown",
+                "op,start,end/read,1,9 | the unit of 'start' is unknown",
                 "time,type,process,f/0,invoke,0,read/8,ok,0,read | most operations would take less than 1us",
-                "op,start_ms,end_ms/read,1,9/read,,20 | 3:1: this event has no timestamp",
+                "op,start_ms,end_ms/read,1,9/read,,20 | 3:1: '' in 'start_ms' is not a valid time",
                 "start_ms,latency/1,9 | the unit of 'latency' is unknown",
                 "op,start_ms,end_ms/a,1,2.5/a,3,9/Total,4,11.5 | 4:1: this row is the total of the rows above",
-                "start_ms,latency_ms/1,9/2,-1 | 3:3: 'latency_ms' must be a duration",
-                "start_ms,end_ms,status/1,9,ok/2,9,UNAVAILABLE | 3:5: this status is not a known outcome",
+                "start_ms,latency_ms/1,9/2,-1 | 3:1: 'latency_ms' must be a duration",
+                "start_ms,end_ms,status/1,9,ok/2,9,UNAVAILABLE | 3:1: this status is not a known outcome",
                 "start_ms,end_ms,status_code/1,9,0/2,9,14 | this status_code is not a known outcome",
                 "time_ms,type,process,f/0,invoke,0,read | no operation completed",
                 PORCUPINE + " | the start and the end of an operation have no unit"
@@ -92,50 +89,17 @@ final class HistoryReportTest {
         assertFalse(Files.exists(folder.resolve("out")));
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "start_ms,end_ms,op,result/0,8,get,ok/10,11,get,fail",
-                "start_ms,end_ms,method,status/0,8,GET,304/10,11,GET,503",
-                "start_ms,end_ms,op,status_code/0,8,get,200/10,11,get,0",
-                "start_ms,end_ms,op,success/0,8,get,1/10,11,get,0",
-                "start_ms,end_ms,op,status/0,8,get,OK/10,11,get,KO",
-                "client,op,start_s,duration_us,status/c0,get,0.5,8000,ok/c1,get,1.5,1000,error",
-                "timestamp,latency_ms,status/2026-01-05T10:00:00Z,8.0,200/2026-01-05T10:00:01Z,1,404",
-                "timeStamp,elapsed,label,responseCode,success,Latency/1775845813214,8,home,200,true,2"
-                        + "/1775845813089,1,home,Non HTTP response code,false,1",
-                "metric_name,timestamp,metric_value,expected_response,method,status/http_reqs,1760000000,1,true,GET,200"
-                        + "/http_req_duration,1760000000,8.000000,true,GET,200/vus,1760000001,5,,,"
-                        + "/http_req_duration,1760000001,1.0,false,GET,500"
-            })
-    @Tag("long")
-    @Tag("reports")
-    @Tag("sample")
-    void failedRequestsOfALoadTestHaveNoLatency(String lines) throws IOException {
-        Outcome outcome = report(lines);
-
-        assertTrue(outcome.out().contains("1 ok  1 failed"), outcome::toString);
-        assertTrue(outcome.out().contains("1  8ms  8ms"), outcome::out);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"start_ms,end_ms/0,8/10,18", "start_ms,end_ms,op,result/0,8,read,503/10,18,read,200"})
-    void requestsWithoutOutcomesSucceeded(String lines) throws IOException {
-        Outcome outcome = report(lines);
-
-        assertTrue(outcome.out().contains("2  8ms  8ms"), outcome::toString);
-    }
-
     @Test
     void unitThatContradictsTheFileIsRejected() throws IOException {
-        Outcome outcome = report("op,start_ms,end_ms/read,1,9", "--time-unit", "s");
+        Outcome outcome = report("op,type,process,time_ms/read,invoke,0,1/read,ok,0,9", "--time-unit", "s");
 
-        assertTrue(outcome.err().contains("already states the unit of start_ms and end_ms"), outcome::toString);
+        assertTrue(outcome.err().contains("already states the unit of time_ms"), outcome::toString);
     }
 
     @Test
     void ignoredFieldsAndLatenciesOfZeroAreReported() throws IOException {
-        Outcome outcome = report("op,<b>,start_ms,end_ms/read,503,1,1/read,200,2,9", "--format", "events-csv");
+        Outcome outcome =
+                report("op,<b>,type,process,time_ms/read,5,invoke,0,1/read,5,ok,0,1", "--format", "events-csv");
 
         assertTrue(outcome.out().contains("ignored     <b>"), outcome::toString);
         assertTrue(outcome.out().contains("1 operation took less than one tick of the clock"), outcome::out);

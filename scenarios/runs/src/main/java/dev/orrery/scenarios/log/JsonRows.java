@@ -41,11 +41,9 @@ final class JsonRows implements Rows {
     private boolean learning = true;
 
     JsonRows(List<String> sample) {
-        for (String line : sample) {
-            parse(line);
-        }
-        // The first error may come long after the first lines.
+        // The first error may come long after the first lines, and may be an object.
         parse("{\"error\":null}");
+        sample.forEach(this::parse);
         learning = false;
     }
 
@@ -66,7 +64,7 @@ final class JsonRows implements Rows {
     private Line parse(String line) {
         int start = startOfObject(line);
         if (start < 0) {
-            return line.contains("\":") ? Line.UNREADABLE : Line.MESSAGE;
+            return line.contains("\":") || PatternRows.REQUEST.matcher(line).find() ? Line.UNREADABLE : Line.MESSAGE;
         }
         Collections.fill(values, "");
         try (JsonParser parser = JSON.createParser(

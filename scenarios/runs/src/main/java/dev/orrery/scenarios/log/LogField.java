@@ -21,7 +21,7 @@ public enum LogField {
     /** A request line, such as {@code GET /a HTTP/1.1}. */
     REQUEST("request"),
     METHOD("method requestmethod httpmethod"),
-    URL("requesturi url uri path requesturl requestpath"),
+    URL("requesturi url uri path requesturl requestpath xenvoyoriginpath"),
     STATUS("status outcome statuscode httpstatus responsecode responsestatus code result state type"),
     /** A flag that overrides the status. */
     SUCCESS("success succeeded ok expectedresponse"),

@@ -41,6 +41,9 @@ final class PatternRows implements Rows {
                         "bytes_received",
                         "request_length",
                         "request_time",
+                        "request_processing_time",
+                        "target_processing_time",
+                        "response_processing_time",
                         "Ta",
                         "duration" -> NUMBER;
                 case "time_local" -> DATE;

@@ -220,7 +220,9 @@ public final class RequestReader {
         request = columns.has(LogField.REQUEST)
                 ? RequestLine.parse(columns.get(LogField.REQUEST))
                 : new RequestLine(columns.get(LogField.METHOD), target(), "");
-        String status = columns.get(LogField.STATUS);
+        String logged = columns.get(LogField.STATUS);
+        // Data frames write 200 as 200.0.
+        String status = logged.endsWith(".0") ? logged.substring(0, logged.length() - 2) : logged;
         return new LoggedRequest(
                 clock.start(),
                 clock.duration(),

@@ -115,8 +115,13 @@ final class TableRows implements Rows {
         if (hasDecimalCommas && DECIMAL_COMMA.matcher(cell).matches()) {
             return cell.replace(".", "").replace(',', '.');
         }
-        // Beside decimal commas, the point in 1.234 may separate thousands, so the cell is not a valid number.
-        return hasDecimalCommas && MAYBE_GROUPED.matcher(cell).matches() ? "ambiguous" : cell;
+        // Beside decimal commas, and in JMeter's integers, the point in 1.234 may separate thousands.
+        return (hasDecimalCommas
+                                || (delimiter == Delimiter.SEMICOLON
+                                        && names.get(field).equals("elapsed")))
+                        && MAYBE_GROUPED.matcher(cell).matches()
+                ? "ambiguous"
+                : cell;
     }
 
     @Override

@@ -1,0 +1,227 @@
+package dev.orrery.reports.latency;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.orrery.reports.plot.AxisLayout;
+import dev.orrery.scenarios.log.LogOptions;
+import dev.orrery.scenarios.log.RequestReader;
+import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.sim.random.RandomStream;
+import dev.orrery.sim.request.Request;
+import dev.orrery.sim.request.RequestLedger;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class LogAnalysisTest {
+    private static final String HEADER = "start_ms,latency_ms,status,label,server\n";
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4})
+    void metricsEqualTheRequestLedger(int seed) throws IOException {
+        RandomStream random = new RandomStream(seed);
+        List<Request> requests = new ArrayList<>();
+        LogAnalysis log = analysis(20_000, i -> {
+            long millis = random.below(1000);
+            boolean ok = random.below(4) < seed;
+            String name = "e" + random.below(3);
+            requests.add(new Request(
+                    i,
+                    "c",
+                    name,
+                    null,
+                    0,
+                    0,
+                    millis * 1_000_000,
+                    Long.MAX_VALUE,
+                    0,
+                    ok ? Request.Outcome.OK : Request.Outcome.FAILED,
+                    1));
+            return millis + "," + ok + "," + name + ",s";
+        });
+        RequestLedger ledger = RequestLedger.of(requests, Long.MAX_VALUE);
+
+        assertEquals(ledger.counts(), log.total.counts());
+        assertEquals(
+                LatencyFigures.of(ledger),
+                Stream.concat(Stream.of(log.total), log.endpoints.stream())
+                        .sorted(Comparator.comparing(RequestGroup::name))
+                        .map(group -> Objects.requireNonNull(group.latency()))
+                        .toList());
+    }
+
+    @Test
+    void concurrencyIsRateTimesLatency() throws IOException {
+        assertEquals(25, analysis(1000, i -> "2500,200,a,s").concurrency[20], 1e-9);
+    }
+
+    @Test
+    void wholeSecondsGiveASteadyRate() throws IOException {
+        LogAnalysis log = analysis("metric_name,timestamp,metric_value\n"
+                + rows(600, i -> "http_req_duration," + (1772618400 + i / 20) + ",9"));
+
+        assertEquals(
+                Collections.nCopies(30, 20L),
+                log.windows.stream().map(RequestGroup::requests).toList());
+    }
+
+    @Test
+    void timeAxisHasTheLogsTimeOfDay() throws IOException {
+        LogAnalysis log = analysis("start,latency_ms\n2026-03-04T09:50:00+05:30,1\n2026-03-04T15:30:00+05:30,1");
+
+        assertEquals(
+                new AxisLayout.Tick(600, "10:00"),
+                AxisLayout.of(log.timeline.axis(), DoubleStream.empty(), 8)
+                        .ticks()
+                        .get(0));
+    }
+
+    @Test
+    void loadIsRelativeToTheServersOwnPool() throws IOException {
+        LogAnalysis log = analysis("start_ms,pool,server\n" + "0,p,a\n".repeat(3) + "0,p,b\n0,q,a\n0,q,\n");
+
+        assertEquals(
+                List.of(1.5, 0.5, 1.0, Double.NaN),
+                log.servers.stream().map(LogAnalysis.ServerLoad::load).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GET /v2/users/7/orders/12, GET /v2/users/{id}/orders/{id}",
+        "/a/123e4567-e89b-12d3-a456-426614174000, /a/{id}",
+        "/img/item-31.jpg, /img/item-{id}.jpg",
+        "/oauth2/feedface/1.0/, /oauth2/feedface/1.0/",
+        "Step 1/2, Step 1/2"
+    })
+    void onlyIdsAreGrouped(String label, String endpoint) {
+        assertEquals(endpoint, Endpoints.of(label));
+    }
+
+    @Test
+    void healthyLogHasOnlyItsLatencyAndItsLackOfErrorsAsFindings() throws IOException {
+        assertEquals(
+                2,
+                new LogFindings(analysis(900, i -> (20 + i % 7) + ",200,a,s" + i % 3))
+                        .all()
+                        .size());
+    }
+
+    @Test
+    void slowServerIsTheFirstFinding() throws IOException {
+        assertLeads("s2", i -> (i % 3 == 2 ? 90 : 20) + ",200,a,s" + i % 3);
+    }
+
+    @Test
+    void slowPeriodIsTheFirstFinding() throws IOException {
+        assertLeads("between 30s and 40s", i -> (i / 100 == 3 ? 900 : 20) + ",200,a,s");
+    }
+
+    @Test
+    void frequentErrorIsTheFirstFinding() throws IOException {
+        assertLeads("504 from pay", i -> i % 10 == 0 ? "1,504,pay,s" : "20,200,a,s");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "p99<=20ms | 5,20,200,b,s | PASS",
+                "p99.9<20ms | 5,20,200,b,s | FAIL",
+                "a:max<20ms | 5,20,200,b,s | PASS",
+                "op-latency.max<1s | 5,30000,504,b,s | FAIL",
+                "b:p99<1s | 5,20,504,b,s | INCONCLUSIVE",
+                "c:p99<1s | 5,20,200,b,s | INCONCLUSIVE",
+                "p99<1s | 5,,200,b,s | INCONCLUSIVE",
+                "p99<1s | 5,20 | INCONCLUSIVE",
+                "failed<=0% | 5,20,200,b,s | PASS",
+                "failed<50% | 5,20,404,b,s | FAIL",
+                "failed<1% | 5,20,timeout,b,s | INCONCLUSIVE",
+                "throughput>=80/s | 5,20,200,b,s | PASS",
+                "throughput>=80/s | 5,20,500,b,s | FAIL"
+            })
+    void thresholdHasAVerdict(String threshold, String row, Verdict verdict) throws IOException {
+        assertEquals(
+                verdict,
+                LogReport.of(analysis(HEADER + "0,10,200,a,s\n" + row, threshold))
+                        .verdict());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "failed<1% | start_ms,end_ms~0,1 | INCONCLUSIVE",
+                "p99<1s | start_ms,status~0,200 | INCONCLUSIVE",
+                "p99<1s | start_ms,end_ms,status~0,1,502 | INCONCLUSIVE",
+                "failed<1% | response-time,status-code,offset~0.1,200,0.1 | INCONCLUSIVE",
+                "failed<75% | metric_name,timestamp_s,metric_value~http_req_duration,1,9~dropped_iterations,1,3.0 | FAIL"
+            })
+    void whatALogLacksIsNotAPass(String threshold, String log, Verdict verdict) throws IOException {
+        assertEquals(
+                verdict,
+                LogReport.of(analysis(log.replace('~', '\n'), threshold)).verdict());
+    }
+
+    @Test
+    void endlessDistinctNamesStayCountedOnASmallPage() throws IOException {
+        LogAnalysis log = analysis(12_000, i -> "1,500,<script>" + i + ",s" + i);
+        String page = LogPage.html(LogReport.of(log), "");
+
+        assertEquals(2000, log.endpoints.get(0).requests());
+        assertTrue(page.length() < 300_000);
+        assertFalse(page.contains("<script>"));
+    }
+
+    @Test
+    void comparisonHasTheEndpointsOfBothLogs() throws IOException {
+        LogReport report = new LogComparison(
+                        analysis(2, i -> "10,200,a,s"), analysis(2, i -> i == 0 ? "30,200,a,s" : "1,500,b,s"))
+                .report();
+
+        assertEquals(
+                List.of(
+                        List.of("a", "2 -> 1", "0% -> 0%", "10ms -> 30ms", "10ms -> 30ms"),
+                        List.of("b", "0 -> 1", "- -> 100%", "- -> -", "- -> -")),
+                report.tables().apply(9).get(1).rows());
+    }
+
+    private static void assertLeads(String subject, IntFunction<String> row) throws IOException {
+        String finding = new LogFindings(analysis(900, row)).all().get(0);
+        assertTrue(finding.contains(subject), finding);
+    }
+
+    private static String rows(int count, IntFunction<String> row) {
+        return IntStream.range(0, count).mapToObj(row).collect(Collectors.joining("\n"));
+    }
+
+    /** Analyses ten requests per second. */
+    private static LogAnalysis analysis(int count, IntFunction<String> row) throws IOException {
+        return analysis(HEADER + rows(count, i -> 100 * i + "," + row.apply(i)));
+    }
+
+    private static LogAnalysis analysis(String log, String... thresholds) throws IOException {
+        RequestTable table = new RequestTable();
+        table.read(
+                "log",
+                RequestReader.open(new ByteArrayInputStream(log.getBytes(StandardCharsets.UTF_8)), LogOptions.DETECT));
+        return new LogAnalysis(
+                table, Stream.of(thresholds).map(LogThresholds::parse).toList());
+    }
+}

@@ -1,0 +1,185 @@
+package dev.orrery.scenarios.log;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.orrery.scenarios.input.InvalidLineException;
+import dev.orrery.sim.random.RandomStream;
+import dev.orrery.sim.request.Request.Outcome;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** In these logs, ~ separates lines, and ' stands for a double quote. */
+final class RequestReaderTest {
+    private static final long START = 1_772_618_400_000_000_000L;
+    private static final String COMBINED =
+            "192.0.2.1 - - [04/Mar/2026:11:00:02 +0100] 'GET /a?b HTTP/1.1' 504 7 '-' 'x y'";
+    private static final String ENVOY = "[2026-03-04T10:00:00.000Z] 'GET /a?b HTTP/2' 504 - ";
+    private static final String ALB = "h2 2026-03-04T10:00:02.000000Z app/x/1 192.0.2.1:5 10.0.0.2:80 ";
+    private static final String ALB_END = " 504 - 3 7 'GET https://a.example:443/a?b HTTP/2.0' 'x y' - - p";
+    private static final String JMETER = "timeStamp,elapsed,label,responseCode,responseMessage,success~";
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                COMBINED + " 9 2.000 [p] [] 10.0.0.1:80, 10.0.0.2:80 0, 7 1.000, 1.000 502, 504 id",
+                COMBINED + " 9 2.000 [p] 10.0.0.2:80 7 1.500 504",
+                COMBINED + " 'a; success=true x' urt=1.500 rt=2.000 ua='10.0.0.1:80 : 10.0.0.2:80' pool=p",
+                "Mar 4 lb haproxy[1]: 192.0.2.1:5 [04/Mar/2026:10:00:00.000] f p/10.0.0.2:80 0/0/1/-1/2000 504 7 - - sH--"
+                        + " 1/1/0/0/0 0/0 {a b|c} 'GET /a?b HTTP/1.1'",
+                ALB + "0.100 1.700 0.200" + ALB_END,
+                ALB + "-1 -1 -1" + ALB_END + " 't' '-' '-' 0 2026-03-04T10:00:00.000000Z 'forward'",
+                ENVOY + "timeout - '-' 3 7 2000 - '-' 'x y' 'id' 'h' '10.0.0.2:80' p - - 192.0.2.1:5 - default",
+                "{'time_iso8601':'2026-03-04T10:00:02Z','request':'GET /a?b HTTP/1.1','status':'504','request_time':'2.000',"
+                        + "'remote_addr':'192.0.2.1','upstream_addr':'10.0.0.2:80','proxy_host':'p','bytes_sent':7}"
+            })
+    void everyBalancerGivesTheSameRecord(String log) throws IOException {
+        assertEquals(
+                List.of(new LoggedRequest(
+                        START,
+                        2_000_000_000,
+                        "GET /a",
+                        "504",
+                        Outcome.FAILED,
+                        "/a?b",
+                        "192.0.2.1",
+                        "p",
+                        "10.0.0.2:80",
+                        7)),
+                read(log));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "12:00 stdout F " + ENVOY + "3 7 2000 1500 '-' 'x y' 'id' 'h' '10.0.0.2:80'",
+                "12:00 stdout F {'start_time':'2026-03-04T10:00:00Z','duration':2000,'response_flags':'-','response_code':0}",
+                "{'code':0,'timestamp':'2026-03-04T10:00:00Z','latency':2000000000,'bytes_in':0,'error':'refused'}",
+                "1772618400000000000,500,2000000000,0,2,,,,0,GET,http://a.example/,",
+                "1772618400000,2000,home,200,OK,users 1-1,text,false,5,3",
+                JMETER + "2026/03/04 10:00:00.000,2000,home,200,'two~lines',false",
+                JMETER
+                        + "1772618400000,2000,a,500,,false~1772618400000,2000,t,,'Number of samples in transaction : 1',false",
+                "ts;latency_s;status~1772618400;2,0;fail",
+                "end,latency,ok~2026-03-04 10:00:02,2s,0",
+                "[~ {~  'start': 1772618400,~  'took_ms': 2e3,~  'error': {'why': '}'}~ }~]"
+            })
+    void startDurationAndFailureAreRead(String log) throws IOException {
+        assertEquals(
+                List.of(List.<Object>of(START, 2_000_000_000L, Outcome.FAILED)),
+                read(log).stream()
+                        .map(each -> List.<Object>of(each.start(), each.duration(), each.outcome()))
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '!',
+            value = {
+                "end=when,duration=spent:us,url=where ! when,spent,where~1772618402,2000000,/a?b",
+                "$msec|$host$request_uri|$request_time ! 1772618402.000|a.example/a?b|2.000",
+                "$time_local $uri $args $request_time ! 04/Mar/2026:10:00:02 +0000 /a b 2.000",
+                "%{end:msec}t %U%q %{ms}T ! 1772618402000 /a?b 2000"
+            })
+    void givenFormatIsApplied(String format, String log) throws IOException {
+        LoggedRequest request = read(expanded(log), format).get(0);
+
+        assertEquals(
+                List.<Object>of(START, 2_000_000_000L, "/a?b"),
+                List.<Object>of(request.start(), request.duration(), request.key()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"登录", "[01] Login", "GET /a/b", "Вход"})
+    void labelsStayAsWritten(String label) throws IOException {
+        assertEquals(
+                label,
+                read(JMETER + "1772618400000,1," + label + ",200,OK,true")
+                        .get(0)
+                        .label());
+    }
+
+    @Test
+    void numberWithoutANameIsNotADuration() throws IOException {
+        assertEquals(LoggedRequest.UNKNOWN, read(COMBINED + " 0.250").get(0).duration());
+    }
+
+    @Test
+    void errorLogOfCaddyDoesNotCountARequestTwice() throws IOException {
+        String line =
+                "{'ts':1772618400.5,'logger':'http.log.access','request':{'uri':'/'},'duration':0.1,'status':502}~";
+
+        assertEquals(1, read(line + line.replace("access", "error")).size());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '!',
+            value = {
+                "! start_ms,latency~1,2 ! 1",
+                "! start_ms,latency_ms~1,2~2,fast ! 3",
+                "! start_ms,end_ms~1,2~5,3 ! 3",
+                "! ts,latency_ms~1772618400,2~1772618400000,2 ! 3",
+                "! ts,latency_ms~03/04/2026 10:00:00,2 ! 2",
+                "! start_ms;latency_ms~1;2,5~2;1.234 ! 3",
+                "! start_ms,latency_ms~1,2~latency_ms,start_ms ! 3",
+                "! <testResults> ! 1",
+                "! timeStamp;elapsed~1772618400000;30.000 ! 2",
+                "haproxy ! start_ms,end_ms~1,2 ! 1",
+                "duration=x ! start_ms,end_ms~1,2 ! 1",
+                "$msec $status ! 1 200 3 ! 1",
+                "log_format a $msec|$request_time|$x; log_format b $msec|$x|$request_time; ! 1.0|2.000|3.000 ! 1"
+            })
+    void ambiguousOrInvalidLogIsRejectedAtItsLine(@Nullable String format, String log, long line) {
+        assertEquals(
+                line,
+                assertThrows(InvalidLineException.class, () -> read(expanded(log), format))
+                        .line());
+    }
+
+    @Test
+    void datesAgreeWithTheJdkForSeed1() {
+        RandomStream random = new RandomStream(1);
+        TimeParser parser = new TimeParser(null);
+        long nanos = START;
+        for (int i = 0; i < 5000; i++) {
+            nanos += 1_000_000L * random.below(i % 10 == 0 ? 1_000_000_000 : 20_000);
+            DateTimeFormatter format = i / 50 % 2 == 0
+                    ? DateTimeFormatter.ISO_OFFSET_DATE_TIME
+                    : DateTimeFormatter.ofPattern("dd/MMM/uuuu:HH:mm:ss.SSS Z", Locale.ROOT);
+            String text = format.format(
+                    Instant.ofEpochSecond(0, nanos).atOffset(ZoneOffset.ofTotalSeconds(1800 * (random.below(3) - 1))));
+            assertEquals(nanos, parser.parse(text), text);
+        }
+    }
+
+    private static String expanded(String log) {
+        return log.replace('~', '\n').replace('\'', '"');
+    }
+
+    private static List<LoggedRequest> read(String log) throws IOException {
+        return read(expanded(log), null);
+    }
+
+    static List<LoggedRequest> read(String log, @Nullable String format) throws IOException {
+        RequestReader reader = RequestReader.open(
+                new ByteArrayInputStream(log.getBytes(StandardCharsets.UTF_8)), LogOptions.DETECT.withFormat(format));
+        List<LoggedRequest> requests = new ArrayList<>();
+        for (LoggedRequest request = reader.next(); request != null; request = reader.next()) {
+            requests.add(request);
+        }
+        return requests;
+    }
+}
