@@ -102,15 +102,15 @@ record LogFindings(LogAnalysis log) {
                 .max(Comparator.comparingDouble(window -> score.applyAsDouble(log.windows.get(window))));
     }
 
-    /** Describes the period of a window and of its neighbours that are affected too. */
+    /** Describes the period of a window and of its neighbours that are affected too, across gaps of one window. */
     private String around(int window, Predicate<RequestGroup> affected) {
         int first = window;
         int last = window;
-        while (first > 0 && affected.test(log.windows.get(first - 1))) {
-            first--;
+        for (int i = window - 1; i >= Math.max(0, first - 2); i--) {
+            first = affected.test(log.windows.get(i)) ? i : first;
         }
-        while (last + 1 < log.windows.size() && affected.test(log.windows.get(last + 1))) {
-            last++;
+        for (int i = window + 1; i < Math.min(log.windows.size(), last + 3); i++) {
+            last = affected.test(log.windows.get(i)) ? i : last;
         }
         return "between " + log.timeline.moment(log.timeline.windows.start(first)) + " and "
                 + log.timeline.moment(log.timeline.end(last));

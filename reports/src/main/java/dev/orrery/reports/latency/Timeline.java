@@ -24,7 +24,6 @@ final class Timeline {
     private static final long DAY = 24 * 60 * MINUTE;
     private static final int MIN_WINDOWS = 10;
     private static final int MAX_WINDOWS = 120;
-    private static final int REQUESTS_PER_WINDOW = 10;
 
     final TimeWindows windows;
     private final long origin;
@@ -40,7 +39,8 @@ final class Timeline {
         origin = Math.floorDiv(table.first(), tick) * tick;
         long span = Math.max(1, (table.last() - origin + tick - 1) / tick) * tick;
         span = span == 1 ? resolution : span;
-        int count = Math.max(MIN_WINDOWS, Math.min(MAX_WINDOWS, table.size() / REQUESTS_PER_WINDOW));
+        // A small log gets fewer windows, so that each has enough requests for percentiles.
+        int count = Math.max(MIN_WINDOWS, Math.min(MAX_WINDOWS, (int) Math.sqrt(2.5 * table.size())));
         windows = new TimeWindows(Math.max(resolution, step(span, count)), span);
     }
 

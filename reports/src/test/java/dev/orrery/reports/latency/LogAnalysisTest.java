@@ -69,7 +69,7 @@ final class LogAnalysisTest {
 
     @Test
     void concurrencyIsRateTimesLatency() throws IOException {
-        assertEquals(25, analysis(1000, i -> "2500,200,a,s").concurrency[20], 1e-9);
+        assertEquals(25, analysis(1000, i -> "2500,200,a,s").concurrency[10], 1e-9);
     }
 
     @Test
@@ -131,6 +131,11 @@ final class LogAnalysisTest {
     @Test
     void slowPeriodIsTheFirstFinding() throws IOException {
         assertLeads("between 30s and 40s", i -> (i / 100 == 3 ? 900 : 20) + ",200,a,s");
+    }
+
+    @Test
+    void briefRecoveryDoesNotEndASlowPeriod() throws IOException {
+        assertLeads("between 30s and 40s", i -> (i / 100 == 3 && i / 20 != 17 ? 900 : 20) + ",200,a,s");
     }
 
     @Test

@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.input;
 
-import dev.orrery.reports.text.Format;
+import dev.orrery.sim.check.Counted;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +36,7 @@ public final class Anomalies {
 
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>(general);
-        kinds.forEach((kind, lines) -> warnings.add(kind.replace("%s", Format.count(lines.count, "line"))
+        kinds.forEach((kind, lines) -> warnings.add(kind.replace("%s", Counted.of(lines.count, "line"))
                 + (lines.count == 1 ? " (line " : " (first: line ") + lines.firstLine + ")"));
         return warnings;
     }

@@ -3,7 +3,7 @@ package dev.orrery.scenarios.input;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.orrery.reports.text.Format;
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.history.ControlCharacters;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,7 +34,8 @@ public final class Lines {
 
     /** Returns a line, or a part of it, as text that is safe to print. */
     public static String shown(String bytes) {
-        return ControlCharacters.escape(Format.brief(decoded(bytes), 60));
+        String text = decoded(bytes);
+        return ControlCharacters.escape(text.length() > 60 ? text.substring(0, 59) + "…" : text);
     }
 
     /** Decodes a string with one character per byte as UTF-8. */
@@ -88,18 +89,21 @@ public final class Lines {
         if (length > maxBytes) {
             throw new InvalidLineException(
                     number + 1,
-                    "this line is longer than the limit of " + Format.count(maxBytes)
-                            + " bytes; write one key or request per line");
+                    "this line is longer than the limit of " + Counted.of(maxBytes, "byte")
+                            + "; write one key or request per line");
         }
     }
 
     private int endOfLine(int from) {
         byte other = (byte) (anyEnding ? '\r' : '\n');
-        int at = from;
-        while (at < end && buffer[at] != '\n' && buffer[at] != other) {
-            at++;
+        byte[] bytes = buffer;
+        for (int at = from, limit = end; at < limit; at++) {
+            byte next = bytes[at];
+            if (next <= '\r' && (next == '\n' || next == other)) {
+                return at;
+            }
         }
-        return at;
+        return end;
     }
 
     private String take(int length, int ending) {

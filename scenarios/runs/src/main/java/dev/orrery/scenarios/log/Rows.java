@@ -6,7 +6,7 @@ import java.util.List;
 
 /** A way to split the lines of a log into named fields. It holds the fields of the row that it read last. */
 interface Rows {
-    /** What a line turned out to be. */
+    /** The kind of a line. */
     enum Line {
         ROW,
         HEADER,
