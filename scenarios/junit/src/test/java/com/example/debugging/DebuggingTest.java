@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.junit.Launched;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,5 +63,23 @@ final class DebuggingTest {
     @Test
     void casePassesAfterTheFix() {
         assertEquals(Optional.empty(), regression("fix", 20).thrown());
+    }
+
+    @Test
+    void propertySetsABreakpoint() {
+        PrintStream before = System.out;
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
+        try {
+            Launched.run(Cache.Trials.class, "regression", "orrery.break", "5", "orrery.shrink", "0s");
+        } finally {
+            System.setOut(before);
+        }
+        assertEquals(
+                1,
+                printed.toString(StandardCharsets.UTF_8)
+                        .lines()
+                        .filter(line -> line.startsWith("step 5 "))
+                        .count());
     }
 }

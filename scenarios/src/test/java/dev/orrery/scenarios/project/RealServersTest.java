@@ -67,6 +67,14 @@ final class RealServersTest {
     }
 
     @Test
+    void explanationShowsCommandsWithoutTcpHeaders() throws Exception {
+        String steps = orrery(0, List.of("explain", "real/redis-quick-restart", "--seed", "1", "--budget", "0s"));
+
+        assertContains("receives \"*2 $3 GET ", steps);
+        assertEquals(-1, steps.indexOf("checksum"), steps);
+    }
+
+    @Test
     void knownBugOfEtcdFailsOnTheOldVersionAndReplayNamesBothBinaries() throws Exception {
         String old = System.getenv("ORRERY_OLD_ETCD");
         assumeTrue(old != null, "SKIPPED: set ORRERY_OLD_ETCD to the directory of etcd 3.4.16");

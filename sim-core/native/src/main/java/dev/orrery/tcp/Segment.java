@@ -1,6 +1,7 @@
 package dev.orrery.tcp;
 
-import dev.orrery.sim.node.Message;
+import dev.orrery.sim.trace.PlainValues;
+import dev.orrery.sim.trace.TransportMessage;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32;
 
@@ -20,7 +21,7 @@ import java.util.zip.CRC32;
 @SuppressWarnings("ArrayRecordComponent")
 public record Segment(
         int fromPort, int toPort, Kind kind, long number, long acknowledged, int window, byte[] data, int checksum)
-        implements Message {
+        implements TransportMessage {
     /** The header of TCP and IP. */
     private static final int HEADER_BYTES = 40;
 
@@ -83,5 +84,15 @@ public record Segment(
     @Override
     public int size() {
         return HEADER_BYTES + data.length;
+    }
+
+    @Override
+    public boolean isAcknowledgement() {
+        return kind == Kind.ACKNOWLEDGE;
+    }
+
+    @Override
+    public String payload(PlainValues values) {
+        return kind == Kind.DATA ? values.text(data) : kind.name();
     }
 }

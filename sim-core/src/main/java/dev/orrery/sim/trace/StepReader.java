@@ -108,7 +108,9 @@ final class StepReader {
 
     private String message(long send) {
         Message message = Objects.requireNonNull(trace.sent(send));
-        return SelfDescribingMessage.kindOf(message) + " " + values.text(message);
+        return message instanceof TransportMessage transport
+                ? transport.payload(values)
+                : SelfDescribingMessage.kindOf(message) + " " + values.text(message);
     }
 
     /** Adds an event to the current step. Boots, disk completions and refusals have no event for their trigger, so it may start one. */
@@ -170,6 +172,9 @@ final class StepReader {
     }
 
     private void send(List<String> effects, long id) {
+        if (trace.sent(id) instanceof TransportMessage transport && transport.isAcknowledgement()) {
+            return;
+        }
         addToList(effects, "sends " + message(id) + " to ", trace.peer(id) + (lost.get(position(id)) ? " (lost)" : ""));
     }
 

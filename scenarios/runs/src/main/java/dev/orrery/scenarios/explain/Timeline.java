@@ -50,7 +50,7 @@ public record Timeline(
 
     private static final int MAX_PHRASE = 200;
     private static final int MAX_PHRASES = 14;
-    private static final Pattern RECEIVED = Pattern.compile("receives (\\S+)( .*) from \\S+");
+    private static final Pattern RECEIVED = Pattern.compile("receives ([^\"\\s]+)( .*) from \\S+");
 
     /**
      * Runs a failing scenario, and returns its timeline.

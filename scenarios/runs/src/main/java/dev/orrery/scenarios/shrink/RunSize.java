@@ -2,9 +2,12 @@ package dev.orrery.scenarios.shrink;
 
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.sim.fault.PlannedFault;
+import dev.orrery.sim.fault.ProcessFault;
 import dev.orrery.sim.random.Distribution;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
+import dev.orrery.sim.time.DurationRange;
 import java.util.List;
 import java.util.Map;
 
@@ -56,8 +59,7 @@ public record RunSize(
                 scenario.workload().keys().count(),
                 run.executedScenario().faults().faults().size(),
                 run.executedScenario().faults().faults().stream()
-                        .mapToLong(fault ->
-                                fault.length() == null ? 0 : fault.length().max())
+                        .mapToLong(RunSize::nanos)
                         .sum(),
                 explicit.size(),
                 random,
@@ -65,6 +67,14 @@ public record RunSize(
                         + chosen(
                                 scenario.workload().provider().options(),
                                 scenario.workload().options()));
+    }
+
+    private static long nanos(PlannedFault planned) {
+        DurationRange length =
+                planned.fault().action() instanceof ProcessFault.Shutdown shutdown && shutdown.restartAfter() != null
+                        ? shutdown.restartAfter()
+                        : planned.length();
+        return length == null ? 0 : length.max();
     }
 
     /** Returns whether loss, duplicates or latencies are random. */
