@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -86,7 +87,7 @@ final class OfferedApiTest {
     void releasedEnumsAndSealedTypesHaveNoNewCases() {
         List<String> added = new ArrayList<>();
         RELEASED.forEach((name, released) -> {
-            Class<?> type = MARKED.get(name);
+            Class<?> type = Objects.requireNonNull(MARKED.get(name), name);
             if (type.isEnum()) {
                 Stream.of(type.getEnumConstants())
                         .map(constant -> "static " + name + " " + ((Enum<?>) constant).name())

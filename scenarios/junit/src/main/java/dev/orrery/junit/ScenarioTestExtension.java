@@ -185,7 +185,7 @@ final class ScenarioTestExtension implements TestTemplateInvocationContextProvid
         }
 
         private TestAbortedException noLongerApplies(String reason) {
-            return new TestAbortedException("the case no longer applies, so remove it or save it again: " + reason);
+            return new TestAbortedException("the case no longer applies, so it cannot show a fix:  " + reason);
         }
     }
 }

@@ -36,6 +36,11 @@ final class Cache implements Server {
     public void receive(NodeId from, Message request, Reply reply) {
         String edit = System.getProperty("edit", "");
         Ask ask = (Ask) request;
+        if ((edit.equals("no-reads") && ask.value() == null)
+                || (edit.equals("no-writes") && ask.value() != null)
+                || (edit.equals("hangs") && writes == 2)) {
+            return;
+        }
         if (ask.value() != null) {
             values.put(ask.key(), ask.value());
             if (++writes == (edit.equals("rarer") ? 60 : 3) && !edit.equals("fix")) {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.opentest4j.TestAbortedException;
 
 /** The way from a failing seed of a user's system, seed 0, to the faulty line and a regression test. */
 final class DebuggingTest {
@@ -58,6 +59,14 @@ final class DebuggingTest {
         assertEquals(
                 AssertionError.class,
                 regression(edit, 20).thrown().orElseThrow().getClass());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"no-reads", "no-writes", "hangs"})
+    void systemThatStopsRespondingIsNotFixed(String edit) {
+        assertEquals(
+                TestAbortedException.class,
+                regression(edit, 10).thrown().orElseThrow().getClass());
     }
 
     @Test

@@ -279,9 +279,14 @@ final class SweepCommand implements Callable<Integer> {
             Corpus cases = new Corpus(folder);
             try {
                 for (Group failure : summary.failures()) {
-                    if (!interruption.isRequested()
-                            && !failure.signature().isCrash()
-                            && !cases.contains(failure.signature())) {
+                    if (interruption.isRequested() || failure.signature().isCrash()) {
+                        continue;
+                    }
+                    if (cases.contains(failure.signature())) {
+                        output.printNote(
+                                "no case was saved for " + failure.signature().check() + ", because " + folder
+                                        + " has one that fails in the same way");
+                    } else {
                         cases.save(
                                         subject,
                                         new Seed(failure.shortest()),

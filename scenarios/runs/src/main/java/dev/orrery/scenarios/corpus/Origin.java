@@ -13,12 +13,12 @@ import java.util.stream.Collectors;
  *
  * @param text the original scenario
  * @param seed the seed with which it failed
- * @param isCurrent false if the case's scenario was edited after it was saved. The edit may be the fix, which the original lacks
+ * @param isCurrent false if only the case's scenario was edited after it was saved. The edit may be the fix, which the original lacks
  */
 record Origin(String text, Seed seed, boolean isCurrent) {
     private static final String LINE = "# | ";
     private static final Pattern HEADING =
-            Pattern.compile("(?m)^# shrunk from: seed (0x\\p{XDigit}{1,16}), case (\\w+)");
+            Pattern.compile("(?m)^# shrunk from: seed (0x\\p{XDigit}{1,16}), case (\\w+)(?:, original (\\w+))?");
 
     /** Reads the origin from the text of a case; empty if it has none. */
     static Optional<Origin> in(String savedCase) {
@@ -31,13 +31,16 @@ record Origin(String text, Seed seed, boolean isCurrent) {
                 .filter(line -> line.startsWith(LINE))
                 .map(line -> line.substring(LINE.length()) + "\n")
                 .collect(Collectors.joining());
-        return Optional.of(
-                new Origin(text, Seed.parse(heading.group(1)), heading.group(2).equals(hash(savedCase))));
+        boolean isEditedToo = heading.group(3) != null && !heading.group(3).equals(hash(text));
+        return Optional.of(new Origin(
+                text,
+                Seed.parse(heading.group(1)),
+                isEditedToo || heading.group(2).equals(hash(savedCase))));
     }
 
     /** Returns the comments that store this origin in a case with the given scenario. */
     String comments(String scenario) {
-        return "# shrunk from: seed " + seed.brief() + ", case " + hash(scenario) + "\n"
+        return "# shrunk from: seed " + seed.brief() + ", case " + hash(scenario) + ", original " + hash(text) + "\n"
                 + text.lines().map(line -> LINE + line + "\n").collect(Collectors.joining());
     }
 

@@ -3,13 +3,13 @@ package dev.orrery.scenarios.corpus;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.result.Signature;
-import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.shrink.Neighbours;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.random.Seed;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +36,9 @@ public final class SimilarRuns {
     private int started;
 
     private boolean hasOriginPassed;
+
+    /** Whether too few runs of the last search could have shown the failure. */
+    private boolean isUntested;
 
     /** Whether the original scenario fails, but may only lack a fix that was made in the case's file. */
     private boolean isEditUntested;
@@ -95,7 +98,7 @@ public final class SimilarRuns {
 
     /** Runs candidates until one fails, and returns whether any passed. */
     private boolean search(String noun, String suffix, IntFunction<Candidate> candidates) {
-        Map<String, Integer> results = new TreeMap<>();
+        Map<Evidence, Integer> results = new EnumMap<>(Evidence.class);
         long events = 0;
         int number = 0;
         while (number < runs && events < runs * EVENTS_PER_RUN && failure == null && !progress.isCancelled()) {
@@ -103,35 +106,34 @@ public final class SimilarRuns {
             Candidate candidate = candidates.apply(number++);
             FinishedRun run = runner.run(candidate.scenario(), candidate.seed());
             events += run == null ? 0 : run.result().extent().events();
-            results.merge(run == null ? "invalid" : judge(candidate, run), 1, Integer::sum);
+            results.merge(run == null ? Evidence.INVALID : judge(candidate, run), 1, Integer::sum);
         }
-        int passing = results.getOrDefault("passed", 0);
+        int passing = results.getOrDefault(Evidence.PASSED, 0);
+        isUntested = number > 0 && passing <= results.getOrDefault(Evidence.STALLED, 0);
 
-        results.remove("passed");
+        results.remove(Evidence.PASSED);
         List<String> others = results.entrySet().stream()
-                .map(each -> each.getValue() + " " + each.getKey())
+                .map(each -> each.getValue() + " " + each.getKey().description)
                 .toList();
         tried.add((others.isEmpty() ? "" : passing + " of ") + Counted.of(number, noun) + suffix + " passed"
                 + (others.isEmpty() ? "" : " (" + String.join(", ", others) + ")"));
         return passing > 0;
     }
 
-    private String judge(Candidate candidate, FinishedRun run) {
-        Optional<Signature> signature = Signature.of(run.result());
-        if (signature.isEmpty()) {
-            return run.result().outcome().verdict() == Verdict.PASS ? "passed" : "inconclusive";
-        } else if (Signature.fails(run.result(), check)) {
+    private Evidence judge(Candidate candidate, FinishedRun run) {
+        Evidence evidence = Evidence.of(run, check);
+        if (evidence == Evidence.FAILED) {
             failure = run;
             failureSource = candidate.name();
         } else {
-            otherFailures.putIfAbsent(signature.get().check(), candidate.name());
+            Signature.of(run.result()).ifPresent(other -> otherFailures.putIfAbsent(other.check(), candidate.name()));
         }
-        return "failed another check";
+        return evidence;
     }
 
-    /** Returns whether the search was cancelled, or found a failure that may or may not come from the same bug. */
+    /** Returns whether the search was cancelled, tested too little, or found a failure that may or may not come from the same bug. */
     boolean isUndecided() {
-        return isEditUntested || !otherFailures.isEmpty() || progress.isCancelled();
+        return isUntested || isEditUntested || !otherFailures.isEmpty() || progress.isCancelled();
     }
 
     boolean hasOriginPassed() {

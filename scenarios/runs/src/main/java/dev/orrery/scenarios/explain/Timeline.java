@@ -57,6 +57,7 @@ public record Timeline(
      *
      * @param progress may cancel the search for suspect lines
      */
+    @SuppressWarnings("UnnecessaryMethodReference") // The first run reports progress, but cannot be cancelled.
     public static Timeline of(Subject subject, Seed seed, String check, SystemCode code, Progress progress) {
         FinishedRun run =
                 Runs.run(subject, seed, RunOptions.LEAN.recording(RECORDING).progress(progress::report));

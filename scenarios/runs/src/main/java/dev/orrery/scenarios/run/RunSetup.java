@@ -76,6 +76,7 @@ final class RunSetup {
     private @Nullable Supplier<RequestLedger> ledger;
     private @Nullable SimulationException broken;
     private long tracedBeforeReseeding;
+    private boolean isCancelled;
 
     /** Creates a simulation without nodes. */
     RunSetup(Scenario scenario, Seed seed, RunOptions options) {
@@ -259,7 +260,9 @@ final class RunSetup {
             tracedBeforeReseeding = traced();
             simulation.reseed(reseeding.seed());
         }
-        return simulation.runUntil(scenario.duration(), this::shouldContinue);
+        RunEnd end = simulation.runUntil(scenario.duration(), this::shouldContinue);
+        // The final checks of an interrupted run may find a violation, which does not make the run complete.
+        return isCancelled ? RunEnd.INTERRUPTED : end;
     }
 
     /** Returns the stage of the script that drives the run; null if the scenario drives it. */
@@ -279,7 +282,8 @@ final class RunSetup {
 
     private boolean shouldContinue() {
         options.progress().report(simulation.now(), scenario.duration());
-        return !options.progress().isCancelled() && simulation.digest().events() < options.maxEvents();
+        isCancelled = options.progress().isCancelled();
+        return !isCancelled && simulation.digest().events() < options.maxEvents();
     }
 
     private long traced() {

@@ -140,6 +140,20 @@ final class CorpusTest {
     }
 
     @Test
+    void insufficientEditOfCaseAndOriginalStillFails() throws Exception {
+        String text = saved("throw")
+                .replaceFirst("flaw: throw", "flaw: none")
+                .replace("flaw: throw", "flaw: throw, addition: note");
+        assertEquals(Outcome.STILL_FAILS_IN_A_SIMILAR_RUN, replay(text).outcome());
+    }
+
+    @Test
+    void caseWithoutItsCheckIsNotFixed() throws Exception {
+        String text = saved("always").replaceAll("checks: .*", "checks: [linearizable]");
+        assertEquals(Outcome.NO_LONGER_APPLIES, replay(text).outcome(), text);
+    }
+
+    @Test
     void caseThatEndsJustBeforeItsFailureStillFails() throws Exception {
         String text = saved("throw").replaceFirst("duration: .*", "duration: 1us");
         assertEquals(Outcome.STILL_FAILS_IN_A_SIMILAR_RUN, replay(text).outcome());
