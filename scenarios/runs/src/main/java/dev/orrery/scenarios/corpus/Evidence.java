@@ -5,8 +5,8 @@ import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.scenarios.run.RequestMetrics;
 import dev.orrery.sim.request.Request;
-import dev.orrery.sim.request.RequestLedger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +44,7 @@ enum Evidence {
             // A threshold itself says which outages are acceptable.
             return PASSED;
         }
-        return !isExercised(result, check) ? UNTESTED : isStalled(run.requests().ledger()) ? STALLED : PASSED;
+        return !isExercised(result, check) ? UNTESTED : isStalled(run.requests()) ? STALLED : PASSED;
     }
 
     private static boolean isExercised(RunResult result, String check) {
@@ -55,9 +55,9 @@ enum Evidence {
                 || result.checks().stream().anyMatch(each -> each.name().equals(check) && each.isPassed());
     }
 
-    private static boolean isStalled(RequestLedger ledger) {
+    private static boolean isStalled(RequestMetrics requests) {
         Map<String, List<Request>> sinceLastSuccess = new TreeMap<>();
-        for (Request request : ledger.sent()) {
+        for (Request request : requests.waiting()) {
             if (request.succeeded()) {
                 sinceLastSuccess.remove(request.name());
             } else if (request.missed()) {
@@ -66,7 +66,8 @@ enum Evidence {
                         .add(request);
             }
         }
-        long start = ledger.until() - Math.min(MIN_STALL_NANOS, ledger.until() / 2);
+        long end = requests.ledger().until();
+        long start = end - Math.min(MIN_STALL_NANOS, end / 2);
         return sinceLastSuccess.values().stream()
                 .anyMatch(failures -> failures.get(0).sentAt() <= start
                         && (failures.size() >= MIN_FAILURES || failures.get(0).timedOut()));
