@@ -46,7 +46,7 @@ final class Timeline {
 
     /** Returns the shortest round duration that divides a span into at most a number of parts. */
     private static long step(long span, int parts) {
-        if (span <= parts * 10 * SECOND) {
+        if (span <= parts * 10L * SECOND) {
             return TimeWindows.over(span, parts).width();
         }
         return LongStream.of(15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10_800, 21_600, 43_200)

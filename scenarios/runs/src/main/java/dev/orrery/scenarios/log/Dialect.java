@@ -59,7 +59,7 @@ enum Dialect {
             INGRESS + UPSTREAM,
             "$client [$time] $frontend $pool/$server $TR/$Tw/$Tc/$Tr/$Ta $status $bytes_sent $_ $_ $termination_state"
                     + " $_ $_ $_\"$request\"",
-            "$_ $time $elb $client $server $request_processing_time $target_processing_time $response_processing_time"
+            "$_ $time app/$_ $client $server $request_processing_time $target_processing_time $response_processing_time"
                     + " $elb_status_code $_ $_ $sent_bytes \"$request\" \"$http_user_agent\" $_ $_ $target_group_arn\n"
                     + " \"$_\" \"$_\" \"$_\" $_ $request_creation_time",
             ENVOY_START + "$_ $_ \"$_\" " + ISTIO_END,
