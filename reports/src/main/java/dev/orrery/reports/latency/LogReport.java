@@ -72,7 +72,7 @@ public record LogReport(
                 .mapToDouble(i -> windows.perSecond(i, log.windows.get(i).requests()))
                 .max()
                 .orElseThrow();
-        String busiest = " in the busiest " + Durations.brief(windows.width());
+        String busiest = " in the busiest " + Durations.format(windows.width());
         List<Fact> facts = new ArrayList<>();
         facts.add(new Fact("period", log.timeline.length(), log.timeline.period()));
         facts.add(new Fact(

@@ -220,9 +220,7 @@ public final class RequestReader {
         request = columns.has(LogField.REQUEST)
                 ? RequestLine.parse(columns.get(LogField.REQUEST))
                 : new RequestLine(columns.get(LogField.METHOD), target(), "");
-        String logged = columns.get(LogField.STATUS);
-        // Data frames write 200 as 200.0.
-        String status = logged.endsWith(".0") ? logged.substring(0, logged.length() - 2) : logged;
+        String status = integer(LogField.STATUS);
         return new LoggedRequest(
                 clock.start(),
                 clock.duration(),
@@ -303,9 +301,10 @@ public final class RequestReader {
         if (address.startsWith("[") && address.contains("]")) {
             return address.substring(1, address.indexOf(']'));
         }
-        int colon = address.lastIndexOf(':');
+        int first = address.indexOf(':');
+        int colon = first < 0 ? first : address.lastIndexOf(':');
         boolean alwaysHasPort = columns.dialect == Dialect.HAPROXY || columns.dialect == Dialect.ALB;
-        return colon > 0 && (alwaysHasPort || colon == address.indexOf(':')) ? address.substring(0, colon) : address;
+        return colon > 0 && (alwaysHasPort || colon == first) ? address.substring(0, colon) : address;
     }
 
     private String server(long line) {
@@ -318,8 +317,14 @@ public final class RequestReader {
         return server.equals("-") || (columns.dialect == Dialect.HAPROXY && server.startsWith("<")) ? "" : server;
     }
 
+    /** Returns a field that may be an integer, which a data frame writes as 200.0. */
+    private String integer(LogField field) {
+        String value = columns.get(field);
+        return value.endsWith(".0") ? value.substring(0, value.length() - 2) : value;
+    }
+
     private long bytes() {
-        String size = columns.get(LogField.BYTES);
+        String size = integer(LogField.BYTES);
         try {
             return size.isEmpty() ? 0 : Math.max(0, Long.parseLong(size));
         } catch (NumberFormatException invalid) {
