@@ -95,6 +95,7 @@ final class OfferedApiTest {
                         .forEach(added::add);
             } else if (type.isSealed()) {
                 List<String> subtypes = Stream.of(type.getPermittedSubclasses())
+                        .filter(subtype -> Modifier.isPublic(subtype.getModifiers()))
                         .map(Class::getName)
                         .toList();
                 if (subtypes.stream().anyMatch(RELEASED::containsKey)) {

@@ -60,7 +60,8 @@ enum Evidence {
         for (Request request : requests.waiting()) {
             if (request.succeeded()) {
                 sinceLastSuccess.remove(request.name());
-            } else if (request.missed()) {
+            } else if (request.missed() && !request.name().equals("try")) {
+                // A try on a busy lock fails by design.
                 sinceLastSuccess
                         .computeIfAbsent(request.name(), first -> new ArrayList<>())
                         .add(request);
