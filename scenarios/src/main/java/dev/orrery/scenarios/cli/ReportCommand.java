@@ -146,8 +146,8 @@ final class ReportCommand implements Callable<Integer> {
         Path target = directory != null ? directory : Path.of("runs", "history", LogFile.directoryName(words.get(0)));
         Draft.check(target, OutputKind.LATENCY, RunFolder.REPORT);
         try (LogFile file = new LogFile(words.get(0), options, output)) {
-            // These history formats are also the released names for logs in CSV and JSON.
-            if ((format == null || format.matches("events-csv|elle-json")) && file.isLog()) {
+            // These history formats are also the released names for logs in CSV, JSON and EDN.
+            if ((format == null || format.matches("events-csv|elle-json|jepsen-edn")) && file.isLog()) {
                 return reportLogs(file, options, target, output);
             }
             return show(reportHistory(file.pipedContent(), options.timeUnit(), target), Verdict.PASS);

@@ -2,6 +2,7 @@ package dev.orrery.sim.history;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a history in EDN: Jepsen's {@code history.edn}, as {@link EdnWriter}, Jepsen, Knossos, Elle and Maelstrom write it, and the
@@ -56,6 +57,11 @@ public final class EdnReader {
             events.addAll(ofFile);
         }
         return HistoryAssembler.assemble(text, events);
+    }
+
+    /** Reads the first value of a text, such as the map in one line. */
+    public static @Nullable Object firstValue(String text) throws UnreadableHistoryException {
+        return new EdnParser(new HistoryText(text), 0, text.length()).value();
     }
 
     private List<RecordedEvent> events() throws UnreadableHistoryException {

@@ -6,12 +6,12 @@ import java.io.InputStream;
 import java.util.regex.Pattern;
 
 /**
- * An array of JSON objects, or a sequence of indented objects, as one object per line. An object's line breaks move to
+ * An array of JSON objects, or a sequence of indented objects or EDN maps, as one object per line. An object's line breaks move to
  * its end, so that the next object keeps its line number.
  */
 final class JsonLineStream extends InputStream {
     /** The start of a file that needs this conversion. */
-    static final Pattern NEEDED = Pattern.compile("\\s*+(?:\\[\\s*+\\{\\s*+|\\{ *+[\r\n]\\s*+)\"");
+    static final Pattern NEEDED = Pattern.compile("\\s*+(?:\\[\\s*+\\{\\s*+|\\{ *+[\r\n]\\s*+)\"|[\\s\\[]*+\\{:");
 
     private final InputStream in;
     private int depth;

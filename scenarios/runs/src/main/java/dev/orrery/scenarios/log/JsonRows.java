@@ -1,8 +1,12 @@
 package dev.orrery.scenarios.log;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.orrery.scenarios.input.Lines;
+import dev.orrery.sim.history.EdnReader;
+import dev.orrery.sim.history.Keyword;
+import dev.orrery.sim.history.UnreadableHistoryException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -10,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -17,12 +22,12 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Lines with one JSON object each. A nested field has a name such as {@code request.uri}, and an array stands for its
+ * Lines with one JSON object or EDN map each. A nested field has a name such as {@code request.uri}, and an array stands for its
  * last element. The first lines of the file determine the names.
  */
 final class JsonRows implements Rows {
     private static final JsonFactory JSON = new JsonFactory();
-    private static final Pattern OBJECT = Pattern.compile("\\s*+[^{\",;\t]*+(\\{)\\s*+\"");
+    private static final Pattern OBJECT = Pattern.compile("\\s*+[^{\",;\t]*+(\\{)(?:\\s*+\"|:)");
 
     /** A field with the fields nested in it. */
     private static final class Node {
@@ -67,6 +72,9 @@ final class JsonRows implements Rows {
             return line.contains("\":") || PatternRows.REQUEST.matcher(line).find() ? Line.UNREADABLE : Line.MESSAGE;
         }
         Collections.fill(values, "");
+        if (line.startsWith("{:", start)) {
+            return parseEdn(line.substring(start));
+        }
         try (JsonParser parser = JSON.createParser(
                 ObjectReadContext.empty(), line.substring(start).getBytes(ISO_8859_1))) {
             parser.nextToken();
@@ -85,17 +93,47 @@ final class JsonRows implements Rows {
                 readValue(parser, node);
             }
         } else {
-            if (learning && node.index < 0) {
-                node.index = names.size();
-                // These prefixes give k6's tags the names of its CSV columns, and Caddy's headers the names in nginx.
-                names.add(Lines.encoded(
-                        node.path.substring(1).replace("data.tags.", "").replace("request.headers.", "http_")));
-                values.add("");
-            }
-            if (node.index >= 0 && !parser.hasToken(JsonToken.VALUE_NULL)) {
-                values.set(node.index, parser.getString());
-            }
+            set(node, parser.hasToken(JsonToken.VALUE_NULL) ? null : parser.getString());
         }
+    }
+
+    private void set(Node node, @Nullable String value) {
+        if (learning && node.index < 0) {
+            node.index = names.size();
+            // These prefixes give k6's tags the names of its CSV columns, and Caddy's headers the names in nginx.
+            names.add(Lines.encoded(
+                    node.path.substring(1).replace("data.tags.", "").replace("request.headers.", "http_")));
+            values.add("");
+        }
+        if (node.index >= 0 && value != null) {
+            values.set(node.index, value);
+        }
+    }
+
+    private @Nullable Node child(Node node, String name) {
+        return learning
+                ? node.children.computeIfAbsent(name, key -> new Node(node.path + "." + key))
+                : node.children.get(name);
+    }
+
+    private Line parseEdn(String text) {
+        try {
+            if (EdnReader.firstValue(new String(text.getBytes(ISO_8859_1), UTF_8)) instanceof Map<?, ?> fields) {
+                fields.forEach((name, value) -> {
+                    Node field = child(root, word(name));
+                    if (field != null) {
+                        set(field, value == null ? null : word(value));
+                    }
+                });
+            }
+            return Line.ROW;
+        } catch (UnreadableHistoryException invalid) {
+            return Line.UNREADABLE;
+        }
+    }
+
+    private static String word(Object value) {
+        return value instanceof Keyword keyword ? keyword.name() : String.valueOf(value);
     }
 
     private void readObject(JsonParser parser, Node node) {
@@ -103,9 +141,7 @@ final class JsonRows implements Rows {
             if (node.index >= 0) {
                 values.set(node.index, "{...}");
             }
-            Node child = learning
-                    ? node.children.computeIfAbsent(name, key -> new Node(node.path + "." + key))
-                    : node.children.get(name);
+            Node child = child(node, name);
             parser.nextToken();
             if (child == null) {
                 parser.skipChildren();

@@ -73,6 +73,7 @@ final class RequestReaderTest {
                 JMETER
                         + "1772618400000,2000,a,500,,false~1772618400000,2000,t,,'Number of samples in transaction : 1',false",
                 "ts;latency_s;status~1772618400;2,0;fail",
+                "[{:start 1772618400, :latency_ms 2000~ :status :fail}]",
                 "end,latency,ok~2026-03-04 10:00:02,2s,0",
                 "[~ {~  'start': 1772618400,~  'took_ms': 2e3,~  'error': {'why': '}'}~ }~]"
             })
