@@ -65,6 +65,7 @@ final class Grouping {
         long unknown;
         double busy;
         int timed;
+        int withDuration;
         long[] latencies = {};
 
         void count(int request) {
@@ -75,11 +76,14 @@ final class Grouping {
             }
             busy += (double) Math.max(0, table.duration(request));
             timed += isTimed(request) ? 1 : 0;
+            withDuration += table.duration(request) >= 0 ? 1 : 0;
         }
 
         void collect(int request) {
-            if (isTimed(request)) {
+            // Without any success, the slow failures alone would misrepresent the group.
+            if (ok == 0 ? table.duration(request) >= 0 : isTimed(request)) {
                 if (latencies.length == 0) {
+                    timed = ok == 0 ? withDuration : timed;
                     latencies = new long[timed];
                 }
                 latencies[--timed] = table.duration(request);

@@ -163,6 +163,15 @@ public final class LogAnalysis {
         List<String> notes = new ArrayList<>();
         sources.forEach(source ->
                 source.notes().forEach(note -> notes.add(sources.size() > 1 ? source.name() + ": " + note : note)));
+        long quick = total.requests()
+                - total.timed()
+                - sources.stream()
+                        .mapToLong(source -> source.withoutDuration() + source.dropped())
+                        .sum();
+        if (total.timed() > 0 && quick > 0) {
+            notes.add("the latencies omit " + Format.count(quick, "failure")
+                    + " faster than the median success, except in rows without a success");
+        }
         if (endpoints.size() > RequestTable.MAX_NAMES) {
             notes.add("the endpoints after the first " + Format.count(RequestTable.MAX_NAMES) + " count as "
                     + RequestTable.OTHER);

@@ -73,8 +73,10 @@ public record LogComparison(LogAnalysis before, LogAnalysis after) {
         Pair total = new Pair(before.total, after.total);
         List<String> findings = new ArrayList<>();
         findings.add(
-                before.total.latency() == null || after.total.latency() == null
-                        ? "The latencies cannot be compared, because a log has no durations."
+                Stream.of(before.total, after.total)
+                                .anyMatch(log ->
+                                        log.latency() == null || log.counts().ok() == 0)
+                        ? "The latencies cannot be compared, because a log has no successful request with a duration."
                         : "The median latency went " + total.sentence(LatencyFigures::p50) + ", and the p99 "
                                 + total.sentence(LatencyFigures::p99) + ".");
         if (before.total.errors() + after.total.errors() > 0 && before.hasAllFailures() && after.hasAllFailures()) {

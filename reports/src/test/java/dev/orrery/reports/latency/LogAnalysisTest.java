@@ -203,7 +203,7 @@ final class LogAnalysisTest {
         assertEquals(
                 List.of(
                         List.of("a", "2 -> 1", "0% -> 0%", "10ms -> 30ms", "10ms -> 30ms"),
-                        List.of("b", "0 -> 1", "- -> 100%", "- -> -", "- -> -")),
+                        List.of("b", "0 -> 1", "- -> 100%", "- -> 1ms", "- -> 1ms")),
                 report.tables().apply(9).get(1).rows());
     }
 

@@ -78,6 +78,8 @@ final class BalanceCommand implements Callable<Integer> {
     /** Smaller inputs are done before a progress bar would help. */
     private static final int MIN_KEYS_FOR_PROGRESS = 200_000;
 
+    private static final int MAX_MALFORMED_PERCENT = 10;
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -180,6 +182,11 @@ final class BalanceCommand implements Callable<Integer> {
         BalanceReport.check(out, simulated != null);
         TrafficReader.Traffic traffic =
                 read(chosen, simulated == null ? null : simulated.window(), false, output.progress());
+        if (!limits.isEmpty() && 100 * traffic.malformedFraction() > MAX_MALFORMED_PERCENT) {
+            throw new IllegalArgumentException("a threshold cannot be checked, because over " + MAX_MALFORMED_PERCENT
+                    + "% of the requests in " + keyOptions.name()
+                    + " are unreadable; run without --threshold to see the first such line, and check --log-format");
+        }
         KeyCounts keys = traffic.keys();
         BalanceInput input = new BalanceInput(
                 keys,

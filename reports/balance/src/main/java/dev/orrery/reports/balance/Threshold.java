@@ -92,12 +92,12 @@ public record Threshold(String metric, double limit) {
         return verdicts;
     }
 
-    /** Prints as many decimals as it takes to tell the value from the limit. */
+    /** Prints as many decimals as it takes to show the limit, and to tell the value from it. */
     private Verdict verdict(String subject, double value, int scale, String unit) {
         int decimals = scale == 1 ? 2 : 1;
         while (decimals < 6
-                && value != limit
-                && shown(value * scale, decimals).equals(shown(limit * scale, decimals))) {
+                && (Math.abs(Double.parseDouble(shown(limit * scale, decimals)) - limit * scale) > 1e-9
+                        || (value != limit && shown(value * scale, decimals).equals(shown(limit * scale, decimals))))) {
             decimals++;
         }
         return new Verdict(

@@ -29,7 +29,7 @@ public final class TrafficReader {
     private static final Pattern URL = Pattern.compile("(?m)(?:^|[\\s,;\"])(?:/|https?://)");
 
     /** The keys of a file, with what was detected and with the reasons why the real servers may get other requests. */
-    public record Traffic(KeyCounts keys, List<String> notes, List<String> warnings) {}
+    public record Traffic(KeyCounts keys, List<String> notes, List<String> warnings, double malformedFraction) {}
 
     private final NodeGroup group;
     private final KeyFields fields;
@@ -38,6 +38,7 @@ public final class TrafficReader {
     private final List<String> notes = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final BackendFilter filter;
+    private @Nullable RequestReader openedLog;
 
     /**
      * Prepares to read a file once.
@@ -72,7 +73,7 @@ public final class TrafficReader {
         notes.addAll(filter.notes());
         warnings.addAll(keys.warnings());
         warnings.addAll(filter.warnings());
-        return new Traffic(keys, notes, warnings);
+        return new Traffic(keys, notes, warnings, openedLog == null ? 0 : openedLog.malformedFraction());
     }
 
     /** Returns whether a file is a log. A table is not, because its rows may stand for several requests. */
@@ -124,6 +125,7 @@ public final class TrafficReader {
                     1, "--simulate needs the time of each request: use an access log instead of a list of keys");
         }
         RequestReader log = RequestReader.open(input, options);
+        openedLog = log;
         if (fields.namesNumberColumns()) {
             throw new InvalidLineException(1, "this is a request log, so it has no columns for requests or bytes");
         }

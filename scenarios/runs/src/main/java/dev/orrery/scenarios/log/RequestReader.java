@@ -33,6 +33,11 @@ public final class RequestReader {
     private static final int MAX_LINE_BYTES = 1 << 24;
     private static final Pattern TOTAL = Pattern.compile("(?i)(?:grand )?totals?:?|sum");
 
+    /** A comment, a line with a log level, or a change of HAProxy's state. Any other skipped line may have been a request. */
+    private static final Pattern DIAGNOSTIC = Pattern.compile(
+            "^#|\\b[IWE]\\d{4} \\d|: (?:Proxy|Server|Stopping|Health check|backend) "
+                    + "|(?i:[\\[:](?:debug|info|notice|warn|warning|error|crit|alert|emerg)]|\t(?:info|warn|warning|error)\t)");
+
     private final Anomalies anomalies = new Anomalies();
     private final Map<String, Integer> fieldIndices = new LinkedHashMap<>();
     private final List<String> steps;
@@ -40,6 +45,7 @@ public final class RequestReader {
     private final Columns columns;
     private final LogClock clock;
     private final RowFilter filter;
+    private final AbortFlags abortFlags;
     private final boolean isAccessLog;
     private final boolean isHttp;
     private final boolean hasHosts;
@@ -49,6 +55,7 @@ public final class RequestReader {
 
     private RequestLine request = RequestLine.INVALID;
     private long unreadable;
+    private long unrecognized;
     private long requests;
     private long totalDuration;
 
@@ -59,6 +66,7 @@ public final class RequestReader {
                 isJsonDocument(input) ? new JsonLineStream(input.content()) : input.content(), true, MAX_LINE_BYTES);
         clock = new LogClock(columns, options.timeUnit());
         filter = new RowFilter(columns, anomalies);
+        abortFlags = new AbortFlags(columns);
         isAccessLog = isAccessLog(columns);
         isHttp = isAccessLog
                 || columns.dialect != Dialect.OTHER
@@ -199,6 +207,7 @@ public final class RequestReader {
                 return current(number);
             }
             if (kind == Rows.Line.MESSAGE) {
+                unrecognized += DIAGNOSTIC.matcher(text).find() ? 0 : 1;
                 anomalies.add("skipped %s in another format", number);
             } else if (kind == Rows.Line.UNREADABLE) {
                 unreadable++;
@@ -221,12 +230,13 @@ public final class RequestReader {
                 ? RequestLine.parse(columns.get(LogField.REQUEST))
                 : new RequestLine(columns.get(LogField.METHOD), target(), "");
         String status = integer(LogField.STATUS);
+        String abort = abortFlags.despite(status);
         return new LoggedRequest(
                 clock.start(),
                 clock.duration(),
                 Lines.decoded(label()),
-                Lines.decoded(status),
-                outcome(status, line),
+                Lines.decoded(abort.isEmpty() ? status : status + " " + abort),
+                abort.isEmpty() ? outcome(status, line) : Outcome.FAILED,
                 columns.has(LogField.KEY) ? columns.get(LogField.KEY) : request.url(),
                 client(),
                 Lines.decoded(columns.get(LogField.POOL)),
@@ -440,7 +450,12 @@ public final class RequestReader {
 
     /** Returns the number of lines so far that seem to be requests, but could not be read. */
     public long unreadable() {
-        return unreadable;
+        return unreadable + unrecognized;
+    }
+
+    /** Returns the fraction of the lines with a request that could not be read. */
+    public double malformedFraction() {
+        return unreadable / (double) Math.max(1, unreadable + requests);
     }
 
     /** Returns the unused fields of a CSV or JSON file from an unknown tool. */

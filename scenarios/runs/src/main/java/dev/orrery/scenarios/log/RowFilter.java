@@ -3,12 +3,15 @@ package dev.orrery.scenarios.log;
 import dev.orrery.scenarios.input.Anomalies;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rules by which a dialect's requests differ from its other rows. */
 final class RowFilter {
     private static final String TRANSACTION = "Number of samples in transaction";
+    private static final Pattern SUB_SAMPLE = Pattern.compile("-\\d[-\\d]*");
+    private static final Pattern MILLIS = Pattern.compile("\\d{1,18}");
 
     private final Columns columns;
     private final Anomalies anomalies;
@@ -18,6 +21,7 @@ final class RowFilter {
 
     private final boolean onlyTransactions;
     private String parentLabel = "";
+    private long parentEnd;
     private long dropped;
 
     RowFilter(Columns columns, Anomalies anomalies) {
@@ -97,11 +101,22 @@ final class RowFilter {
             anomalies.add("counted %s with a whole transaction as one request each", line);
         }
         String label = columns.get(LogField.LABEL);
-        if (label.startsWith("-0", parentLabel.length()) && label.equals(parentLabel + "-0")) {
-            anomalies.add("counted both the sample and its sub-samples, such as redirects, for %s", line - 1);
+        long start = millis(LogField.TIME);
+        if (label.startsWith(parentLabel)
+                && label.length() > parentLabel.length()
+                && SUB_SAMPLE.matcher(label.substring(parentLabel.length())).matches()
+                && start < parentEnd) {
+            return "skipped %s with a sub-sample, such as a redirect, which its parent sample includes";
         }
         parentLabel = label;
+        parentEnd = start + millis(LogField.DURATION);
         return null;
+    }
+
+    /** Returns a field of JMeter in milliseconds, or 0 if it is a formatted date. */
+    private long millis(LogField field) {
+        String value = columns.get(field);
+        return MILLIS.matcher(value).matches() ? Long.parseLong(value) : 0;
     }
 
     long dropped() {

@@ -73,6 +73,10 @@ final class RequestReaderTest {
                 JMETER
                         + "1772618400000,2000,a,500,,false~1772618400000,2000,t,,'Number of samples in transaction : 1',false",
                 "ts;latency_s;status~1772618400;2,0;fail",
+                "192.0.2.1:5 [04/Mar/2026:10:00:00.000] f p/s 0/0/1/1/2000 200 7 - - SD-- 1/1/0/0/0 0/0 'GET / HTTP/1.1'",
+                "{'start_time':'2026-03-04T10:00:00Z','duration':2000,'response_flags':'UC','response_code':200}",
+                JMETER
+                        + "1772618400000,2000,a,500,,false~1772618400000,900,a-0,302,,true~1772618400900,1100,a-1,500,,false",
                 "[{:start 1772618400, :latency_ms 2000~ :status :fail}]",
                 "end,latency,ok~2026-03-04 10:00:02,2s,0",
                 "[~ {~  'start': 1772618400,~  'took_ms': 2e3,~  'error': {'why': '}'}~ }~]"
@@ -83,6 +87,28 @@ final class RequestReaderTest {
                 read(log).stream()
                         .map(each -> List.<Object>of(each.start(), each.duration(), each.outcome()))
                         .toList());
+    }
+
+    @Test
+    void laterSampleWithANumberIsNotASubSample() throws IOException {
+        assertEquals(
+                2,
+                read(JMETER + "1772618400000,20,a,200,,true~1772618400020,9,a-0,200,,true")
+                        .size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "192.0.2.1 - - [04/Mar/2026:11, 1",
+        "http/1: SSL handshake failure, 1",
+        "2026/03/04 10:00:00 [notice] 1#1: start worker, 0"
+    })
+    void skippedLineMayBeARequestUnlessItIsAKnownMessage(String line, int unreadable) throws IOException {
+        String log = line + "\n" + COMBINED.replace('\'', '"');
+        RequestReader reader = RequestReader.open(
+                new ByteArrayInputStream(log.getBytes(StandardCharsets.UTF_8)), new LogOptions(null, null));
+        reader.next();
+        assertEquals(unreadable, reader.unreadable());
     }
 
     @ParameterizedTest
