@@ -110,6 +110,17 @@ final class ConfiguredBalanceTest {
         assertEquals(advised, advice.contains("set hash-balance-factor"), advice);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 0", "20, 2"})
+    void thresholdNeedsAReadableLog(int broken, int exitCode) throws IOException {
+        List<String> log = lines(100, i -> i < 100 - broken ? NGINX_LINE.formatted(i) : "GET /a");
+        assertEquals(
+                exitCode,
+                new BalanceRun(directory, "upstream u { ip_hash; server a:1; }", log)
+                        .outcome("--threshold=2")
+                        .exitCode());
+    }
+
     private JsonNode report(String configuration, List<String> keys) throws IOException {
         return new BalanceRun(directory, configuration, keys).json();
     }
