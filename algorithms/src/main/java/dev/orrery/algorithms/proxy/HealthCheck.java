@@ -30,7 +30,8 @@ final class HealthCheck implements Response {
         if (options.get(ProxyOptions.CHECK).equals("tcp") && traffic.canConnect(host.self(), node)) {
             finish(true);
         } else {
-            host.request(node, new Probe(), options.get(ProxyOptions.CHECK_INTERVAL), this);
+            long timeout = traffic.canConnect(host.self(), node) ? options.get(ProxyOptions.CHECK_TIMEOUT) : 0;
+            host.request(node, new Probe(), timeout == 0 ? options.get(ProxyOptions.CHECK_INTERVAL) : timeout, this);
         }
     }
 

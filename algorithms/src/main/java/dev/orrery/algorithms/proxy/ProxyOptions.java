@@ -116,10 +116,11 @@ final class ProxyOptions {
                     "Time for which a failed server is skipped. As in nginx, it lasts until the next full second.")
             .ignoredWith("rules", "haproxy");
 
-    static final Option<Long> CHECK_INTERVAL = optional(
-            "check-interval",
-            "0s",
-            "Time between active health checks of a server, and their timeout. 0s disables them.");
+    static final Option<Long> CHECK_INTERVAL =
+            optional("check-interval", "0s", "Time between active health checks of a server. 0s disables them.");
+
+    static final Option<Long> CHECK_TIMEOUT = forChecks(optional(
+            "check-timeout", "0s", "Time that an HTTP check waits for its response. 0s means check-interval."));
 
     static final Option<String> CHECK = forChecks(Option.choice(
             "check",
@@ -163,6 +164,7 @@ final class ProxyOptions {
             MAX_FAILS,
             FAIL_TIMEOUT,
             CHECK_INTERVAL,
+            CHECK_TIMEOUT,
             CHECK,
             FALL,
             RISE,

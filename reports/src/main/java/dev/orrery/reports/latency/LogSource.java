@@ -32,6 +32,10 @@ public record LogSource(
         List<String> notes) {
     static LogSource of(String name, RequestReader log, long withoutStart, long withoutDuration) {
         List<String> notes = new ArrayList<>(log.warnings());
+        if (log.emptyTransactions() > 0) {
+            notes.add("the log lacks the samples of " + Format.count(log.emptyTransactions(), "transaction")
+                    + ", including any failures; run JMeter with -Jjmeter.save.saveservice.subresults=true");
+        }
         if (withoutStart > 0) {
             notes.add("skipped " + Format.count(withoutStart, "request") + " without a valid time");
         }
@@ -55,7 +59,7 @@ public record LogSource(
                 log.clock().hasDates(),
                 log.clock().zone(),
                 log.resolution(),
-                log.hasAllFailures(),
+                log.hasAllFailures() && log.emptyTransactions() == 0,
                 log.dropped(),
                 log.unreadable() + withoutStart,
                 withoutDuration,

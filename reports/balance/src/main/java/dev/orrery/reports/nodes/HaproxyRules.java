@@ -34,6 +34,10 @@ record HaproxyRules(ProxyRules rules) {
         String last = text.substring(text.lastIndexOf(' ') + 1);
         if (text.matches("(timeout server|srvtimeout) (?!0$).*")) {
             rules.time(line, last, "ms").ifPresent(time -> rules.options.put("timeout", time));
+        } else if (text.matches("(timeout connect|contimeout) .*")) {
+            rules.time(line, last, "ms").ifPresent(time -> rules.options.put("connect-timeout", time));
+        } else if (text.startsWith("timeout check ")) {
+            rules.time(line, last, "ms").ifPresent(time -> rules.options.put("check-timeout", time));
         } else if (text.startsWith("retries ")) {
             rules.count(line, last).ifPresent(count -> rules.options.put("retries", count));
         } else if (text.startsWith("hash-balance-factor ")) {
@@ -79,7 +83,7 @@ record HaproxyRules(ProxyRules rules) {
         } else {
             flags.add("unchecked");
         }
-        Stream.of("maxconn", "slowstart", "observe", "fastinter", "agent-check", "track")
+        Stream.of("maxconn", "slowstart", "observe", "fastinter", "downinter", "agent-check", "track")
                 .filter(options::containsKey)
                 .forEach(option -> rules.omit(line, option));
         rules.backends.add(new ProxyRules.Backend(server, flags));
@@ -110,6 +114,9 @@ record HaproxyRules(ProxyRules rules) {
         }
         if (!rules.options.containsKey("check-interval")) {
             rules.options.remove("check");
+        }
+        if (!"http".equals(rules.options.get("check"))) {
+            rules.options.remove("check-timeout");
         }
     }
 

@@ -101,6 +101,11 @@ final class NginxRoutes {
                 .or(() -> inherited(pass, "timeout"))
                 .flatMap(line -> rules.time(line, line.word(1), "s"))
                 .ifPresent(time -> options.put("timeout", time));
+        options.put(
+                "connect-timeout",
+                inherited(pass, "connect_timeout")
+                        .flatMap(line -> rules.time(line, line.word(1), "s"))
+                        .orElse("60s"));
         inherited(pass, "next_upstream_tries")
                 .flatMap(line -> rules.count(line, line.word(1)))
                 .map(Integer::parseInt)

@@ -56,6 +56,8 @@ final class ProxyRulesTest {
             defaults~balance leastconn~backend u~server a x:80                  | policy         | least-connections
             defaults~timeout server 500~backend u~server a x:80                 | timeout        | 500ms
             defaults~option redispatch~backend u~no option redispatch~server a x:80 | redispatch | false
+            defaults~timeout connect 5s~backend u~server a x:80                 | connect-timeout | 5s
+            backend u~option httpchk~timeout check 9s~server a x:80 check       | check-timeout  | 9s
             backend u~retry-on none~retries 5~server a x:80                     | retries        | 0
             backend u~default-server check inter 1s~server a x:80               | check-interval | 1s
             backend u~default-server check~server a x:80 no-check               | check-interval |
@@ -70,6 +72,7 @@ final class ProxyRulesTest {
     @CsvSource(delimiter = '|', textBlock = """
             proxy_read_timeout 5;        | ''                     | timeout | 5s
             proxy_read_timeout 5;        | proxy_read_timeout 1m; | timeout | 1m
+            proxy_connect_timeout 2;     | ''                     | connect-timeout | 2s
             fastcgi_read_timeout 5;      | ''                     | timeout | 60s
             ''                           | ''                     | retries | 2
             proxy_next_upstream_tries 2; | ''                     | retries | 1

@@ -450,7 +450,12 @@ public final class RequestReader {
 
     /** Returns the number of lines so far that seem to be requests, but could not be read. */
     public long unreadable() {
-        return unreadable + unrecognized;
+        return unreadable + unrecognized + emptyTransactions();
+    }
+
+    /** Returns the number of JMeter's transactions that were skipped, although their samples are not in the log. */
+    public long emptyTransactions() {
+        return filter.jmeter.withoutSamples();
     }
 
     /** Returns the fraction of the lines with a request that could not be read. */

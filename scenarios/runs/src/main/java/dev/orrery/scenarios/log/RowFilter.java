@@ -3,25 +3,18 @@ package dev.orrery.scenarios.log;
 import dev.orrery.scenarios.input.Anomalies;
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rules by which a dialect's requests differ from its other rows. */
 final class RowFilter {
-    private static final String TRANSACTION = "Number of samples in transaction";
-    private static final Pattern SUB_SAMPLE = Pattern.compile("-\\d[-\\d]*");
-    private static final Pattern MILLIS = Pattern.compile("\\d{1,18}");
-
     private final Columns columns;
     private final Anomalies anomalies;
 
     /** The field that says what a row is, or -1. */
     private final int kind;
 
-    private final boolean onlyTransactions;
-    private String parentLabel = "";
-    private long parentEnd;
+    final JMeterSamples jmeter;
     private long dropped;
 
     RowFilter(Columns columns, Anomalies anomalies) {
@@ -35,10 +28,7 @@ final class RowFilter {
             case CADDY -> names.indexOf("logger");
             default -> -1;
         };
-        onlyTransactions = columns.values("responseMessage")
-                        .filter(message -> message.startsWith(TRANSACTION))
-                        .count()
-                == columns.sampleSize();
+        jmeter = new JMeterSamples(columns, anomalies);
     }
 
     /** Returns whether the current row is a request, and otherwise counts it as skipped. */
@@ -46,7 +36,7 @@ final class RowFilter {
         String value = kind < 0 ? "" : columns.rows.get(kind);
         String skipped = switch (columns.dialect) {
             case K6_CSV, K6_JSON -> ofK6(value);
-            case JMETER -> ofJMeter(value, line);
+            case JMETER -> jmeter.skipped(value, line);
             // The error log repeats the request, its duration and its status.
             case CADDY -> value.startsWith("http.log.access") ? null : "skipped %s from other loggers";
             case HAPROXY -> {
@@ -91,32 +81,6 @@ final class RowFilter {
         return metric.equals("http_req_duration") && !value.isEmpty()
                 ? null
                 : "skipped %s with other metrics than http_req_duration";
-    }
-
-    private @Nullable String ofJMeter(String message, long line) {
-        if (message.startsWith(TRANSACTION)) {
-            if (!onlyTransactions) {
-                return "skipped %s with a transaction, which is the sum of other requests";
-            }
-            anomalies.add("counted %s with a whole transaction as one request each", line);
-        }
-        String label = columns.get(LogField.LABEL);
-        long start = millis(LogField.TIME);
-        if (label.startsWith(parentLabel)
-                && label.length() > parentLabel.length()
-                && SUB_SAMPLE.matcher(label.substring(parentLabel.length())).matches()
-                && start < parentEnd) {
-            return "skipped %s with a sub-sample, such as a redirect, which its parent sample includes";
-        }
-        parentLabel = label;
-        parentEnd = start + millis(LogField.DURATION);
-        return null;
-    }
-
-    /** Returns a field of JMeter in milliseconds, or 0 if it is a formatted date. */
-    private long millis(LogField field) {
-        String value = columns.get(field);
-        return MILLIS.matcher(value).matches() ? Long.parseLong(value) : 0;
     }
 
     long dropped() {

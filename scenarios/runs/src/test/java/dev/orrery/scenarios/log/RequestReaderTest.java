@@ -89,6 +89,19 @@ final class RequestReaderTest {
                         .toList());
     }
 
+    @ParameterizedTest
+    @CsvSource({"400, true, 0", "400, false, 0", "300, true, 1", "500, false, 1"})
+    void transactionWithoutItsSamplesIsCounted(int second, boolean isSampleFirst, int empty) throws IOException {
+        String sample = "1772618" + second + "000,20,a,200,,true~";
+        String transaction = "1772618400000,20,t,,Number of samples in transaction : 1,false~";
+        String log = (JMETER + (isSampleFirst ? sample + transaction : transaction + sample)).replace('~', '\n');
+        RequestReader reader = RequestReader.open(
+                new ByteArrayInputStream(log.getBytes(StandardCharsets.UTF_8)), new LogOptions(null, null));
+        reader.next();
+        assertEquals(null, reader.next());
+        assertEquals(empty, reader.unreadable());
+    }
+
     @Test
     void laterSampleWithANumberIsNotASubSample() throws IOException {
         assertEquals(

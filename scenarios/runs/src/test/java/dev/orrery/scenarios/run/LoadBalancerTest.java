@@ -199,6 +199,18 @@ final class LoadBalancerTest {
         assertEquals("1 0 0", each(run, BackendLoad::failures));
     }
 
+    @ParameterizedTest
+    @CsvSource({"0s, 0 1 0", "20s, 1 0 0"})
+    void longCheckTimeoutKeepsASlowServerUp(String timeout, String requests) {
+        FinishedRun run = run(pool(
+                "rules: haproxy, check-interval: 1s, check-fall: 1, check-timeout: " + timeout
+                        + ", servers: [a, b backup, c backup]",
+                "arrivals: [5s]",
+                "{pause: n1, at: 1500ms, for: 5s}"));
+
+        assertEquals(requests, each(run, BackendLoad::requests));
+    }
+
     @Test
     void passiveCheckTakesARecoveredServerBack() {
         FinishedRun run = run(pool("fail-timeout: 1s", STEADY, "{stop: n3, at: 1s, for: 1s}") + "warm-up: 6s");

@@ -1,0 +1,93 @@
+package dev.orrery.scenarios.log;
+
+import dev.orrery.scenarios.input.Anomalies;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The selection of JMeter's rows that counts each request once, although transactions and sub-samples repeat it. */
+final class JMeterSamples {
+    private static final String TRANSACTION = "Number of samples in transaction";
+    private static final Pattern SUB_SAMPLE = Pattern.compile("-\\d[-\\d]*");
+    private static final Pattern MILLIS = Pattern.compile("\\d{1,18}");
+
+    private final Columns columns;
+    private final Anomalies anomalies;
+    private final boolean onlyTransactions;
+    private final int threadField;
+    private final int idleField;
+
+    // All times are in milliseconds.
+    private final Map<String, Long> lastStartByThread = new LinkedHashMap<>();
+    private String parentLabel = "";
+    private long parentEnd;
+
+    /** The transactions directly above the current row whose samples may still follow. */
+    private long openTransactions;
+
+    private String openThread = "";
+    private long openUntil;
+    private long withoutSamples;
+
+    JMeterSamples(Columns columns, Anomalies anomalies) {
+        this.columns = columns;
+        this.anomalies = anomalies;
+        threadField = columns.rows.names().indexOf("threadName");
+        idleField = columns.rows.names().indexOf("IdleTime");
+        onlyTransactions = columns.values("responseMessage")
+                        .filter(message -> message.startsWith(TRANSACTION))
+                        .count()
+                == columns.sampleSize();
+    }
+
+    /** Returns why the current row is skipped, or null if it is a request. */
+    @Nullable
+    String skipped(String message, long line) {
+        String thread = field(threadField);
+        long start = millis(columns.get(LogField.TIME));
+        long end = start + millis(columns.get(LogField.DURATION));
+        if (!thread.equals(openThread) || start > openUntil) {
+            withoutSamples += openTransactions;
+            openTransactions = 0;
+        }
+        if (message.startsWith(TRANSACTION)) {
+            if (!onlyTransactions) {
+                if (lastStartByThread.getOrDefault(thread, -1L) < start && !message.startsWith(TRANSACTION + " : 0,")) {
+                    openTransactions++;
+                    openThread = thread;
+                    openUntil = end + millis(field(idleField)) - 1;
+                }
+                return "skipped %s with a transaction, which is the sum of other requests";
+            }
+            anomalies.add("counted %s with a whole transaction as one request each", line);
+        }
+        openTransactions = 0;
+        lastStartByThread.put(thread, start);
+        String label = columns.get(LogField.LABEL);
+        if (label.equals("Debug Sampler")) {
+            return "skipped %s from a Debug Sampler";
+        } else if (start < parentEnd
+                && label.startsWith(parentLabel)
+                && SUB_SAMPLE.matcher(label.substring(parentLabel.length())).matches()) {
+            return "skipped %s with a sub-sample, such as a redirect, which its parent sample includes";
+        }
+        parentLabel = label;
+        parentEnd = end;
+        return null;
+    }
+
+    /** Returns the number of skipped transactions whose requests are not in the log. */
+    long withoutSamples() {
+        return withoutSamples + openTransactions;
+    }
+
+    private String field(int index) {
+        return index < 0 ? "" : columns.rows.get(index);
+    }
+
+    /** Returns 0 for a formatted date. */
+    private static long millis(String value) {
+        return MILLIS.matcher(value).matches() ? Long.parseLong(value) : 0;
+    }
+}
