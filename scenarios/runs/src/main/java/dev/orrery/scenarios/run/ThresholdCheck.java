@@ -219,6 +219,12 @@ final class ThresholdCheck {
                 if (atWorst.cancelled() > atWorst.decided()) {
                     return "most requests were cancelled, because their clients were down";
                 }
+                if (measure == Measure.FAILED) {
+                    // A stalled request may yet be rejected, instead of timing out with an unknown outcome.
+                    long stalled =
+                            atWorst.unknown() - measured.ledger().counts().unknown();
+                    atWorst = atWorst.plus(new RequestCounts(0, 0, stalled, -stalled, 0, 0, 0));
+                }
                 return measure.of(atWorst).map(threshold::holds).orElse(true) ? null : STALLED;
             }
             if (!measure.isLatency() || threshold.f().equals(Threshold.STABLE)) {

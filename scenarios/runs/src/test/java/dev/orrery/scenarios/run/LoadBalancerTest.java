@@ -211,6 +211,15 @@ final class LoadBalancerTest {
         assertEquals(requests, each(run, BackendLoad::requests));
     }
 
+    @ParameterizedTest
+    @CsvSource({"1s, PASS", "1m, INCONCLUSIVE"})
+    void requestsThatHangAtTheEndMayStillFail(String pause, Verdict verdict) {
+        FinishedRun run =
+                run(pool("", STEADY, "{pause: n1, at: 5s, for: " + pause + "}") + "thresholds: {failed: < 1%}");
+
+        assertEquals(verdict, run.result().outcome().verdict());
+    }
+
     @Test
     void passiveCheckTakesARecoveredServerBack() {
         FinishedRun run = run(pool("fail-timeout: 1s", STEADY, "{stop: n3, at: 1s, for: 1s}") + "warm-up: 6s");
