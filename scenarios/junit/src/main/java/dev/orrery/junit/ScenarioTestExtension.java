@@ -12,6 +12,7 @@ import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.shrink.Neighbours;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
 import java.io.IOException;
@@ -137,7 +138,9 @@ final class ScenarioTestExtension implements TestTemplateInvocationContextProvid
         private Trial prepare(Trial trial, String text) {
             trial.locateAt(file);
             trial.scenario(text);
-            return isSavedCase(text) ? trial.edit(scenario -> scenario.withExpectedFailure(Optional.empty())) : trial;
+            return isSavedCase(text)
+                    ? trial.edit(scenario -> Neighbours.withReleases(scenario).withExpectedFailure(Optional.empty()))
+                    : trial;
         }
 
         private static boolean isSavedCase(String text) {

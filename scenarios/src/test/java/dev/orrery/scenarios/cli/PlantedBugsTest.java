@@ -175,7 +175,9 @@ final class PlantedBugsTest {
 
         Outcome explained = orrery("explain", found.toString(), "--points", "3", "--tries", "5");
         assertEquals(0, explained.exitCode(), explained::toString);
-        assertTrue(explained.out().contains("\nNecessary faults\n"), explained::out);
+        assertTrue(
+                explained.out().lines().anyMatch(line -> line.matches("Necessary faults( and deliveries)?")),
+                explained::out);
 
         Program.Outcome replayed = elsewhere("replay", found.toString());
         assertEquals(1, replayed.exitCode(), replayed::toString);

@@ -13,6 +13,7 @@ import dev.orrery.scenarios.run.Recording;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.shrink.Neighbours;
 import dev.orrery.scenarios.version.Version;
 import dev.orrery.sim.Progress;
 import java.util.ArrayList;
@@ -64,10 +65,14 @@ public record CaseReplay(
             return new CaseReplay(Outcome.NO_LONGER_APPLIES, saved.problem(), null);
         }
         Progress cancelling = Progress.NONE.cancelledWhen(progress::isCancelled);
-        FinishedRun run = Runs.run(
-                subject,
-                saved.seed(),
-                RunOptions.DEFAULT.recording(new Recording.Last(MAX_EVENTS)).progress(cancelling));
+        RunOptions options =
+                RunOptions.DEFAULT.recording(new Recording.Last(MAX_EVENTS)).progress(cancelling);
+        FinishedRun run = Runs.run(subject, saved.seed(), options);
+        Scenario whole = Neighbours.withReleases(subject.scenario());
+        if (!whole.workload().only().equals(subject.scenario().workload().only())
+                && !Codec.hexadecimal(run.result().extent().digest()).equals(saved.digest())) {
+            run = Runs.run(Subject.of(whole, subject.text()), saved.seed(), options);
+        }
         Optional<Signature> signature = Signature.of(run.result());
         if (signature.isEmpty()) {
             Catalog catalog = Catalog.of(subject.scenario());

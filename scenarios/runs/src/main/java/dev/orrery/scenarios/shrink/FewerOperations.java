@@ -9,9 +9,11 @@ import dev.orrery.sim.workload.OperationId;
 import dev.orrery.sim.workload.PlannedOperation;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -22,6 +24,9 @@ final class FewerOperations implements Reduction {
     /** The maximum number of pairs of an operation and a message that are tried one by one. */
     private static final int MAX_PAIRS = 100;
 
+    /** The number of operations up to which a deadlock keeps its whole load, with which even a plain run passes after the fix. */
+    private static final int MAX_WHOLE_LOAD = 25;
+
     @Override
     public String dimension() {
         return "operations";
@@ -29,11 +34,14 @@ final class FewerOperations implements Reduction {
 
     @Override
     public Scenario reduce(Scenario scenario, Oracle oracle) {
-        if (mayBlock(scenario)) {
+        if (mayBlock(scenario)
+                && scenario.workload().only().isEmpty()
+                && oracle.run(scenario).history().size() <= MAX_WHOLE_LOAD) {
             return scenario;
         }
+
         List<PlannedOperation> planned =
-                DeltaDebugging.least(scenario.workload().planned(), some -> oracle.fails(withPlanned(scenario, some)));
+                DeltaDebugging.least(scenario.workload().planned(), some -> fails(oracle, withPlanned(scenario, some)));
         return reduceLoad(withPlanned(scenario, planned), oracle);
     }
 
@@ -46,6 +54,27 @@ final class FewerOperations implements Reduction {
                         > 0;
     }
 
+    private static boolean fails(Oracle oracle, Scenario scenario) {
+        return oracle.fails(scenario) && !(mayBlock(scenario) && abandonsLock(oracle.run(scenario)));
+    }
+
+    /** Returns whether a client got the lock, and then did not go on to release it. */
+    private static boolean abandonsLock(FinishedRun run) {
+        Set<String> holders = new HashSet<>();
+        for (Operation operation : run.history().operations()) {
+            boolean acquires = operation.f().equals("acquire") || operation.f().equals("try");
+            if (acquires && holders.contains(operation.client())) {
+                return true;
+            }
+            if (acquires && operation.outcome() == Operation.Outcome.OK) {
+                holders.add(operation.client());
+            } else if (operation.f().equals("release") || operation.outcome() == Operation.Outcome.OPEN) {
+                holders.remove(operation.client());
+            }
+        }
+        return !holders.isEmpty();
+    }
+
     private static Scenario withPlanned(Scenario scenario, List<PlannedOperation> planned) {
         return scenario.withWorkload(scenario.workload().withPlanned(planned));
     }
@@ -55,7 +84,7 @@ final class FewerOperations implements Reduction {
         if (turns.isEmpty()) {
             FinishedRun run = oracle.run(scenario);
             turns = smallestFirst(run, oracle.wanted().check()).stream()
-                    .filter(only -> !only.isEmpty() && oracle.fails(with(scenario, only)))
+                    .filter(only -> !only.isEmpty() && fails(oracle, with(scenario, only)))
                     .findFirst()
                     .orElse(turns);
             if (turns.isEmpty()) {
@@ -63,7 +92,7 @@ final class FewerOperations implements Reduction {
             }
         }
         List<OperationId> least =
-                DeltaDebugging.least(turns, only -> !only.isEmpty() && oracle.fails(with(scenario, only)));
+                DeltaDebugging.least(turns, only -> !only.isEmpty() && fails(oracle, with(scenario, only)));
         return withLowerNumbers(with(scenario, least), oracle);
     }
 
@@ -83,7 +112,7 @@ final class FewerOperations implements Reduction {
                     List<OperationId> others =
                             turns.stream().filter(other -> !other.equals(turn)).toList();
                     Scenario smaller = with(withPrevious(scenario, delivery), others);
-                    if (oracle.fails(smaller)) {
+                    if (fails(oracle, smaller)) {
                         return withLowerNumbers(smaller, oracle);
                     }
                 }

@@ -43,13 +43,21 @@ public final class Neighbours {
             return scenario.withSeed(new Seed(random.next()));
         }
         long extension = Math.max(MIN_EXTENSION_NANOS, scenario.duration() / 4);
-        Scenario longer =
-                scenario.withSeed(seed).withDuration(Math.min(Scenario.MAX_DURATION, scenario.duration() + extension));
+        Scenario longer = withReleases(scenario)
+                .withSeed(seed)
+                .withDuration(Math.min(Scenario.MAX_DURATION, scenario.duration() + extension));
         if (number == 0) {
             return longer;
         }
         Scenario changed = new Neighbours(longer, random).change();
         return number % 2 == 0 ? changed : changed.withSeed(new Seed(random.next()));
+    }
+
+    /** Restores the whole load of a deadlock's case. After a fix, its waiting clients get the lock, and must release it too. */
+    public static Scenario withReleases(Scenario scenario) {
+        return FewerOperations.mayBlock(scenario)
+                ? scenario.withWorkload(scenario.workload().withOnly(List.of()))
+                : scenario;
     }
 
     private Scenario change() {
@@ -70,10 +78,8 @@ public final class Neighbours {
             }
         }
         if (!base.workload().only().isEmpty()) {
-            if (!FewerOperations.mayBlock(base)) {
-                changes.add(() -> base.withWorkload(
-                        base.workload().withOnly(withoutOne(base.workload().only()))));
-            }
+            changes.add(() -> base.withWorkload(
+                    base.workload().withOnly(withoutOne(base.workload().only()))));
             changes.add(() -> withAllOperations(base));
         }
         List<Delivery> deliveries = base.network().deliveries();

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.brittle.Brittle;
+import dev.orrery.scenarios.corpus.CaseReplay;
+import dev.orrery.scenarios.corpus.SavedCase;
 import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
@@ -248,6 +250,19 @@ final class ShrinkerTest {
                 Optional.empty(),
                 Signature.of(Runs.run(fixed, shrunk.seed(), RunOptions.LEAN).result()),
                 "seed 7");
+    }
+
+    @Test
+    @Tag("long")
+    void deadlockWithFewerOperationsIsFixedAfterItsFix() throws Exception {
+        Subject bug = bug("bugs/lock-partial-locks-stay");
+        String saved = SavedCase.text(shrink(bug, bug.scenario().seed().orElse(new Seed(1))));
+        assertEquals(
+                CaseReplay.Outcome.STILL_FAILS,
+                CaseReplay.of(SavedCase.read("case", saved), 5, Progress.NONE).outcome());
+        CaseReplay fixed =
+                CaseReplay.of(SavedCase.read("case", saved.replace("mutant: L08", "mutant: none")), 5, Progress.NONE);
+        assertEquals(CaseReplay.Outcome.FIXED, fixed.outcome(), fixed.reason());
     }
 
     @Test
