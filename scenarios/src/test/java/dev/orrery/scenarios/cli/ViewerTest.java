@@ -360,7 +360,14 @@ final class ViewerTest {
 
         open(
                 variant("hostile", "\"body\":{", "\"body\":{\"name\":" + JSON.writeValueAsString(text) + ","),
-                "#e=18&h=1");
+                "#e="
+                        + events.stream()
+                                .filter(event -> event.has("body"))
+                                .findFirst()
+                                .orElseThrow()
+                                .path("i")
+                                .asLong()
+                        + "&h=1");
         until("document.querySelector('#details .why') && document.querySelector('#details .fields button')");
         browser.value("document.querySelector('#details .fields button').click()");
 
