@@ -41,7 +41,7 @@ final class FewerOperations implements Reduction {
         }
 
         List<PlannedOperation> planned =
-                DeltaDebugging.least(scenario.workload().planned(), some -> fails(oracle, withPlanned(scenario, some)));
+                DeltaDebugging.least(scenario.workload().planned(), some -> oracle.fails(withPlanned(scenario, some)));
         return reduceLoad(withPlanned(scenario, planned), oracle);
     }
 
@@ -54,12 +54,12 @@ final class FewerOperations implements Reduction {
                         > 0;
     }
 
-    private static boolean fails(Oracle oracle, Scenario scenario) {
-        return oracle.fails(scenario) && !(mayBlock(scenario) && abandonsLock(oracle.run(scenario)));
-    }
-
-    /** Returns whether a client got the lock, and then did not go on to release it. */
-    private static boolean abandonsLock(FinishedRun run) {
+    /** Returns whether a client got the lock, but its release was removed, which may be the cause of the failure. */
+    static boolean abandonsLock(FinishedRun run) {
+        Scenario scenario = run.executedScenario();
+        if (scenario.workload().only().isEmpty() || !mayBlock(scenario)) {
+            return false;
+        }
         Set<String> holders = new HashSet<>();
         for (Operation operation : run.history().operations()) {
             boolean acquires = operation.f().equals("acquire") || operation.f().equals("try");
@@ -84,7 +84,7 @@ final class FewerOperations implements Reduction {
         if (turns.isEmpty()) {
             FinishedRun run = oracle.run(scenario);
             turns = smallestFirst(run, oracle.wanted().check()).stream()
-                    .filter(only -> !only.isEmpty() && fails(oracle, with(scenario, only)))
+                    .filter(only -> !only.isEmpty() && oracle.fails(with(scenario, only)))
                     .findFirst()
                     .orElse(turns);
             if (turns.isEmpty()) {
@@ -92,7 +92,7 @@ final class FewerOperations implements Reduction {
             }
         }
         List<OperationId> least =
-                DeltaDebugging.least(turns, only -> !only.isEmpty() && fails(oracle, with(scenario, only)));
+                DeltaDebugging.least(turns, only -> !only.isEmpty() && oracle.fails(with(scenario, only)));
         return withLowerNumbers(with(scenario, least), oracle);
     }
 
@@ -112,7 +112,7 @@ final class FewerOperations implements Reduction {
                     List<OperationId> others =
                             turns.stream().filter(other -> !other.equals(turn)).toList();
                     Scenario smaller = with(withPrevious(scenario, delivery), others);
-                    if (fails(oracle, smaller)) {
+                    if (oracle.fails(smaller)) {
                         return withLowerNumbers(smaller, oracle);
                     }
                 }

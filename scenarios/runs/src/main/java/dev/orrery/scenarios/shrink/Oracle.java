@@ -142,7 +142,8 @@ final class Oracle {
     private boolean isWanted(FinishedRun run) {
         return !run.result().outcome().interrupted()
                 && (run.hasSoundMajority() || !needsSoundMajority)
-                && Signature.of(run.result()).filter(wanted::equals).isPresent();
+                && Signature.of(run.result()).filter(wanted::equals).isPresent()
+                && !FewerOperations.abandonsLock(run);
     }
 
     private static boolean isValid(Subject subject) {
