@@ -36,12 +36,17 @@ public final class ClassArchive {
     /** The commands whose classes are archived. */
     private static final List<String> COMMANDS = List.of(
             "--help",
-            "run raft-leader-isolated --seed 1 --out runs",
+            "run raft-leader-isolated --seed 1 --charts --out runs",
             "sweep raft-leader-isolated --seeds 2 --out runs",
+            "report access.log --out latency",
             "validate raft-leader-isolated",
             "list systems",
             "explain workload.rate",
             "schema");
+
+    /** The content of {@code access.log}. */
+    private static final String LOG =
+            "192.0.2.1 - - [04/Mar/2026:09:00:00 +0000] \"GET / HTTP/1.1\" 200 9 rt=0.010 ua=192.0.2.2:80\n";
 
     /** The packages whose classes are archived, too: those of servers in WebAssembly, whose commands need a program. */
     private static final Pattern ALSO = Pattern.compile("(dev/orrery|com/dylibso/chicory/(wasm|runtime))/.*\\.class");
@@ -151,6 +156,7 @@ public final class ClassArchive {
 
     private static Path create(Path work) throws IOException, InterruptedException {
         List<String> classes = new ArrayList<>();
+        Files.writeString(work.resolve("access.log"), LOG);
         for (String command : COMMANDS) {
             ProcessBuilder recording =
                     java(work, "-XX:DumpLoadedClassList=loaded", "-Dorrery.archive=", Start.class.getName());
