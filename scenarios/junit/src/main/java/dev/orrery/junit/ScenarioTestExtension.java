@@ -10,6 +10,7 @@ import dev.orrery.scenarios.corpus.SimilarRuns;
 import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.shrink.Neighbours;
@@ -138,9 +139,7 @@ final class ScenarioTestExtension implements TestTemplateInvocationContextProvid
         private Trial prepare(Trial trial, String text) {
             trial.locateAt(file);
             trial.scenario(text);
-            return isSavedCase(text)
-                    ? trial.edit(scenario -> Neighbours.withReleases(scenario).withExpectedFailure(Optional.empty()))
-                    : trial;
+            return isSavedCase(text) ? trial.edit(scenario -> scenario.withExpectedFailure(Optional.empty())) : trial;
         }
 
         private static boolean isSavedCase(String text) {
@@ -153,9 +152,7 @@ final class ScenarioTestExtension implements TestTemplateInvocationContextProvid
                 method.run(trial);
             } catch (AssertionError failed) {
                 Played last = trial.last();
-                if (!isSavedCase(text)
-                        || last == null
-                        || last.run().result().outcome().verdict() != Verdict.INCONCLUSIVE) {
+                if (!isSavedCase(text) || last == null || isFailureOfCase(last.run())) {
                     throw failed;
                 }
             }
@@ -164,8 +161,36 @@ final class ScenarioTestExtension implements TestTemplateInvocationContextProvid
                 String name = check.find()
                         ? ReleasedNames.CHECKS.current(check.group(1).strip())
                         : "";
-                requireFixed(method, text, name, trial.played().get(0), progress);
+                Played played = trial.played().get(0);
+                requireFixed(
+                        method,
+                        text,
+                        name,
+                        Neighbours.lacksRelease(played.run()) ? withReleases(method, text, seed, progress) : played,
+                        progress);
             }
+        }
+
+        private static boolean isFailureOfCase(FinishedRun run) {
+            return run.result().outcome().verdict() != Verdict.INCONCLUSIVE && !Neighbours.lacksRelease(run);
+        }
+
+        /** Runs a case with its whole load, and throws its failure. */
+        private Played withReleases(TestMethod method, String text, Seed seed, Progress progress) throws Throwable {
+            Trial trial = prepare(method.trial(seed, Settings.options(progress)), text)
+                    .edit(Neighbours::withReleases);
+            try {
+                method.run(trial);
+            } catch (AssertionError failed) {
+                Played last = trial.last();
+                if (last == null) {
+                    throw failed;
+                } else if (isFailureOfCase(last.run())) {
+                    throw new SimilarFailure(
+                            String.valueOf(failed.getMessage()), last.run().executedScenario());
+                }
+            }
+            return trial.played().get(0);
         }
 
         private void requireFixed(TestMethod method, String text, String check, Played played, Progress progress) {

@@ -21,6 +21,21 @@ final class SavedCasesTest {
     }
 
     @Test
+    void aFailureOfTheSavedRunStandsAlthoughTheWholeLoadPasses() {
+        String failure = Launched.run(StoreTrials.class, "lockCaseThatPassesWithItsWholeLoad")
+                .failure();
+        assertTrue(failure.startsWith("slow-acquisition.yaml: deadlock-free failed"), failure);
+    }
+
+    @Test
+    void aReleaseThatShrinkingRemovedIsNotADeadlock() {
+        assertEquals(
+                "",
+                Launched.run(StoreTrials.class, "lockCaseThatBlocksOnlyBehindARemovedRelease")
+                        .failure());
+    }
+
+    @Test
     void aScenarioOfASystemOnTheClassPathNeedsNoCode() {
         assertEquals("", Launched.run(StoreTrials.class, "bundledScenario").failure());
     }

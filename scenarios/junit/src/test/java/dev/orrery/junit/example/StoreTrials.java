@@ -74,6 +74,12 @@ public final class StoreTrials {
         trial.servers(3, Store::new).clients(4, StoreClient::ofPrimary);
     }
 
+    @ScenarioTest("locks/slow-acquisition.yaml")
+    void lockCaseThatPassesWithItsWholeLoad(Trial trial) {}
+
+    @ScenarioTest("locks/missing-release.yaml")
+    void lockCaseThatBlocksOnlyBehindARemovedRelease(Trial trial) {}
+
     @ScenarioTest("../library/raft-leader-isolated.yaml")
     void bundledScenario(Trial trial) {}
 }

@@ -68,9 +68,9 @@ public record CaseReplay(
         RunOptions options =
                 RunOptions.DEFAULT.recording(new Recording.Last(MAX_EVENTS)).progress(cancelling);
         FinishedRun run = Runs.run(subject, saved.seed(), options);
-        Scenario whole = Neighbours.withReleases(subject.scenario());
-        if (!whole.workload().only().equals(subject.scenario().workload().only())
+        if (Neighbours.lacksRelease(run)
                 && !Codec.hexadecimal(run.result().extent().digest()).equals(saved.digest())) {
+            Scenario whole = Neighbours.withReleases(subject.scenario());
             run = Runs.run(Subject.of(whole, subject.text()), saved.seed(), options);
         }
         Optional<Signature> signature = Signature.of(run.result());

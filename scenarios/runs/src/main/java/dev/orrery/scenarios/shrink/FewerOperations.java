@@ -54,8 +54,8 @@ final class FewerOperations implements Reduction {
                         > 0;
     }
 
-    /** Returns whether a client got the lock, but its release was removed, which may be the cause of the failure. */
-    static boolean abandonsLock(FinishedRun run) {
+    /** Returns whether a client got the lock before a time, but its release was removed, which may cause a failure. */
+    static boolean abandonsLock(FinishedRun run, long before) {
         Scenario scenario = run.executedScenario();
         if (scenario.workload().only().isEmpty() || !mayBlock(scenario)) {
             return false;
@@ -66,7 +66,7 @@ final class FewerOperations implements Reduction {
             if (acquires && holders.contains(operation.client())) {
                 return true;
             }
-            if (acquires && operation.outcome() == Operation.Outcome.OK) {
+            if (acquires && operation.outcome() == Operation.Outcome.OK && operation.completedAt() < before) {
                 holders.add(operation.client());
             } else if (operation.f().equals("release") || operation.outcome() == Operation.Outcome.OPEN) {
                 holders.remove(operation.client());

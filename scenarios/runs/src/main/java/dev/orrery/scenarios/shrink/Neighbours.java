@@ -1,7 +1,11 @@
 package dev.orrery.scenarios.shrink;
 
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.SystemSpec;
+import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.fault.PlannedFault;
 import dev.orrery.sim.fault.Target;
@@ -12,7 +16,9 @@ import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A generator of scenarios that differ slightly from a case. A minimal case has no slack, so a harmless change of the code can make it
@@ -60,6 +66,26 @@ public final class Neighbours {
                 : scenario;
     }
 
+    /** Returns whether a run blocks, if at all, behind a lock whose release was removed. Any other failure stands. */
+    public static boolean lacksRelease(FinishedRun run) {
+        List<String> blocking = Stream.concat(
+                        Stream.of(StandingCheck.AVAILABILITY.text()),
+                        run.executedScenario().checks().stream()
+                                .filter(Neighbours::hasDeadline)
+                                .map(Check::name))
+                .toList();
+        long failedAt = Long.MAX_VALUE;
+        for (CheckVerdict check : run.result().checks()) {
+            if (check.verdict() == Verdict.FAIL) {
+                if (!blocking.contains(check.name())) {
+                    return false;
+                }
+                failedAt = Math.min(failedAt, Objects.requireNonNullElse(check.at(), Long.MAX_VALUE));
+            }
+        }
+        return FewerOperations.abandonsLock(run, failedAt);
+    }
+
     private Scenario change() {
         List<Supplier<Scenario>> changes = new ArrayList<>();
         changes.add(() -> base.withSeed(new Seed(random.next())));
@@ -93,10 +119,11 @@ public final class Neighbours {
 
     /** Returns whether a correct system may fail if a fault comes later. */
     static boolean hasDeadline(Scenario scenario) {
-        return scenario.faults().heal() != null
-                || scenario.checks().stream()
-                        .anyMatch(check -> check instanceof Check.OnHistory history
-                                && history.make().get().hasDeadline());
+        return scenario.faults().heal() != null || scenario.checks().stream().anyMatch(Neighbours::hasDeadline);
+    }
+
+    private static boolean hasDeadline(Check check) {
+        return check instanceof Check.OnHistory history && history.make().get().hasDeadline();
     }
 
     /** Restores the whole load, with time for the clients whose requests a fault interrupts. */

@@ -143,7 +143,7 @@ final class Oracle {
         return !run.result().outcome().interrupted()
                 && (run.hasSoundMajority() || !needsSoundMajority)
                 && Signature.of(run.result()).filter(wanted::equals).isPresent()
-                && !FewerOperations.abandonsLock(run);
+                && !FewerOperations.abandonsLock(run, Long.MAX_VALUE);
     }
 
     private static boolean isValid(Subject subject) {

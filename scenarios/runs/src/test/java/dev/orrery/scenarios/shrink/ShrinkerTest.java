@@ -266,6 +266,28 @@ final class ShrinkerTest {
     }
 
     @Test
+    void failureOfADeadlocksOwnRunStandsAlthoughItsWholeLoadPassesWithSeed1() throws Exception {
+        // The only acquisition takes longer than the patience. With the whole load, a nearer client gets the lock
+        // first.
+        String saved = """
+                # check: deadlock-free
+                # signature: no client acquired the lock
+                # digest: 0x0000000000000001 (1 events, orrery 0.3.0)
+                name: slow
+                system: {name: redlock, servers: 1}
+                seed: 1
+                duration: 1s
+                network: {latency: 1ms, deliveries: [{from: c1, to: n1, kind: SetIfAbsent, number: 1, after: 5s}]}
+                workload: {name: critical-section, clients: 2, only: [c1/1], mix: {acquire: 1}, options: {patience: 40ms, length: 1ms}, think: 1ms}
+                checks: [deadlock-free]
+                """;
+
+        assertEquals(
+                CaseReplay.Outcome.STILL_FAILS_WITH_OTHER_EVENTS,
+                CaseReplay.of(SavedCase.read("case", saved), 0, Progress.NONE).outcome());
+    }
+
+    @Test
     void missedThresholdIsMetAfterItsFix() {
         Subject subject = Brittle.read("""
                 name: slow-election
