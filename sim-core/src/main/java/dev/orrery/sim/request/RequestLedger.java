@@ -4,6 +4,7 @@ import dev.orrery.sim.request.Request.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -156,23 +157,50 @@ public final class RequestLedger {
      * start of that period.
      */
     public List<Request> timed() {
-        List<Request> timed = new ArrayList<>();
+        List<Request> candidates = candidates();
+        return withoutQuickFailures(candidates, candidates);
+    }
+
+    /**
+     * Returns the {@linkplain #timed timed requests} of each name. A failure is compared with the successes of its own name if there are
+     * any, so that a slower kind of request cannot hide it.
+     */
+    public SortedMap<String, List<Request>> timedByName() {
+        List<Request> candidates = candidates();
+        SortedMap<String, List<Request>> byName =
+                candidates.stream().collect(Collectors.groupingBy(Request::name, TreeMap::new, Collectors.toList()));
+        byName.replaceAll((name, own) -> withoutQuickFailures(own, own.get(0).succeeded() ? own : candidates));
+        byName.values().removeIf(List::isEmpty);
+        return byName;
+    }
+
+    /** Returns the requests that have a latency in the measured period, with the successful requests first. */
+    private List<Request> candidates() {
+        List<Request> candidates = new ArrayList<>();
         List<Request> others = new ArrayList<>();
         for (Request request : all) {
             if (isDue(request)) {
-                (request.succeeded() ? timed : others).add(request);
+                (request.succeeded() ? candidates : others).add(request);
             } else if (request.wasSent() && !request.isFinished() && request.sentAt() < from) {
                 others.add(request.from(from));
             }
         }
-        if (!timed.isEmpty() && !others.isEmpty()) {
-            LatencyDistribution successful = LatencyDistribution.of(timed);
-            long median = successful.median();
-            others.removeIf(request -> !request.timedOut()
-                    && request.latency() <= (request.outcome() == Outcome.IN_PROGRESS ? successful.max() : median));
-        }
         others.removeIf(request -> request.outcome() == Outcome.CANCELLED || request.latency() < 0);
-        timed.addAll(others);
-        return timed;
+        candidates.addAll(others);
+        return candidates;
+    }
+
+    private static List<Request> withoutQuickFailures(List<Request> requests, List<Request> reference) {
+        if (requests.stream().allMatch(Request::succeeded) || !reference.get(0).succeeded()) {
+            return requests;
+        }
+        LatencyDistribution successful = LatencyDistribution.of(
+                reference.stream().filter(Request::succeeded).toList());
+        long median = successful.median();
+        return requests.stream()
+                .filter(request -> request.succeeded()
+                        || request.timedOut()
+                        || request.latency() > (request.outcome() == Outcome.IN_PROGRESS ? successful.max() : median))
+                .toList();
     }
 }

@@ -10,8 +10,6 @@ import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestLedger;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /**
@@ -48,9 +46,7 @@ public record LatencyFigures(String f, long count, long p50, long p90, long p99,
         List<LatencyFigures> figures = new ArrayList<>();
         if (!timed.isEmpty()) {
             figures.add(of(ALL, timed));
-            timed.stream()
-                    .collect(Collectors.groupingBy(Request::name, TreeMap::new, Collectors.toList()))
-                    .forEach((name, requests) -> figures.add(of(name, requests)));
+            ledger.timedByName().forEach((name, requests) -> figures.add(of(name, requests)));
         }
         return figures;
     }

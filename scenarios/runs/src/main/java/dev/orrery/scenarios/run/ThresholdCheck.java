@@ -133,10 +133,9 @@ final class ThresholdCheck {
         }
 
         private List<Request> timed(RequestLedger ledger) {
-            return ledger.timed().stream()
-                    .filter(request -> threshold.f().equals(Threshold.ALL_OPERATIONS)
-                            || threshold.f().equals(request.name()))
-                    .toList();
+            return threshold.f().equals(Threshold.ALL_OPERATIONS)
+                    ? ledger.timed()
+                    : ledger.timedByName().getOrDefault(threshold.f(), List.of());
         }
 
         Optional<BigDecimal> value() {

@@ -1,0 +1,37 @@
+package dev.orrery.sim.request;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.orrery.sim.request.Request.Outcome;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class RequestLedgerTest {
+    private final RequestLedger ledger = RequestLedger.of(
+            List.of(
+                    request("scan", 5000, Outcome.OK),
+                    request("scan", 5000, Outcome.OK),
+                    request("read", 10, Outcome.OK),
+                    request("read", 1, Outcome.FAILED),
+                    request("read", 3000, Outcome.FAILED),
+                    request("write", 1, Outcome.FAILED)),
+            Long.MAX_VALUE);
+
+    @Test
+    void slowerOperationDoesNotHideSlowFailures() {
+        assertEquals(
+                List.of(10L, 3000L),
+                ledger.timedByName().getOrDefault("read", List.of()).stream()
+                        .map(Request::latency)
+                        .toList());
+    }
+
+    @Test
+    void operationThatIsAlwaysRejectedQuicklyHasNoLatency() {
+        assertEquals(List.of("read", "scan"), List.copyOf(ledger.timedByName().keySet()));
+    }
+
+    private static Request request(String name, long latency, Outcome outcome) {
+        return new Request(0, "c", name, null, 0, 0, latency, Long.MAX_VALUE, 0, outcome, 1);
+    }
+}
