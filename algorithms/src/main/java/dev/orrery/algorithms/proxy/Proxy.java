@@ -34,8 +34,8 @@ final class Proxy implements Server {
     private final Set<Attempt> open = new LinkedHashSet<>();
     private long loadChanges;
 
-    /** A client's request, with the servers of its attempts so far. */
-    private record Exchange(Get request, @Nullable Long hash, Reply reply, List<Upstream> tried) {}
+    /** A client's request, with the servers of its attempts so far. If it is sent once, only a failure to connect is retried. */
+    private record Exchange(Get request, @Nullable Long hash, boolean isSentOnce, Reply reply, List<Upstream> tried) {}
 
     Proxy(Host host, List<ServerConfig> configs, @Nullable KeyPlacement placement, Options options, Traffic traffic) {
         this.host = host;
@@ -76,7 +76,10 @@ final class Proxy implements Server {
             reply.with(new Unavailable("the placement hashes IP addresses, but the key is not an address"));
             return;
         }
-        dispatch(new Exchange(request, hash, reply, new ArrayList<>()));
+        long percent = options.get(ProxyOptions.NON_IDEMPOTENT);
+        boolean isSentOnce = options.get(ProxyOptions.RETRY_ON).equals("refused")
+                || (percent > 0 && host.random().below(100) < percent);
+        dispatch(new Exchange(request, hash, isSentOnce, reply, new ArrayList<>()));
     }
 
     @Override
@@ -172,8 +175,7 @@ final class Proxy implements Server {
             server.failed();
             long retriesLeft =
                     options.get(ProxyOptions.RETRIES) + 1 - exchange.tried().size();
-            if (retriesLeft == 0
-                    || (isConnected && options.get(ProxyOptions.RETRY_ON).equals("refused"))) {
+            if (retriesLeft == 0 || (isConnected && exchange.isSentOnce())) {
                 addLoad(server, -1);
                 exchange.reply()
                         .with(new Unavailable(

@@ -95,6 +95,15 @@ final class ProxyOptions {
             "Failures that are retried: any failure, which is nginx's default, or only a failure to connect, which is"
                     + " HAProxy's default.");
 
+    static final Option<Long> NON_IDEMPOTENT = Option.count(
+                    "non-idempotent",
+                    0,
+                    0,
+                    100,
+                    "Percentage of the requests, chosen at random, that are retried only after a failure to connect. nginx treats POST"
+                            + " and PATCH in this way.")
+            .ignoredWith("retry-on", "refused");
+
     static final Option<Boolean> REDISPATCH = Option.flag(
                     "redispatch",
                     true,
@@ -160,6 +169,7 @@ final class ProxyOptions {
             CONNECT_TIMEOUT,
             RETRIES,
             RETRY_ON,
+            NON_IDEMPOTENT,
             REDISPATCH,
             MAX_FAILS,
             FAIL_TIMEOUT,
