@@ -2,17 +2,24 @@ package dev.orrery.algorithms.hashing;
 
 import java.util.List;
 import java.util.function.ToIntFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An algorithm with its settings by name. An empty string or a size of 0 selects the default.
+ * An algorithm with its settings by name. An empty string or a null size selects the default.
  *
  * @param method one of the algorithm's {@link #methods}
  * @param hash one of the algorithm's {@link #hashes}
  * @param hashTag the two characters of twemproxy's {@code hash_tag}
  * @param size see {@link Algorithm#size()}
  */
-public record PlacementSettings(Algorithm algorithm, String method, String hash, String hashTag, int size) {
+public record PlacementSettings(
+        Algorithm algorithm,
+        String method,
+        String hash,
+        String hashTag,
+        @Nullable Integer size) {
     private static final String AVALANCHE = "+avalanche";
 
     /** The hash of HAProxy's {@code balance source}. */
@@ -32,7 +39,7 @@ public record PlacementSettings(Algorithm algorithm, String method, String hash,
         if (!hashTag.isEmpty() && (algorithm != Algorithm.TWEMPROXY || !hashTag.matches("\\p{ASCII}{2}"))) {
             throw new IllegalArgumentException("a hash-tag needs twemproxy and two ASCII characters, such as '{}'");
         }
-        if (size != 0 && algorithm.size().isEmpty()) {
+        if (size != null && algorithm.size().isEmpty()) {
             throw new IllegalArgumentException(algorithm + " does not accept a size");
         }
     }
@@ -86,12 +93,26 @@ public record PlacementSettings(Algorithm algorithm, String method, String hash,
      * @throws IllegalArgumentException if the algorithm does not support these servers
      */
     public Placement place(ServerList servers) {
+        return place(servers, hash.equals(BINARY_ADDRESS) ? IpAddress::bytes : UnaryOperator.identity(), true);
+    }
+
+    /**
+     * Creates the placement for a configuration.
+     *
+     * @param part the part of a key that nginx or HAProxy hashes
+     * @param ejects twemproxy's {@code auto_eject_hosts}
+     */
+    public Placement place(ServerList servers, UnaryOperator<byte[]> part, boolean ejects) {
         return switch (algorithm) {
-            case NGINX -> nginx(servers);
+            case NGINX ->
+                method.equals("ip_hash")
+                        ? Nginx.ipHash(servers)
+                        : Nginx.converting(
+                                method.equals("plain") ? Nginx.plain(servers) : Nginx.consistent(servers), part);
             case HAPROXY ->
                 method.equals("map-based")
-                        ? Haproxy.mapBased(servers, haproxyHash("sdbm"))
-                        : Haproxy.consistent(servers, haproxyHash("sdbm" + AVALANCHE));
+                        ? Haproxy.mapBased(servers, haproxyHash("sdbm", part))
+                        : Haproxy.consistent(servers, haproxyHash("sdbm" + AVALANCHE, part));
             case TWEMPROXY ->
                 Twemproxy.of(
                         servers,
@@ -99,20 +120,22 @@ public record PlacementSettings(Algorithm algorithm, String method, String hash,
                                 method.equals("modula"),
                                 named(hash, TwemproxyHash.values(), Twemproxy.Pool.DEFAULT.hash()),
                                 hashTag,
-                                true));
+                                ejects));
             case ENVOY ->
                 method.equals("maglev")
-                        ? Envoy.maglev(servers, size == 0 ? Envoy.TABLE_SIZE : size)
-                        : Envoy.ringHash(servers, size == 0 ? Envoy.RING_SIZE : size);
-            case KAFKA ->
-                Kafka.of(
-                        servers.members(),
-                        function(method.equals("librdkafka") ? HashFunction.CRC32 : HashFunction.MURMUR2));
-            default ->
-                hash.isEmpty()
-                        ? withDefaultHash(servers.members())
-                        : function(HashFunction.XXH64).applyTo(withDefaultHash(servers.members()));
+                        ? Envoy.maglev(servers, size == null ? Envoy.TABLE_SIZE : size)
+                        : Envoy.ringHash(servers, size == null ? Envoy.RING_SIZE : size);
+            default -> place(servers.members());
         };
+    }
+
+    /** Creates the placement of an algorithm that is not a configurable load balancer. Its weights need not be integers. */
+    public Placement place(Members members) {
+        if (algorithm == Algorithm.KAFKA) {
+            return Kafka.of(members, function(method.equals("librdkafka") ? HashFunction.CRC32 : HashFunction.MURMUR2));
+        }
+        Placement placement = withDefaultHash(members);
+        return hash.isEmpty() ? placement : function(HashFunction.XXH64).applyTo(placement);
     }
 
     private HashFunction function(HashFunction fallback) {
@@ -126,22 +149,14 @@ public record PlacementSettings(Algorithm algorithm, String method, String hash,
         if (method.equals("given")) {
             return algorithm.placeAsGiven(members);
         }
-        return size == 0 ? algorithm.place(members) : algorithm.place(members, size);
+        return size == null ? algorithm.place(members) : algorithm.place(members, size);
     }
 
-    private Placement nginx(ServerList servers) {
-        if (method.equals("ip_hash")) {
-            return Nginx.ipHash(servers);
-        }
-        Placement placement = method.equals("plain") ? Nginx.plain(servers) : Nginx.consistent(servers);
-        return hash.equals(BINARY_ADDRESS) ? Nginx.converting(placement, IpAddress::bytes) : placement;
-    }
-
-    private ToIntFunction<byte[]> haproxyHash(String fallback) {
+    private ToIntFunction<byte[]> haproxyHash(String fallback, UnaryOperator<byte[]> part) {
         String chosen = hash.isEmpty() ? fallback : hash;
         String name = chosen.replace(AVALANCHE, "");
-        ToIntFunction<byte[]> plain =
-                name.equals(SOURCE) ? Haproxy::source : named(name, Haproxy.Hash.values(), Haproxy.Hash.SDBM)::of;
+        Haproxy.Hash function = name.equals(SOURCE) ? null : named(name, Haproxy.Hash.values(), Haproxy.Hash.SDBM);
+        ToIntFunction<byte[]> plain = function == null ? Haproxy::source : key -> function.of(part.apply(key));
         return chosen.endsWith(AVALANCHE) ? key -> Haproxy.avalanche(plain.applyAsInt(key)) : plain;
     }
 }

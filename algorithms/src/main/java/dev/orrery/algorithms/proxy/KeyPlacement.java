@@ -62,7 +62,11 @@ final class KeyPlacement {
             size = 0;
         }
         Placement placement = new PlacementSettings(
-                        algorithm, method, options.get(ProxyOptions.HASH), options.get(ProxyOptions.HASH_TAG), size)
+                        algorithm,
+                        method,
+                        options.get(ProxyOptions.HASH),
+                        options.get(ProxyOptions.HASH_TAG),
+                        size == 0 ? null : size)
                 .place(list(servers, algorithm));
         boolean hasSlots = algorithm == Algorithm.REDIS
                 && servers.stream().anyMatch(server -> !server.slots().isEmpty());

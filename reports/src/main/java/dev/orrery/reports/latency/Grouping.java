@@ -5,6 +5,7 @@ import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.request.Request.Outcome;
 import dev.orrery.sim.request.RequestCounts;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.IntUnaryOperator;
@@ -13,24 +14,8 @@ import java.util.function.IntUnaryOperator;
 final class Grouping {
     private final RequestTable table;
 
-    /** The median of the successful requests. As in the ledger, a failure has a latency only if it took longer. */
-    private final long quickFailure;
-
     Grouping(RequestTable table) {
         this.table = table;
-        long[] latencies = new long[table.timedSuccesses()];
-        for (int request = 0, next = 0; next < latencies.length; request++) {
-            if (table.outcome(request) == Outcome.OK && table.duration(request) >= 0) {
-                latencies[next++] = table.duration(request);
-            }
-        }
-        quickFailure = latencies.length == 0
-                ? -1
-                : LatencyDistribution.owning(latencies).median();
-    }
-
-    private boolean isTimed(int request) {
-        return table.duration(request) > (table.outcome(request) == Outcome.OK ? -1 : quickFailure);
     }
 
     /** Returns the metrics of each group, given the index of each request's group. */
@@ -47,7 +32,7 @@ final class Grouping {
         List<RequestGroup> groups = new ArrayList<>();
         for (Tally tally : tallies) {
             String name = names.get(groups.size());
-            LatencyDistribution latencies = LatencyDistribution.owning(tally.latencies);
+            LatencyDistribution latencies = tally.latencies();
             visitor.accept(name, latencies);
             groups.add(new RequestGroup(
                     name,
@@ -64,9 +49,11 @@ final class Grouping {
         long failed;
         long unknown;
         double busy;
-        int timed;
+        int timedSuccesses;
         int withDuration;
-        long[] latencies = {};
+
+        /** Each duration times two, plus one for a success, so that one sort also finds the median success. */
+        long[] marked = {};
 
         void count(int request) {
             switch (table.outcome(request)) {
@@ -75,19 +62,32 @@ final class Grouping {
                 default -> unknown++;
             }
             busy += (double) Math.max(0, table.duration(request));
-            timed += isTimed(request) ? 1 : 0;
-            withDuration += table.duration(request) >= 0 ? 1 : 0;
+            if (table.duration(request) >= 0) {
+                withDuration++;
+                timedSuccesses += table.outcome(request) == Outcome.OK ? 1 : 0;
+            }
         }
 
         void collect(int request) {
-            // Without any success, the slow failures alone would misrepresent the group.
-            if (ok == 0 ? table.duration(request) >= 0 : isTimed(request)) {
-                if (latencies.length == 0) {
-                    timed = ok == 0 ? withDuration : timed;
-                    latencies = new long[timed];
-                }
-                latencies[--timed] = table.duration(request);
+            if (table.duration(request) >= 0) {
+                marked = marked.length == 0 ? new long[withDuration] : marked;
+                marked[--withDuration] = 2 * table.duration(request) + (table.outcome(request) == Outcome.OK ? 1 : 0);
             }
+        }
+
+        /** Returns the latencies, once. As in the ledger, a failure counts only if it took longer than the group's median success. */
+        LatencyDistribution latencies() {
+            Arrays.sort(marked);
+            int untilMedian = (timedSuccesses + 1) / 2;
+            int size = 0;
+            for (long each : marked) {
+                boolean isSuccess = each % 2 == 1;
+                if (isSuccess || untilMedian <= 0) {
+                    marked[size++] = each / 2;
+                }
+                untilMedian -= isSuccess ? 1 : 0;
+            }
+            return LatencyDistribution.owning(marked, size);
         }
     }
 }

@@ -5,10 +5,13 @@ import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.request.LatencyDistribution;
+import dev.orrery.sim.request.Request.Outcome;
 import dev.orrery.sim.request.RequestCounts;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -20,6 +23,8 @@ import java.util.stream.IntStream;
 
 /** The metrics of a log: in total, by endpoint, by server and over time. It does not keep the requests. */
 public final class LogAnalysis {
+    private static final int MAX_SAMPLE = 1_000;
+
     final List<LogSource> sources;
     final Timeline timeline;
     final RequestGroup total;
@@ -34,7 +39,7 @@ public final class LogAnalysis {
     final List<RequestGroup> windows;
 
     /** In descending order of requests. */
-    final List<Map.Entry<RequestTable.ErrorKind, Long>> errors;
+    final List<ErrorCount> errors;
 
     /** The mean number of requests in progress in each window. */
     final double[] concurrency;
@@ -43,6 +48,11 @@ public final class LogAnalysis {
     final long[] completions;
 
     final List<Spectrum.Point> percentiles = new ArrayList<>();
+
+    /** One request from each {@link #stride} consecutive requests, if it has a duration. */
+    final List<Sampled> sample = new ArrayList<>();
+
+    final int stride;
     final List<Threshold> thresholds;
     final Map<Threshold, BigDecimal> limitedLatencies = new LinkedHashMap<>();
 
@@ -52,6 +62,12 @@ public final class LogAnalysis {
      * @param load its requests divided by the mean of the pool's servers in the log; NaN if it is not a server
      */
     record ServerLoad(RequestTable.Server server, RequestGroup group, double load) {}
+
+    /** The requests for an endpoint that failed with a status, and the first of their messages, which may be empty. */
+    record ErrorCount(String endpoint, String status, long requests, String message) {}
+
+    /** A single request, with its start as an offset. */
+    record Sampled(long start, long duration, boolean isOk) {}
 
     /** Measures at least one request, including the metrics that some thresholds need. */
     public LogAnalysis(RequestTable table, List<Threshold> thresholds) {
@@ -72,18 +88,33 @@ public final class LogAnalysis {
                 sent.busyNanos());
         servers = servers(table, grouping);
         errors = table.errors.entrySet().stream()
-                .sorted(Comparator.comparingLong(error -> -error.getValue()))
+                .map(error -> new ErrorCount(
+                        error.getKey().endpoint(),
+                        error.getKey().status(),
+                        error.getValue(),
+                        table.messages.getOrDefault(error.getKey(), "")))
+                .sorted(Comparator.comparingLong(error -> -error.requests()))
                 .toList();
-        windows = grouping.by(
-                Collections.nCopies(timeline.windows.count(), ""),
-                request -> timeline.windows.of(timeline.offset(table.start(request))));
-        concurrency = new double[windows.size()];
-        completions = new long[windows.size()];
-        table.forEach(request -> {
+        concurrency = new double[timeline.windows.count()];
+        completions = new long[concurrency.length];
+        byte[] windowOf = addIntervals(table);
+        windows = grouping.by(Collections.nCopies(concurrency.length, ""), request -> windowOf[request]);
+        stride = (table.size() + MAX_SAMPLE - 1) / MAX_SAMPLE;
+        addSample(table);
+    }
+
+    /** Chooses at random within each stride, because a fixed position could always hit the same step of a load test. */
+    private void addSample(RequestTable table) {
+        RandomStream random = new RandomStream(1);
+        for (int from = 0; from < table.size(); from += stride) {
+            int request = from + random.below(Math.min(stride, table.size() - from));
             if (table.duration(request) >= 0) {
-                addInterval(timeline.offset(table.start(request)), table.duration(request));
+                sample.add(new Sampled(
+                        timeline.offset(table.start(request)),
+                        table.duration(request),
+                        table.outcome(request) == Outcome.OK));
             }
-        });
+        }
     }
 
     private void measureAll(String name, LatencyDistribution latencies) {
@@ -110,7 +141,7 @@ public final class LogAnalysis {
                 grouping.by(servers.stream().map(RequestTable.Server::toString).toList(), table::server);
         Map<String, Double> means = IntStream.range(0, servers.size())
                 .boxed()
-                .filter(i -> !servers.get(i).name().isEmpty())
+                .filter(i -> servers.get(i).isResponder())
                 .collect(Collectors.groupingBy(
                         i -> servers.get(i).pool(),
                         TreeMap::new,
@@ -121,7 +152,7 @@ public final class LogAnalysis {
             loads.add(new ServerLoad(
                     server,
                     group,
-                    server.name().isEmpty()
+                    !server.isResponder()
                             ? Double.NaN
                             : group.requests() / means.getOrDefault(server.pool(), Double.NaN)));
         }
@@ -129,14 +160,31 @@ public final class LogAnalysis {
         return loads;
     }
 
-    private void addInterval(long start, long duration) {
-        int last = timeline.windows.of(start + duration);
-        completions[last]++;
-        for (int window = timeline.windows.of(start); window <= last; window++) {
-            long from = timeline.windows.start(window);
-            long to = timeline.end(window);
-            concurrency[window] += (double) (Math.min(to, start + duration) - Math.max(from, start)) / (to - from);
-        }
+    /** Fills in the concurrency and the completions, and returns the window in which each request started. */
+    private byte[] addIntervals(RequestTable table) {
+        long[] ends =
+                IntStream.range(0, concurrency.length).mapToLong(timeline::end).toArray();
+        byte[] windowOf = new byte[table.size()];
+        table.forEach(request -> {
+            long from = timeline.offset(table.start(request));
+            long to = from + table.duration(request);
+            // Neighbouring lines are mostly in the same window, and a division takes longer than the rest of this loop.
+            int window = request == 0 ? 0 : windowOf[request - 1];
+            if (from < timeline.windows.start(window) || from >= ends[window]) {
+                window = timeline.windows.of(from);
+            }
+            windowOf[request] = (byte) window;
+            if (table.duration(request) >= 0) {
+                for (; to >= ends[window] && window + 1 < ends.length; window++) {
+                    concurrency[window] += (double) (ends[window] - from);
+                    from = ends[window];
+                }
+                concurrency[window] += (double) (to - from);
+                completions[window]++;
+            }
+        });
+        Arrays.setAll(concurrency, window -> concurrency[window] / (ends[window] - timeline.windows.start(window)));
+        return windowOf;
     }
 
     /** Returns the names of the files. */
@@ -170,7 +218,7 @@ public final class LogAnalysis {
                         .sum();
         if (total.timed() > 0 && quick > 0) {
             notes.add("the latencies omit " + Format.count(quick, "failure")
-                    + " faster than the median success, except in rows without a success");
+                    + " faster than the median success; each row uses its own median");
         }
         if (endpoints.size() > RequestTable.MAX_NAMES) {
             notes.add("the endpoints after the first " + Format.count(RequestTable.MAX_NAMES) + " count as "

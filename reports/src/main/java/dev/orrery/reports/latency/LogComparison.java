@@ -25,7 +25,13 @@ public record LogComparison(LogAnalysis before, LogAnalysis after) {
     /** The same requests in both logs. */
     private record Pair(RequestGroup before, RequestGroup after) {
         double ratio(ToLongFunction<LatencyFigures> statistic) {
-            return after.millis(statistic) / before.millis(statistic);
+            return isComparable() ? after.millis(statistic) / before.millis(statistic) : Double.NaN;
+        }
+
+        /** Returns whether both sides have successes with durations. The time that failures take is not a speed. */
+        boolean isComparable() {
+            return Stream.of(before, after)
+                    .allMatch(side -> side.latency() != null && side.counts().ok() > 0);
         }
 
         String change(ToLongFunction<LatencyFigures> statistic) {
@@ -73,9 +79,7 @@ public record LogComparison(LogAnalysis before, LogAnalysis after) {
         Pair total = new Pair(before.total, after.total);
         List<String> findings = new ArrayList<>();
         findings.add(
-                Stream.of(before.total, after.total)
-                                .anyMatch(log ->
-                                        log.latency() == null || log.counts().ok() == 0)
+                !total.isComparable()
                         ? "The latencies cannot be compared, because a log has no successful request with a duration."
                         : "The median latency went " + total.sentence(LatencyFigures::p50) + ", and the p99 "
                                 + total.sentence(LatencyFigures::p99) + ".");
@@ -150,7 +154,7 @@ public record LogComparison(LogAnalysis before, LogAnalysis after) {
                 List.of("endpoint", "requests", "errors", "p50", "p99"),
                 endpoints().stream()
                         .map(pair -> List.of(
-                                pair.before.shown(),
+                                pair.before.name(),
                                 pair.both(group -> Format.count(group.requests())),
                                 pair.both(RequestGroup::errorRate),
                                 pair.both(group -> group.text(LatencyFigures::p50)),

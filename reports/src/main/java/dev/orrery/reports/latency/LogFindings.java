@@ -25,6 +25,7 @@ record LogFindings(LogAnalysis log) {
     List<String> all() {
         List<String> findings = new ArrayList<>();
         slowPeriod().ifPresent(findings::add);
+        failingServer().ifPresent(findings::add);
         slowServer().ifPresent(findings::add);
         findings.add(
                 log.total.latency() == null
@@ -45,12 +46,15 @@ record LogFindings(LogAnalysis log) {
         findings.add(Format.count(log.total.errors()) + " of " + Format.count(log.total.requests(), "request") + " ("
                 + log.total.errorRate() + ") did not succeed."
                 + log.errors.stream()
-                        .filter(error -> !error.getKey().status().isEmpty())
+                        .filter(error -> !error.status().isEmpty())
                         .findFirst()
                         .map(error -> " The most frequent error is "
-                                + RequestGroup.shown(error.getKey().status()) + " from "
-                                + RequestGroup.shown(error.getKey().endpoint()) + " ("
-                                + Format.count(error.getValue(), "request") + ").")
+                                + RequestGroup.shown(error.status()) + " from "
+                                + RequestGroup.shown(error.endpoint()) + " ("
+                                + Format.count(error.requests(), "request") + ")"
+                                + (error.message().isEmpty()
+                                        ? "."
+                                        : ", for example \"" + RequestGroup.shown(error.message()) + "\"."))
                         .orElse(""));
         log.endpoints.stream()
                 .filter(endpoint -> endpoint.counts().ok() == 0
@@ -135,6 +139,15 @@ record LogFindings(LogAnalysis log) {
             }
         }
         return Optional.empty();
+    }
+
+    private Optional<String> failingServer() {
+        return log.servers.stream()
+                .filter(server -> server.server().hasFailed() && server.group().requests() >= MIN_IN_WINDOW)
+                .findFirst()
+                .map(server -> "The balancer retried "
+                        + Format.count(server.group().requests(), "request") + " after the server "
+                        + RequestGroup.shown(server.server().name()) + " had failed.");
     }
 
     private Optional<String> busyServer() {

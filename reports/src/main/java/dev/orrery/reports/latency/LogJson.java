@@ -42,11 +42,13 @@ record LogJson(LogAnalysis log) {
                 log.errors.stream()
                         .map(error -> object(
                                 "endpoint",
-                                error.getKey().endpoint(),
+                                error.endpoint(),
                                 "status",
-                                error.getKey().status(),
+                                error.status(),
                                 "requests",
-                                error.getValue()))
+                                error.requests(),
+                                "message",
+                                error.message()))
                         .toList());
         json.put(
                 "windows",
@@ -58,6 +60,7 @@ record LogJson(LogAnalysis log) {
         Map<String, @Nullable Object> json =
                 group(server.group(), "name", server.server().name());
         json.put("pool", server.server().pool());
+        json.put("retried", server.server().hasFailed());
         json.put("load", Double.isNaN(server.load()) ? null : server.load());
         json.put("concurrency", ifTimed(log.concurrency(server.group())));
         return json;

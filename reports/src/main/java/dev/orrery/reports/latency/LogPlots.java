@@ -32,6 +32,7 @@ record LogPlots(LogAnalysis log) {
         if (log.servers.size() > 1) {
             plots.add(servers());
         }
+        plots.addAll(List.of(sample(), distribution()));
         return plots.stream().filter(Plot::hasData).toList();
     }
 
@@ -133,6 +134,38 @@ record LogPlots(LogAnalysis log) {
                 new Axis("percentile", Axis.Scale.PERCENTILE),
                 LATENCY,
                 lines,
+                List.of());
+    }
+
+    private Plot sample() {
+        List<Line> lines = Stream.of(
+                        marks("ok", true, new Style.Pen(Hue.BLUE, Style.Dashes.NONE, Style.Mark.DOT)),
+                        marks("not ok", false, new Style.Pen(Hue.VERMILION, Style.Dashes.NONE, Style.Mark.CROSS)))
+                .filter(Line::hasPoints)
+                .toList();
+        String title = log.stride == 1 ? "each request" : "one in " + Format.count(log.stride, "request");
+        return new LinePlot("latency", "Latency of " + title, log.timeline.axis(), LATENCY, lines, List.of());
+    }
+
+    private Line marks(String name, boolean isOk, Style style) {
+        List<Point> points = log.sample.stream()
+                .filter(request -> request.isOk() == isOk)
+                .map(request -> new Point(request.start() / 1e9, request.duration() / 1e6))
+                .toList();
+        return new Line(name, Stroke.MARKS, points, style);
+    }
+
+    private Plot distribution() {
+        Line spectrum = percentiles("all requests");
+        List<Point> points = spectrum.points().stream()
+                .map(point -> new Point(point.y(), point.x()))
+                .toList();
+        return new LinePlot(
+                "distribution",
+                "Latency distribution",
+                LATENCY,
+                Axis.percent("requests (%)"),
+                List.of(new Line(spectrum.name(), spectrum.stroke(), points)),
                 List.of());
     }
 

@@ -7,6 +7,7 @@ import dev.orrery.sim.history.ControlCharacters;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param resolution the nanoseconds between two possible timestamps
  * @param dropped the requests that were due but never sent
  * @param unreadable the lines that seem to be requests, but were skipped
+ * @param durationDoubt why the durations may not be the whole latencies, or null
  */
 public record LogSource(
         String name,
@@ -29,6 +31,8 @@ public record LogSource(
         long dropped,
         long unreadable,
         long withoutDuration,
+        @Nullable String durationDoubt,
+        boolean hasCoarseDurations,
         List<String> notes) {
     static LogSource of(String name, RequestReader log, long withoutStart, long withoutDuration) {
         List<String> notes = new ArrayList<>(log.warnings());
@@ -45,9 +49,14 @@ public record LogSource(
         } else if (withoutDuration > 0) {
             notes.add("the latencies omit " + Format.count(withoutDuration, "request") + " without a duration");
         }
+        Optional.ofNullable(log.durationDoubt()).ifPresent(notes::add);
+        Optional.ofNullable(log.statusDoubt()).ifPresent(notes::add);
+        if (log.clock().hasCoarseDurations()) {
+            notes.add("the durations are in whole seconds, so each may be off by a second");
+        }
         if (!log.has(LogField.STATUS)) {
             notes.add(
-                    "found no status, so requests count as successful; to name the field, add --log-format status=NAME");
+                    "found no status, so requests without an error count as successful; to name the field, add --log-format status=NAME");
         }
         if (!log.ignoredFields().isEmpty()) {
             notes.add("ignored fields: " + Format.brief(String.join(", ", log.ignoredFields()), 300));
@@ -59,10 +68,12 @@ public record LogSource(
                 log.clock().hasDates(),
                 log.clock().zone(),
                 log.resolution(),
-                log.hasAllFailures() && log.emptyTransactions() == 0,
+                log.hasAllFailures() && log.emptyTransactions() == 0 && log.statusDoubt() == null,
                 log.dropped(),
                 log.unreadable() + withoutStart,
                 withoutDuration,
+                log.durationDoubt(),
+                log.clock().hasCoarseDurations(),
                 notes);
     }
 }

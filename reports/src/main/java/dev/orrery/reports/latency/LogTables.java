@@ -1,8 +1,10 @@
 package dev.orrery.reports.latency;
 
+import dev.orrery.reports.plot.Labels;
 import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.sim.history.ControlCharacters;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -13,6 +15,8 @@ import java.util.stream.Stream;
 
 /** The tables of a log's report, each with at most {@code maxRows} endpoints, servers or errors. */
 record LogTables(LogAnalysis log, int maxRows) {
+    private static final double MAX_NAME_PIXELS = 600;
+
     List<Table> all() {
         return Stream.of(endpoints(), servers(), errors())
                 .filter(table -> !table.rows().isEmpty())
@@ -22,7 +26,7 @@ record LogTables(LogAnalysis log, int maxRows) {
     private Table endpoints() {
         Stream<List<String>> rows = Stream.concat(Stream.of(log.total), log.endpoints.stream())
                 .map(group -> List.of(
-                        group.shown(),
+                        group.name(),
                         Format.count(group.requests()),
                         Format.count(group.errors()),
                         group.text(LatencyFigures::p50),
@@ -48,7 +52,7 @@ record LogTables(LogAnalysis log, int maxRows) {
     private List<String> row(LogAnalysis.ServerLoad server) {
         RequestGroup group = server.group();
         return List.of(
-                group.shown(),
+                group.name(),
                 Format.count(group.requests()),
                 Double.isNaN(server.load()) ? "-" : String.format(Locale.ROOT, "%.2fx", server.load()),
                 log.total.latency() == null ? "-" : number(log.concurrency(group)),
@@ -58,23 +62,37 @@ record LogTables(LogAnalysis log, int maxRows) {
     }
 
     private Table errors() {
+        List<String> columns = List.of("errors from", "status", "requests", "first message");
+        int width = columns.size()
+                - (log.errors.stream().allMatch(error -> error.message().isEmpty()) ? 1 : 0);
         return table(
                 "Errors",
-                List.of("errors from", "status", "requests"),
+                columns.subList(0, width),
                 log.errors.stream()
                         .map(error -> List.of(
-                                RequestGroup.shown(error.getKey().endpoint()),
-                                error.getKey().status().isEmpty()
-                                        ? "-"
-                                        : RequestGroup.shown(error.getKey().status()),
-                                Format.count(error.getValue()))),
+                                        error.endpoint(),
+                                        error.status().isEmpty() ? "-" : RequestGroup.shown(error.status()),
+                                        Format.count(error.requests()),
+                                        RequestGroup.shown(error.message()))
+                                .subList(0, width)),
                 maxRows);
     }
 
-    /** Creates a table whose last row says how many rows were omitted. */
+    /** Creates a table whose last row says how many rows were omitted. It escapes and shortens the names in the first column. */
     static Table table(String title, List<String> columns, Stream<List<String>> rows, int max) {
         List<List<String>> all = rows.toList();
-        List<List<String>> shown = new ArrayList<>(all.subList(0, Math.min(max, all.size())));
+        List<String> names = Labels.shortened(
+                all.stream()
+                        .limit(max)
+                        .map(row -> ControlCharacters.escape(row.get(0)))
+                        .toList(),
+                MAX_NAME_PIXELS);
+        List<List<String>> shown = new ArrayList<>();
+        for (String name : names) {
+            List<String> row = new ArrayList<>(all.get(shown.size()));
+            row.set(0, name);
+            shown.add(row);
+        }
         if (all.size() > max) {
             List<String> more = new ArrayList<>(Collections.nCopies(columns.size(), ""));
             more.set(0, "and " + Format.count(all.size() - max) + " more");

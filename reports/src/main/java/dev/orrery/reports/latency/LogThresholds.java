@@ -8,6 +8,7 @@ import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.request.RequestCounts;
 import java.math.BigDecimal;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,8 @@ public final class LogThresholds {
 
     /** A limit is not shown as met if more than one in this many requests could not be measured. */
     private static final int REQUESTS_PER_GAP = 1000;
+
+    private static final BigDecimal SECOND = BigDecimal.valueOf(Timeline.SECOND);
 
     private LogThresholds() {}
 
@@ -71,6 +74,11 @@ public final class LogThresholds {
             return result(threshold, "no request has a latency", Verdict.INCONCLUSIVE);
         }
         String text = measure.unit().rounded(value, threshold.limit());
+        if (measure.isLatency()
+                && log.sources.stream().anyMatch(LogSource::hasCoarseDurations)
+                && threshold.holds(value.subtract(SECOND)) != threshold.holds(value.add(SECOND))) {
+            return result(threshold, text + ", but the log has only whole seconds", Verdict.INCONCLUSIVE);
+        }
         if (!threshold.holds(value)) {
             return result(threshold, text, Verdict.FAIL);
         }
@@ -84,22 +92,32 @@ public final class LogThresholds {
         long tolerated = measure == Measure.MAX ? 0 : counts.due() / REQUESTS_PER_GAP;
         long unreadable = log.sources.stream().mapToLong(LogSource::unreadable).sum();
         if (unreadable > tolerated) {
-            return Format.count(unreadable, "line") + " could not be read";
+            return Format.count(unreadable, "line") + " could not be read; remove any that are not requests";
         }
         if (measure.isLatency()) {
             long untimed = log.sources.stream()
                     .mapToLong(source -> source.withoutDuration() + source.dropped())
                     .sum();
-            return counts.ok() == 0
-                    ? "no request succeeded"
-                    : untimed > tolerated ? "the log has no duration for " + Format.count(untimed, "request") : null;
+            if (counts.ok() == 0) {
+                return "no request succeeded";
+            } else if (untimed > tolerated) {
+                return "the log has no duration for " + Format.count(untimed, "request");
+            }
+            return log.sources.stream()
+                    .map(LogSource::durationDoubt)
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .orElse(null);
+        }
+        if (measure == Measure.THROUGHPUT && log.total.requests() < LogFindings.MIN_REQUESTS) {
+            return "a rate needs at least " + LogFindings.MIN_REQUESTS + " requests";
         }
         if (measure == Measure.FAILED
                 && !threshold.holds(Measure.ratio(counts.due() - counts.ok(), 100, counts.due())
                         .orElseThrow())) {
             return "depends on " + Format.count(counts.unknown(), "request") + " with an unknown outcome";
         }
-        return measure.isShare() && !log.hasAllFailures() ? "the log does not record every failure" : null;
+        return measure.isShare() && !log.hasAllFailures() ? "the log may not show every failure; see the notes" : null;
     }
 
     private static RunResult.Threshold result(Threshold threshold, String value, Verdict verdict) {

@@ -4,8 +4,10 @@ import static dev.orrery.scenarios.log.LoggedRequest.UNKNOWN;
 
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.input.InvalidLineException;
+import dev.orrery.scenarios.log.LogDetector;
 import dev.orrery.scenarios.log.LogField;
 import dev.orrery.scenarios.log.LoggedRequest;
+import dev.orrery.scenarios.log.Memo;
 import dev.orrery.scenarios.log.RequestReader;
 import dev.orrery.sim.request.Request.Outcome;
 import java.io.IOException;
@@ -25,17 +27,33 @@ public final class RequestTable {
     static final String OTHER = "(other)";
 
     private static final int MAX_NAME_LENGTH = 500;
-    private static final Server OTHER_SERVER = new Server("", OTHER);
+    private static final Server OTHER_SERVER = new Server("", OTHER, false);
     private static final int BLOCK = 1 << 14;
     private static final Outcome[] OUTCOMES = Outcome.values();
 
-    /** A server, whose name is empty for the requests that reached no server. */
-    record Server(String pool, String name) {
+    /**
+     * A server, whose name is empty for the requests that reached no server.
+     *
+     * @param hasFailed whether this stands for the requests that it failed and that were retried, so that their time is not blamed on
+     *     the next server
+     */
+    record Server(String pool, String name, boolean hasFailed) {
+        static Server of(LoggedRequest request) {
+            boolean isRetried = !request.retriedAfter().isEmpty();
+            return new Server(request.pool(), isRetried ? request.retriedAfter() : request.server(), isRetried);
+        }
+
+        /** Returns whether this stands for the responses of one server. */
+        boolean isResponder() {
+            return !name.isEmpty() && !hasFailed;
+        }
+
         @Override
         public String toString() {
             // An AWS target group is an ARN with the name in its middle.
             return (pool.isEmpty() ? "" : pool.replaceFirst("^arn:.*:targetgroup/([^/]+)/.*", "$1") + "/")
-                    + (name.isEmpty() ? "(no server)" : name);
+                    + (name.isEmpty() ? "(no server)" : name)
+                    + (hasFailed ? " (failed, retried)" : "");
         }
     }
 
@@ -54,10 +72,14 @@ public final class RequestTable {
     final Map<String, Integer> endpoints = new LinkedHashMap<>();
     final Map<Server, Integer> servers = new LinkedHashMap<>();
     final Map<ErrorKind, Long> errors = new LinkedHashMap<>();
+
+    /** The first message of each kind of error that has any. */
+    final Map<ErrorKind, String> messages = new LinkedHashMap<>();
+
     final List<LogSource> sources = new ArrayList<>();
+    private final Memo<String> endpointOf = new Memo<>(label -> Format.brief(Endpoints.of(label), MAX_NAME_LENGTH));
     private Block[] blocks = {};
     private int size;
-    private int timedSuccesses;
     private long first = Long.MAX_VALUE;
     private long last = Long.MIN_VALUE;
 
@@ -69,7 +91,7 @@ public final class RequestTable {
     public void read(String name, RequestReader log) throws IOException {
         if (!log.has(LogField.START)) {
             throw new InvalidLineException(
-                    1, "found no timestamps in this " + log.format() + "; " + RequestReader.FORMAT_ADVICE);
+                    1, "found no timestamps in this " + log.format() + "; " + LogDetector.FORMAT_ADVICE);
         }
         if (!sources.isEmpty() && sources.get(0).hasDates() != log.clock().hasDates()) {
             throw new InvalidLineException(
@@ -77,6 +99,7 @@ public final class RequestTable {
         }
         // A timestamp in whole seconds is rounded down, so the middle of that second is the best estimate.
         long correction = log.resolution() == Timeline.SECOND ? Timeline.SECOND / 2 : 0;
+        List.of(LogField.KEY, LogField.CLIENT, LogField.BYTES).forEach(log::skip);
         int before = size;
         long withoutStart = 0;
         long withoutDuration = 0;
@@ -106,11 +129,11 @@ public final class RequestTable {
             blocks[blocks.length - 1] = new Block();
         }
         Block block = blocks[blocks.length - 1];
-        String endpoint = Format.brief(Endpoints.of(request.label()), MAX_NAME_LENGTH);
+        String endpoint = endpointOf.of(request.label());
         block.starts[at] = start;
         block.durations[at] = request.duration();
         block.endpoints[at] = number(endpoints, endpoint, OTHER);
-        block.servers[at] = number(servers, new Server(request.pool(), request.server()), OTHER_SERVER);
+        block.servers[at] = number(servers, Server.of(request), OTHER_SERVER);
         block.outcomes[at] = (byte) Arrays.binarySearch(OUTCOMES, request.outcome());
         first = Math.min(first, start);
         last = Math.max(last, start + Math.max(0, request.duration()));
@@ -120,8 +143,9 @@ public final class RequestTable {
                     errors.size() < MAX_NAMES || errors.containsKey(kind) ? kind : new ErrorKind(OTHER, ""),
                     1L,
                     Long::sum);
-        } else if (request.duration() != UNKNOWN) {
-            timedSuccesses++;
+            if (!request.message().isEmpty() && !messages.containsKey(kind) && errors.containsKey(kind)) {
+                messages.put(kind, Format.brief(request.message().strip().replaceAll("\\s+", " "), MAX_NAME_LENGTH));
+            }
         }
     }
 
@@ -138,11 +162,6 @@ public final class RequestTable {
         for (int request = 0; request < size; request++) {
             visitor.accept(request);
         }
-    }
-
-    /** Returns the number of successful requests with a duration. */
-    int timedSuccesses() {
-        return timedSuccesses;
     }
 
     int size() {

@@ -23,6 +23,8 @@ final class Timeline {
     private static final long MINUTE = 60 * SECOND;
     private static final long DAY = 24 * 60 * MINUTE;
     private static final int MIN_WINDOWS = 10;
+
+    /** The number of a window must fit in a byte. */
     private static final int MAX_WINDOWS = 120;
 
     final TimeWindows windows;

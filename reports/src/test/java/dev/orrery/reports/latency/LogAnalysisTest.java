@@ -39,9 +39,10 @@ final class LogAnalysisTest {
         RandomStream random = new RandomStream(seed);
         List<Request> requests = new ArrayList<>();
         LogAnalysis log = analysis(20_000, i -> {
-            long millis = random.below(1000);
+            long endpoint = random.below(3);
+            long millis = random.below(1000 << endpoint);
             boolean ok = random.below(4) < seed;
-            String name = "e" + random.below(3);
+            String name = "e" + endpoint;
             requests.add(new Request(
                     i,
                     "c",
@@ -129,6 +130,20 @@ final class LogAnalysisTest {
     }
 
     @Test
+    void retriedRequestsAreBlamedOnTheServerThatFailed() throws IOException {
+        LogAnalysis log = analysis(90, i -> i % 3 == 0 ? "1000,200,a,\"s0, s1\"" : "20,200,a,s1");
+
+        assertEquals(
+                List.of(List.<Object>of("s1", false, 20.0), List.<Object>of("s0", true, 1000.0)),
+                log.servers.stream()
+                        .map(row -> List.<Object>of(
+                                row.server().name(),
+                                row.server().hasFailed(),
+                                row.group().millis(LatencyFigures::max)))
+                        .toList());
+    }
+
+    @Test
     void slowPeriodIsTheFirstFinding() throws IOException {
         assertLeads("between 30s and 40s", i -> (i / 100 == 3 ? 900 : 20) + ",200,a,s");
     }
@@ -158,7 +173,7 @@ final class LogAnalysisTest {
                 "failed<=0% | 5,20,200,b,s | PASS",
                 "failed<50% | 5,20,404,b,s | FAIL",
                 "failed<1% | 5,20,timeout,b,s | INCONCLUSIVE",
-                "throughput>=80/s | 5,20,200,b,s | PASS",
+                "throughput>=80/s | 5,20,200,b,s | INCONCLUSIVE",
                 "throughput>=80/s | 5,20,500,b,s | FAIL"
             })
     void thresholdHasAVerdict(String threshold, String row, Verdict verdict) throws IOException {
@@ -173,6 +188,14 @@ final class LogAnalysisTest {
             delimiter = '|',
             value = {
                 "failed<1% | start_ms,end_ms~0,1 | INCONCLUSIVE",
+                "p99<1s | start_ms,latency_ms,response_time_ms,status~0,10,3000,200 | INCONCLUSIVE",
+                "p99<100ms | start,end,status~1772618400,1772618400,200 | INCONCLUSIVE",
+                "p99<500ms | start,end,status~1772618400,1772618401,200 | INCONCLUSIVE",
+                "p99<5s | start,end,status~1772618400,1772618401,200 | PASS",
+                "p99<5s | start,end,status~1772618400,1772618409,200 | FAIL",
+                "p99<1s | 192.0.2.1:5 [04/Mar/2026:10:00:00.000] f p/s 0/0/1/1/+2 200 +7 - - ---- 1/1/0/0/0 0/0 \"GET / HTTP/1.1\" | INCONCLUSIVE",
+                "failed<1% | 192.0.2.1:5 [04/Mar/2026:10:00:00.000] f p/s 0/0/1/1/+2 200 +7 - - ---- 1/1/0/0/0 0/0 \"GET / HTTP/1.1\" | INCONCLUSIVE",
+                "failed<1% | start_ms,end_ms,status,edge_status~0,1,200,500 | INCONCLUSIVE",
                 "p99<1s | start_ms,status~0,200 | INCONCLUSIVE",
                 "p99<1s | start_ms,end_ms,status~0,1,502 | INCONCLUSIVE",
                 "failed<1% | response-time,status-code,offset~0.1,200,0.1 | INCONCLUSIVE",
@@ -182,6 +205,46 @@ final class LogAnalysisTest {
         assertEquals(
                 verdict,
                 LogReport.of(analysis(log.replace('~', '\n'), threshold)).verdict());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"throughput>=10/s, PASS", "throughput>10/s, FAIL"})
+    void steadyRateDecidesAThroughputLimit(String threshold, Verdict verdict) throws IOException {
+        assertEquals(
+                verdict,
+                LogReport.of(analysis(HEADER + rows(50, i -> 100 * i + ",100,200,a,s"), threshold))
+                        .verdict());
+    }
+
+    @Test
+    void slowerEndpointDoesNotHideTimeouts() throws IOException {
+        String log = HEADER + "0,5000,200,slow,s\n".repeat(5) + "0,10,200,x,s\n0,3000,504,x,s";
+
+        assertEquals(Verdict.FAIL, LogReport.of(analysis(log, "x:p99<1s")).verdict());
+    }
+
+    @Test
+    void longEndpointsStayDistinctInATable() throws IOException {
+        LogReport report = LogReport.of(analysis(2, i -> "1,200," + "long".repeat(50) + i + ",s"));
+
+        assertEquals(
+                3,
+                report.tables().apply(9).get(0).rows().stream()
+                        .map(row -> row.get(0))
+                        .distinct()
+                        .count());
+    }
+
+    @Test
+    void sampleCoversEveryStepOfARegularLoadTest() throws IOException {
+        LogAnalysis log = analysis(8000, i -> i % 4 + ",200,a,s");
+
+        assertEquals(
+                4,
+                log.sample.stream()
+                        .map(LogAnalysis.Sampled::duration)
+                        .distinct()
+                        .count());
     }
 
     @Test

@@ -64,7 +64,8 @@ import picocli.CommandLine.Spec;
         exitCodeList = {
             " 0:the report was written, and no threshold is exceeded",
             " 1:a threshold is exceeded",
-            " 2:an option or a file is invalid or ambiguous"
+            " 2:an option or a file is invalid or ambiguous",
+            " 3:inconclusive: a threshold cannot be checked, because the real servers may have got other requests"
         },
         footer = {
             "%nExamples:%n",
@@ -160,7 +161,7 @@ final class BalanceCommand implements Callable<Integer> {
         if (open && !Browser.open(page)) {
             output.report("no browser found; open " + page + " manually");
         }
-        return report.passed() ? ExitCode.OK : ExitCode.FAILED;
+        return ExitCode.of(report.verdict());
     }
 
     private BalanceReport report(CommandOutput output) throws FolderException, UnreadableFileException {
@@ -263,6 +264,10 @@ final class BalanceCommand implements Callable<Integer> {
             warnings.addAll(simulation.warnings());
         }
         List<String> words = spec.root().commandLine().getParseResult().originalArgs();
-        return new BalanceReport.Origin(Reproduction.anywhere(words), notes, warnings);
+        return new BalanceReport.Origin(
+                Reproduction.anywhere(words),
+                notes,
+                warnings,
+                traffic.doubts().stream().map(ControlCharacters::escape).toList());
     }
 }

@@ -154,8 +154,8 @@ final class CompareCommand implements Callable<Integer> {
     @Override
     public Integer call() throws FolderException, UnreadableFileException {
         CommandOutput output = outputOptions.of(spec.commandLine(), json);
-        LogComparisonRun logs =
-                new LogComparisonRun(spec, scenarios, LogFile.options(spec, logFormat, timeUnit), output);
+        LogComparisonRun logs = new LogComparisonRun(
+                spec, scenarios, LogFile.options(spec, logFormat, timeUnit, scenarios.size()), output);
         if (logs.applies()) {
             show(logs.run(out), output);
             return ExitCode.OK;

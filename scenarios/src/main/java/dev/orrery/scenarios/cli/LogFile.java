@@ -11,6 +11,7 @@ import dev.orrery.scenarios.folder.FolderName;
 import dev.orrery.scenarios.input.InvalidLineException;
 import dev.orrery.scenarios.input.LatencyUnit;
 import dev.orrery.scenarios.input.TextStream;
+import dev.orrery.scenarios.log.LogDetector;
 import dev.orrery.scenarios.log.LogOptions;
 import dev.orrery.scenarios.log.RequestReader;
 import java.io.IOException;
@@ -35,15 +36,15 @@ final class LogFile implements AutoCloseable {
         display = output.progress();
     }
 
-    /** Returns the options for reading logs. */
-    static LogOptions options(CommandSpec spec, LogFormatOption format, @Nullable String timeUnit)
+    /** Returns the options for reading a number of logs. */
+    static LogOptions options(CommandSpec spec, LogFormatOption format, @Nullable String timeUnit, int files)
             throws FolderException {
         LatencyUnit unit = timeUnit == null ? null : LatencyUnit.named(timeUnit);
         if (timeUnit != null && unit == null) {
             throw new ParameterException(
                     spec.commandLine(), "--time-unit must be ns, us, ms or s, not '" + timeUnit + "'");
         }
-        return new LogOptions(format.options().format(), unit);
+        return new LogOptions(format.options().format(), unit, files > 1);
     }
 
     /** Returns the name of the directory for a file's report. */
@@ -56,7 +57,7 @@ final class LogFile implements AutoCloseable {
     boolean isLog() throws FolderException, UnreadableFileException {
         try {
             return options.format() != null
-                    || (!Files.isDirectory(Path.of(word)) && RequestReader.recognizes(text(), options));
+                    || (!Files.isDirectory(Path.of(word)) && LogDetector.isRequestLog(text(), options));
         } catch (IOException failed) {
             throw unreadable(failed);
         }

@@ -141,7 +141,7 @@ final class ReportCommand implements Callable<Integer> {
             rejectLogOptions("a directory of runs");
             return show(reportRuns(first), Verdict.PASS);
         }
-        LogOptions options = LogFile.options(spec, logFormat, timeUnit);
+        LogOptions options = LogFile.options(spec, logFormat, timeUnit, words.size());
         CommandOutput output = outputOptions.of(spec.commandLine(), json);
         Path target = directory != null ? directory : Path.of("runs", "history", LogFile.directoryName(words.get(0)));
         Draft.check(target, OutputKind.LATENCY, RunFolder.REPORT);

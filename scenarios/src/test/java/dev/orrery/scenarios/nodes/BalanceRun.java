@@ -14,10 +14,11 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The command {@code balance} on a configuration, in which ~ is a line break, and on the lines of a key file. */
+/** The command {@code balance} on a configuration, in which ~ is a line break and TILDE is a ~, and on the lines of a key file. */
 record BalanceRun(Path directory, String configuration, List<String> keys) {
     Outcome outcome(String... options) throws IOException {
-        Path nodes = Files.writeString(directory.resolve("nodes"), configuration.replace('~', '\n') + "\n");
+        Path nodes = Files.writeString(
+                directory.resolve("nodes"), configuration.replace('~', '\n').replace("TILDE", "~") + "\n");
         Stream<String> words = Stream.of(
                 "balance",
                 "-n=@" + nodes,

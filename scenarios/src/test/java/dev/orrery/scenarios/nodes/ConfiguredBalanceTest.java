@@ -4,6 +4,7 @@ import static dev.orrery.scenarios.nodes.BalanceRun.lines;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The effect of a configuration on the requests that {@code balance} counts, and on its advice. */
 final class ConfiguredBalanceTest {
@@ -60,13 +62,67 @@ final class ConfiguredBalanceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', 0", "location /static { root /srv; }, 1"})
-    void logWithoutServersIsAWarningIfNginxServesFiles(String other, int warnings) throws IOException {
-        JsonNode report = report(
-                "upstream u { hash $uri consistent; server a; } server { location / { proxy_pass http://u; } " + other
-                        + " }",
-                lines(5, NGINX_LINE::formatted));
-        assertEquals(warnings, report.get("warnings").size());
+    @CsvSource(delimiter = '|', textBlock = """
+            location /b { root /srv; }                         | 6 | 0
+            location /static { root /srv; }                    | 3 | 0
+            location /static { try_files $uri =404; }          | 3 | 0
+            location /static { try_files $uri /static/i; }     | 3 | 0
+            location /static { try_files $uri /index.php; }    | 6 | 3
+            location /up { access_log off; proxy_pass http://u; } | 6 | 3
+            access_log a.log combined if=$slow;                | 6 | 3
+            auth_request /auth;                                | 6 | 3
+            error_page 502 /50x.html;                          | 6 | 0
+            deny 192.0.2.9;                                    | 6 | 0
+            location /static { try_files $uri @app; }          | 6 | 3
+            proxy_cache pages;                                 | 6 | 3
+            rewrite ^/x /static;                               | 6 | 3
+            } server { return 301 https://$host;               | 6 | 0
+            } server { root /srv;                              | 6 | 3
+            } server { access_log other.log; root /srv;        | 6 | 0
+            """)
+    void logWithoutServersIsFilteredByLocationOrIsInconclusive(String other, int requests, int exitCode)
+            throws IOException {
+        Outcome outcome = new BalanceRun(
+                        directory,
+                        "upstream u { hash $uri consistent; server a; } server { location / { proxy_pass http://u; } "
+                                + other + " }",
+                        lines(6, i -> NGINX_LINE.formatted(i).replace("/a", i < 3 ? "/a" : "/static/a")))
+                .outcome("--threshold=2");
+        assertEquals(
+                List.of(requests, exitCode),
+                List.of(new JsonMapper().readTree(outcome.out()).get("requests").asInt(), outcome.exitCode()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 0", "deny 192.0.2.9;, 3", "auth_basic off;, 0"})
+    void forbiddenRequestMayNotHaveReachedAServer(String guard, int exitCode) throws IOException {
+        BalanceRun run = new BalanceRun(
+                directory,
+                "upstream u { hash $uri; server a; } server { location / { " + guard + " proxy_pass http://u; } }",
+                lines(5, i -> NGINX_LINE.formatted(i).replace(" 200 ", " 403 ")));
+        assertEquals(exitCode, run.outcome("--threshold=2").exitCode());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0", "2, 3"})
+    void thresholdNeedsAKeyInNearlyAllRequests(int keyless, int exitCode) throws IOException {
+        List<String> log = lines(100, i -> NGINX_LINE.formatted(i).replace(i < keyless ? "user" : "none", "page"));
+        assertEquals(
+                exitCode,
+                new BalanceRun(directory, "upstream u { hash $arg_user; server a; }", log)
+                        .outcome("--threshold=2")
+                        .exitCode());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 2, 0", "server b:1;, 2, 3", "server b:1;, 1, 3"})
+    void thresholdDoesNotPassIfTheLoggedServersContradictThePrediction(String other, int limit, int exitCode)
+            throws IOException {
+        BalanceRun run = new BalanceRun(
+                directory,
+                "upstream u { hash $arg_user consistent; server a:1; " + other + " }",
+                lines(51, i -> NGINX_LINE.formatted(i) + " ua=\"a:1\""));
+        assertEquals(exitCode, run.outcome("--threshold=" + limit).exitCode());
     }
 
     @ParameterizedTest

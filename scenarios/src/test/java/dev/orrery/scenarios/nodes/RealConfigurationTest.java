@@ -2,6 +2,7 @@ package dev.orrery.scenarios.nodes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.orrery.sim.random.RandomStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -10,12 +11,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Compares hash expressions and failover in {@code balance} with the real nginx and HAProxy. Server d refuses connections. */
@@ -26,6 +31,9 @@ final class RealConfigurationTest {
             List.of("/a/#?user=#", "/b?xuser=1&user=#&user=2", "//c/../d?USER=x#&user=#", "/e?user=a%20#;w=1");
     private static final List<String> REQUESTS =
             BalanceRun.lines(120, i -> URLS.get(i % URLS.size()).replace("#", "" + i));
+    private static final String HTTP =
+            "daemon off; master_process off; pid pid; error_log errors; events {}~http { access_log off;"
+                    + " client_body_temp_path .; proxy_temp_path .; fastcgi_temp_path .; uwsgi_temp_path .; scgi_temp_path .;";
     private static final String FAILED = "failed";
 
     @TempDir
@@ -68,14 +76,54 @@ final class RealConfigurationTest {
             String servers = addresses.stream()
                     .map(address -> " server " + address + " max_fails=0;")
                     .collect(Collectors.joining());
-            Map<String, Integer> predicted = predict(
-                    "daemon off; master_process off; pid pid; error_log errors; events {}~http { access_log off;"
-                            + " client_body_temp_path .; proxy_temp_path .; fastcgi_temp_path .; uwsgi_temp_path .; scgi_temp_path .;"
-                            + " upstream u { hash " + key + ";" + servers + " } server { listen 127.0.0.1:" + port
-                            + "; location / { proxy_pass http://u; proxy_next_upstream " + retryOn + "; } } }");
+            Map<String, Integer> predicted = predict(HTTP
+                    + " upstream u { hash " + key + ";" + servers + " } server { listen 127.0.0.1:" + port
+                    + "; location / { proxy_pass http://u; proxy_next_upstream " + retryOn + "; } } }");
             programs.start("nginx", "-p", directory + "/", "-c", "nodes");
             assertEquals(send(port), predicted);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16})
+    void nginxChoosesTheSameLocations(int seed) throws Exception {
+        RandomStream random = new RandomStream(seed);
+        List<String> paths = BalanceRun.lines(
+                100,
+                i -> pick(random, "/a", "/ab", "//a", "/%61", "/c/../b", "/B", "/z")
+                        + pick(random, "", "/", "/b", "/b/a.js", "/x.JS") + "?" + i);
+        try (LocalPrograms programs = new LocalPrograms(directory)) {
+            int port = startServers(programs);
+            String locations = Stream.of(
+                            "/a", "= /a/b", "^~ /a/b/", "/ab", "/b/b", "~ \\.js$", "~* \\.js$", "~*^/b", "\"/a/x\"")
+                    .filter(location -> random.below(3) > 0)
+                    .map(location -> "location " + location.replace("~", "TILDE")
+                            + pick(random, " { proxy_pass http://u; }", " { root none; }"))
+                    .collect(Collectors.joining(" "));
+            JsonNode report = new BalanceRun(
+                            directory,
+                            HTTP + " upstream u { hash $request_uri; server " + addresses.get(0)
+                                    + "; } server { listen 127.0.0.1:" + port + "; location / { proxy_pass http://u; } "
+                                    + locations + " } }",
+                            paths.stream()
+                                    .map(path -> "192.0.2.1 - - [03/Mar/2026:10:00:00 +0000] \"GET " + path
+                                            + " HTTP/1.1\" 200 9")
+                                    .toList())
+                    .json();
+            programs.start("nginx", "-p", directory + "/", "-c", "nodes");
+            LocalPrograms.await("the proxy", () -> BalanceWithNginxTest.get(port, "/") != null);
+            Set<String> proxied = new TreeSet<>();
+            for (String path : paths) {
+                if (BalanceWithNginxTest.get(port, path).startsWith("=")) {
+                    proxied.add(path);
+                }
+            }
+            assertEquals(proxied, new TreeSet<>(report.get("hotKeys").findValuesAsString("key")), locations);
+        }
+    }
+
+    private static String pick(RandomStream random, String... choices) {
+        return choices[random.below(choices.length)];
     }
 
     /** Starts the servers a to c, and returns a port for the proxy. */

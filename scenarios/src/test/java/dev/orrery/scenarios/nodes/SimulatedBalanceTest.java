@@ -94,6 +94,46 @@ final class SimulatedBalanceTest {
                 own(report, "baseline").get("maxOverMean"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"GET, '', 0", "POST, '', 5", "POST, non_idempotent, 0"})
+    void postInFlightFailsWithItsServer(String method, String retryOn, int errors) throws IOException {
+        // The dead server gets a request of 100 ms every 20 ms, so five are in flight.
+        List<String> log = new ArrayList<>(List.of("start_ms,duration_ms,method,url"));
+        log.addAll(lines(100, i -> 10 * i + ",100," + method + ",/"));
+        String server =
+                " server { location / { proxy_pass http://u; proxy_next_upstream error timeout " + retryOn + "; } }";
+        assertEquals(
+                errors,
+                own(simulate(PAIR + server, log), "dead server").get("errors").asInt());
+    }
+
+    @Test
+    void hashingOneKeyIsNotImmuneToASlowServer() throws IOException {
+        for (String key : List.of("/a", "/b", "/c", "/d")) {
+            List<String> log = new ArrayList<>(List.of("start_ms,duration_ms,url"));
+            log.addAll(lines(20, i -> 1000 * i + ",100," + key));
+            JsonNode hashed = simulate(PAIR, log)
+                    .at("/simulation/results")
+                    .valueStream()
+                    .filter(row -> row.get("condition").asString().equals("slow server")
+                            && row.get("policy").asString().equals("hash"))
+                    .findFirst()
+                    .orElseThrow();
+            assertEquals(300 * MS, hashed.get("p50Nanos").asLong(), key);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--quiet, 2", "--service-time=10ms, 0"})
+    void durationsOfALogWithOnlyFailuresAreNotServiceTimes(String option, int exitCode) throws IOException {
+        List<String> log = List.of("start_ms,duration_ms,url,status", "0,1,/,502", "9,1,/,502");
+        assertEquals(
+                exitCode,
+                new BalanceRun(directory, PAIR, log)
+                        .outcome("--simulate", option)
+                        .exitCode());
+    }
+
     @Test
     void writtenScenarioReproducesARow() throws IOException {
         JsonNode row = simulate("upstream u { hash $uri; server a:1; server b:1; }", log(100, 30))

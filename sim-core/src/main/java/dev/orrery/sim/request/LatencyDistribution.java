@@ -14,13 +14,17 @@ public final class LatencyDistribution {
 
     private final long[] sorted;
 
+    /** The number of positions in {@link #sorted} that are used. */
+    private final int size;
+
     /** For each position in {@link #sorted}, the number of requests up to and including it. Empty without batches. */
     private final long[] ranks;
 
-    private LatencyDistribution(long[] latencies, List<Request> batches) {
+    private LatencyDistribution(long[] latencies, int size, List<Request> batches) {
         sorted = latencies;
-        Arrays.sort(sorted);
-        ranks = new long[batches.isEmpty() ? 0 : sorted.length];
+        this.size = size;
+        Arrays.sort(sorted, 0, size);
+        ranks = new long[batches.isEmpty() ? 0 : size];
         for (Request batch : batches) {
             ranks[Arrays.binarySearch(sorted, batch.latency())] += batch.count() - 1;
         }
@@ -31,24 +35,26 @@ public final class LatencyDistribution {
 
     /** Returns the distribution of the given latencies. */
     public static LatencyDistribution of(LongStream latencies) {
-        return new LatencyDistribution(latencies.toArray(), List.of());
+        long[] all = latencies.toArray();
+        return owning(all, all.length);
     }
 
     /** Returns the distribution of the latencies of all the given requests. */
     public static LatencyDistribution of(List<Request> requests) {
         return new LatencyDistribution(
                 requests.stream().mapToLong(Request::latency).toArray(),
+                requests.size(),
                 requests.stream().filter(request -> request.count() > 1).toList());
     }
 
-    /** Returns the distribution of an array, which it sorts and keeps, because a copy may not fit in memory. */
-    public static LatencyDistribution owning(long[] latencies) {
-        return new LatencyDistribution(latencies, List.of());
+    /** Returns the distribution of the start of an array, which it sorts and keeps, because a copy may not fit in memory. */
+    public static LatencyDistribution owning(long[] latencies, int size) {
+        return new LatencyDistribution(latencies, size, List.of());
     }
 
     /** Returns the number of requests. */
     public long count() {
-        return ranks.length == 0 ? sorted.length : ranks[ranks.length - 1];
+        return ranks.length == 0 ? size : ranks[ranks.length - 1];
     }
 
     /** Returns the smallest latency that at least this fraction of the requests did not exceed. */
@@ -64,19 +70,19 @@ public final class LatencyDistribution {
 
     /** Returns the median; 0 if there are no latencies. */
     public long median() {
-        return sorted.length == 0 ? 0 : quantile(0.5);
+        return size == 0 ? 0 : quantile(0.5);
     }
 
     /** Returns the maximum. */
     public long max() {
-        return sorted[sorted.length - 1];
+        return sorted[size - 1];
     }
 
     /** Returns the mean, rounded down. */
     public long mean() {
         BigInteger sum = BigInteger.ZERO;
         long small = 0;
-        for (int i = 0; i < sorted.length; i++) {
+        for (int i = 0; i < size; i++) {
             long requests = ranks.length == 0 ? 1 : ranks[i] - (i == 0 ? 0 : ranks[i - 1]);
             if (requests == 1 && sorted[i] >= 0 && sorted[i] <= Long.MAX_VALUE - small) {
                 small += sorted[i];

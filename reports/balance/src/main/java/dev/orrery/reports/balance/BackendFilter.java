@@ -2,6 +2,7 @@ package dev.orrery.reports.balance;
 
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.reports.nodes.NodeGroup;
+import dev.orrery.reports.nodes.NodeGroup.Reach;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.log.LogField;
 import dev.orrery.scenarios.log.LoggedRequest;
@@ -18,6 +19,9 @@ public final class BackendFilter {
     private static final int MAX_COMPARED = 100_000;
     private static final double MIN_AGREEMENT = 0.99;
 
+    /** A result is in doubt if more than one in this many requests may belong elsewhere. */
+    private static final int REQUESTS_PER_STRAY = 100;
+
     private final NodeGroup group;
     private final Set<String> servers;
     private final @Nullable Placement placement;
@@ -27,7 +31,8 @@ public final class BackendFilter {
     private long unknown;
     private long compared;
     private long predicted;
-    private boolean isBlind;
+    private long unrouted;
+    private long keyless;
 
     /**
      * Creates a filter for one pass over a log.
@@ -50,13 +55,19 @@ public final class BackendFilter {
         }
         String server = request.server();
         boolean hasPool = log.has(LogField.POOL) && !group.name().isEmpty();
-        if ((log.has(LogField.SERVER) && server.isEmpty())
+        boolean isBlind = !hasPool && !log.has(LogField.SERVER);
+        Reach reach = isBlind && log.has(LogField.URL)
+                ? group.reach(String.valueOf(log.field("url")), request.status())
+                : Reach.YES;
+        if (reach == Reach.NO
+                || (log.has(LogField.SERVER) && server.isEmpty())
                 || (hasPool ? !request.pool().equals(group.name()) : group.isForeign(server))) {
             skipped++;
             return false;
         }
         kept++;
-        isBlind = !hasPool && server.isEmpty();
+        keyless += key.isEmpty() ? 1 : 0;
+        unrouted += reach == Reach.MAYBE ? 1 : 0;
         if (!servers.contains(server)) {
             unknown += hasPool || isBlind ? 0 : 1;
         } else if (placement != null && !key.isEmpty() && compared < MAX_COMPARED) {
@@ -84,22 +95,42 @@ public final class BackendFilter {
     }
 
     List<String> warnings() {
+        return warnings(0);
+    }
+
+    /** Returns the warnings that affect so many requests that the real load may be different. */
+    List<String> doubts() {
+        List<String> doubts = warnings(kept / REQUESTS_PER_STRAY);
+        if (keyless > kept / REQUESTS_PER_STRAY) {
+            doubts.add("the load omits " + Format.count(keyless) + " of " + Format.count(kept, "request")
+                    + ", which have no key. To check only the requests with a key, filter the log");
+        }
+        return doubts;
+    }
+
+    private List<String> warnings(long tolerated) {
         List<String> warnings = new ArrayList<>();
         if (keepsAll) {
             warnings.add(
                     "no request went to " + group.title() + ", so the result shows what it would do with all requests");
         }
-        if (isBlind && group.sharesLog()) {
-            warnings.add("all requests were counted, although the configuration does not send them all to "
-                    + group.title() + ". Filter the log, or add the server to its format ($upstream_addr in nginx)");
+        if (unrouted > tolerated) {
+            warnings.add("counted " + Format.count(unrouted, "request") + " that may not have reached " + group.title()
+                    + ", for example because of a cache, an access rule or another route. Add the server to the log format ($upstream_addr"
+                    + " in nginx), or filter the log and give only this part of the configuration");
         }
-        if (unknown > 0) {
+        if (kept > 0 && group.unlogged() != null) {
+            warnings.add(group.unlogged());
+        }
+        if (unknown > tolerated) {
             warnings.add("counted " + Format.count(unknown, "request")
                     + " for addresses that the configuration does not list."
                     + " If they belong to another upstream, filter the log");
         }
         if (predicted < MIN_AGREEMENT * compared) {
-            warnings.add(agreement() + ". Look for a rewrite, a server that was down, or a changed configuration");
+            warnings.add(agreement()
+                    + ". Look for a rewrite or a server that was down. If the configuration has changed since,"
+                    + " give the old file with --nodes and the new file with --then");
         }
         return warnings;
     }

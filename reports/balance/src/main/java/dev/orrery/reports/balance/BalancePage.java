@@ -103,12 +103,9 @@ final class BalancePage {
                 .text(report.recommendation())
                 .close();
         for (Threshold.Verdict verdict : report.verdicts()) {
+            String word = report.verdict(verdict).word();
             markup.open("p")
-                    .element(
-                            "span",
-                            verdict.passed() ? "passed" : "failed",
-                            "class",
-                            verdict.passed() ? "badge pass" : "badge fail")
+                    .element("span", word.replaceFirst("pass|fail", "$0ed"), "class", "badge " + word)
                     .text(" " + verdict.text())
                     .close();
         }

@@ -9,6 +9,7 @@ import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.version.Version;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,8 +29,9 @@ public final class BalanceReport {
      * @param command the command that writes the report again
      * @param notes what was detected in the input files
      * @param warnings what was skipped or assumed
+     * @param doubts the warnings that say that the real servers got other requests
      */
-    public record Origin(String command, List<String> notes, List<String> warnings) {}
+    public record Origin(String command, List<String> notes, List<String> warnings, List<String> doubts) {}
 
     private final BalanceAnalysis analysis;
     private final Origin origin;
@@ -55,14 +57,16 @@ public final class BalanceReport {
         tables = new BalanceTables(analysis);
         findings = new Findings(analysis);
         thresholds.forEach(threshold -> verdicts.addAll(threshold.check(analysis)));
-        recommendation = Recommendation.of(
-                analysis,
-                thresholds.stream()
-                        .filter(threshold -> threshold.metric().equals(Threshold.REQUESTS))
-                        .mapToDouble(Threshold::limit)
-                        .min()
-                        .orElse(Recommendation.DEFAULT_TARGET),
-                verdicts);
+        recommendation = !origin.doubts().isEmpty()
+                ? "Resolve the warning about the input first, because the real servers may have another load."
+                : Recommendation.of(
+                        analysis,
+                        thresholds.stream()
+                                .filter(threshold -> threshold.metric().equals(Threshold.REQUESTS))
+                                .mapToDouble(Threshold::limit)
+                                .min()
+                                .orElse(Recommendation.DEFAULT_TARGET),
+                        verdicts);
     }
 
     /** Returns the source of the report. */
@@ -100,9 +104,18 @@ public final class BalanceReport {
         return List.copyOf(verdicts);
     }
 
-    /** Returns whether no threshold is exceeded. */
-    public boolean passed() {
-        return verdicts.stream().allMatch(Threshold.Verdict::passed);
+    /** Returns the worst verdict of the thresholds, or a pass if there are none. */
+    public Verdict verdict() {
+        return verdicts.stream()
+                .map(this::verdict)
+                .filter(verdict -> verdict != Verdict.PASS)
+                .findFirst()
+                .orElse(Verdict.PASS);
+    }
+
+    /** Returns the verdict on a threshold. Its value proves nothing if the input is in doubt. */
+    public Verdict verdict(Threshold.Verdict threshold) {
+        return !origin.doubts().isEmpty() ? Verdict.INCONCLUSIVE : threshold.passed() ? Verdict.PASS : Verdict.FAIL;
     }
 
     /** Returns the number of nodes. */
@@ -159,7 +172,8 @@ public final class BalanceReport {
         json.put("algorithms", tables.algorithms().json());
         json.put("recommendation", recommendation);
         json.put("thresholds", thresholds().json());
-        json.put("passed", passed());
+        json.put("passed", verdict() == Verdict.PASS);
+        json.put("doubts", origin.doubts());
         json.put("simulation", simulation == null ? null : simulation.json());
         json.put("assumptions", assumptions());
         json.put("notes", origin.notes());
@@ -196,7 +210,7 @@ public final class BalanceReport {
                 .column("subject", "", Sheet.Kind.TEXT, Threshold.Verdict::subject)
                 .column("value", "", Sheet.Kind.NUMBER, Threshold.Verdict::value)
                 .column("limit", "", Sheet.Kind.NUMBER, Threshold.Verdict::limit)
-                .column("passed", "", Sheet.Kind.TEXT, Threshold.Verdict::passed);
+                .column("passed", "", Sheet.Kind.TEXT, each -> verdict(each) == Verdict.PASS);
     }
 
     /** Checks that a report can be written to a directory, before the keys are read. */

@@ -81,6 +81,11 @@ final class LogFit {
             lines.add(Format.count(baseline.errors(), "error") + " (log: " + Format.count(failed)
                     + "); logged errors are replayed as ordinary requests");
         }
+        if (failed - baseline.errors() > PolicyComparison.TOLERANCE * requests.size()) {
+            warnings.add(
+                    Format.count(failed) + " of " + Format.count(requests.size(), "request")
+                            + " in the log did not succeed, but simulated servers return no errors, so the results may be too good");
+        }
     }
 
     private void compareServers(Members nodes) {

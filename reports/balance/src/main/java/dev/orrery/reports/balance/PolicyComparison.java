@@ -17,6 +17,7 @@ import dev.orrery.sim.exhibit.BackendLoad;
 import dev.orrery.sim.random.Distribution;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.request.LatencyDistribution;
+import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.workload.TimedRequest;
 import java.util.ArrayList;
@@ -85,6 +86,13 @@ public final class PolicyComparison {
                     "--simulate needs the time of each request: use an access log, or name the"
                             + " column with --log-format start=NAME");
         }
+        if (settings.serviceTime() == null
+                && entries.stream()
+                        .allMatch(entry -> entry.logged().outcome() == Request.Outcome.FAILED && entry.work() >= 0)) {
+            throw new IllegalArgumentException(
+                    "every request in the log failed, so its durations are not service times:"
+                            + " use a log of normal operation, or add --service-time");
+        }
         Map<String, Map<String, String>> policies = policies();
         ProxyScenario draft =
                 new ProxyScenario(servers(), policies.values().iterator().next(), 1, arrivals());
@@ -130,6 +138,10 @@ public final class PolicyComparison {
         Map<String, String> common = input.group().rules().options();
         common.put("cache-size", String.valueOf(entries.size()));
         common.put("miss-cost", "0s");
+        long sentOnce = entries.stream().filter(ReplayWindow.Entry::isSentOnce).count();
+        if (sentOnce > 0 && !common.containsKey("retry-on")) {
+            common.put("non-idempotent", String.valueOf((100 * sentOnce + entries.size() - 1) / entries.size()));
+        }
         String factor = common.remove("balance-factor");
         String policy = settings.isConfigured() ? common.getOrDefault("policy", "hash") : "hash";
         PlacementSettings own = settings.placement();
@@ -143,7 +155,7 @@ public final class PolicyComparison {
                     "consistent",
                     own.hash().matches("sdbm|source") ? own.hash() + "+avalanche" : own.hash(),
                     "",
-                    0);
+                    null);
             policies.put("consistent hash", hashing(common, consistent));
         }
         if (own.algorithm() != Algorithm.NGINX) {
@@ -165,7 +177,7 @@ public final class PolicyComparison {
         Map<String, String> options = with(common, "policy", "hash");
         options.put("placement", placement.algorithm().toString());
         options.put("placement-method", placement.method());
-        options.put("placement-size", placement.size() == 0 ? "" : String.valueOf(placement.size()));
+        options.put("placement-size", Objects.toString(placement.size(), ""));
         options.put("hash", placement.hash());
         options.values().removeIf(String::isEmpty);
         return options;
@@ -224,22 +236,35 @@ public final class PolicyComparison {
         return LatencyDistribution.of(run.requests().ledger().timed());
     }
 
-    /** Returns the position of the server that slows down or dies, which is the busiest server of the baseline. */
-    private int victim() {
+    /**
+     * Returns the server that slows down or dies, which is the busiest server of the user's baseline. A policy that hashes has its own
+     * busiest server instead, because it would look immune if the user's server happened to own few keys.
+     */
+    String victim(String policy) {
+        Result baseline = results.stream()
+                .filter(result -> result.policy().equals(policy) && policy.endsWith("hash"))
+                .findFirst()
+                .orElse(results.get(0));
+        return baseline.responses().mostLoaded();
+    }
+
+    private int positionOfVictim(String policy) {
         return scenario.servers().stream()
                 .map(backend -> backend.server().name())
                 .toList()
-                .indexOf(results.get(0).responses().mostLoaded());
+                .indexOf(victim(policy));
     }
 
     private Result run(String condition, String policy, Map<String, String> options) {
         List<String> set = new ArrayList<>(scenario.withOptions(options));
         List<Backend> servers = new ArrayList<>(scenario.servers());
         switch (condition) {
-            case SLOW -> set.addAll(scenario.withSlow(victim()));
-            case DEAD -> set.addAll(scenario.withDead(victim()));
+            case SLOW -> set.addAll(scenario.withSlow(positionOfVictim(policy)));
+            case DEAD -> set.addAll(scenario.withDead(positionOfVictim(policy)));
             case ADDED -> {
-                servers.add(backend(added, servers.get(victim()).flags()));
+                servers.add(backend(
+                        added,
+                        servers.get(positionOfVictim(results.get(0).policy())).flags()));
                 set.addAll(scenario.withServers(servers));
             }
             default -> {}

@@ -27,8 +27,9 @@ public final class ReplayWindow {
      * @param at its start in nanoseconds, at a random time within its second if the log has only seconds
      * @param work the nanoseconds in its column {@code work_ms}, or else its duration; negative if the log has neither
      * @param key the value that the balancer hashes, with one character per byte
+     * @param isSentOnce whether the balancer does not retry it after a server may have received it
      */
-    record Entry(long at, long work, String key, LoggedRequest logged) {}
+    record Entry(long at, long work, String key, boolean isSentOnce, LoggedRequest logged) {}
 
     private List<Entry> best = List.of();
     private List<Entry> part = new ArrayList<>();
@@ -36,12 +37,12 @@ public final class ReplayWindow {
     private long partBytes;
     private long total;
 
-    void add(LoggedRequest request, String key, RequestReader log) {
+    void add(LoggedRequest request, String key, boolean isSentOnce, RequestReader log) {
         total++;
         if (request.start() == LoggedRequest.UNKNOWN) {
             return;
         }
-        Entry entry = new Entry(ArrivalSample.start(request, log, total), work(request, log), key, request);
+        Entry entry = new Entry(ArrivalSample.start(request, log, total), work(request, log), key, isSentOnce, request);
         if (!part.isEmpty() && (part.size() == MAX_REQUESTS || partBytes > MAX_BYTES || distance(entry) > MAX_NANOS)) {
             close(Math.min(MAX_NANOS, distance(entry)));
         }

@@ -87,14 +87,16 @@ public final class SimulationReport {
         lines.put("capacity", capacity());
         lines.put("fit", fit.lines);
         lines.put("proxy", List.of(proxy()));
-        lines.put(
-                "conditions",
-                List.of(
-                        baseline.responses().mostLoaded() + " is " + ProxyScenario.SLOWDOWN
-                                + " times slower, or refuses connections after "
-                                + Durations.brief(scenario.failureTime()) + "; or " + comparison.added.name()
-                                + " is added",
-                        "caches start empty and keep every key, and a miss costs no time"));
+        List<String> conditions = new ArrayList<>();
+        conditions.add(baseline.responses().mostLoaded() + " is " + ProxyScenario.SLOWDOWN
+                + " times slower, or refuses connections after " + Durations.brief(scenario.failureTime()) + "; or "
+                + comparison.added.name() + " is added");
+        under(PolicyComparison.BASELINE).stream()
+                .filter(other -> !comparison.victim(other.policy()).equals(comparison.victim(baseline.policy())))
+                .forEach(other -> conditions.add("with " + other.policy() + ", the faults hit its busiest server, "
+                        + comparison.victim(other.policy())));
+        conditions.add("caches start empty and keep every key, and a miss costs no time");
+        lines.put("conditions", conditions);
         return lines;
     }
 
@@ -129,11 +131,15 @@ public final class SimulationReport {
         Map<String, String> options = comparison.input.group().rules().options();
         options.remove("policy");
         options.remove("rules");
+        String sentOnce = scenario.options().get("non-idempotent");
         String configured = options.entrySet().stream()
                 .map(option -> option.getKey() + " " + option.getValue())
                 .collect(Collectors.joining(", "));
         return "one process, " + (options.isEmpty() ? "assumed to time out and retry as nginx does" : configured)
-                + "; requests are idempotent, and clients wait up to " + Durations.format(scenario.patience());
+                + (sentOnce == null
+                        ? "; every request may be retried"
+                        : "; " + sentOnce + "% of the requests, such as POST, are retried only if they were not sent")
+                + ", and clients wait up to " + Durations.format(scenario.patience());
     }
 
     /** Returns the reasons to distrust the results. */

@@ -2,6 +2,7 @@ package dev.orrery.reports.balance;
 
 import dev.orrery.reports.nodes.KeyExpression;
 import dev.orrery.reports.nodes.NodeGroup;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.input.InvalidLineException;
 import dev.orrery.scenarios.input.Sample;
 import dev.orrery.scenarios.input.TextStream;
@@ -9,6 +10,7 @@ import dev.orrery.scenarios.keys.KeyCounts;
 import dev.orrery.scenarios.keys.KeyFields;
 import dev.orrery.scenarios.keys.KeyFileException;
 import dev.orrery.scenarios.keys.KeyReader;
+import dev.orrery.scenarios.log.LogDetector;
 import dev.orrery.scenarios.log.LogField;
 import dev.orrery.scenarios.log.LogOptions;
 import dev.orrery.scenarios.log.RequestReader;
@@ -28,8 +30,13 @@ import org.jspecify.annotations.Nullable;
 public final class TrafficReader {
     private static final Pattern URL = Pattern.compile("(?m)(?:^|[\\s,;\"])(?:/|https?://)");
 
-    /** The keys of a file, with what was detected and with the reasons why the real servers may get other requests. */
-    public record Traffic(KeyCounts keys, List<String> notes, List<String> warnings, double malformedFraction) {}
+    /**
+     * The keys of a file, with what was detected and with the reasons why the real servers may get other requests.
+     *
+     * @param doubts the warnings with which no threshold can pass
+     */
+    public record Traffic(
+            KeyCounts keys, List<String> notes, List<String> warnings, List<String> doubts, double malformedFraction) {}
 
     private final NodeGroup group;
     private final KeyFields fields;
@@ -37,8 +44,10 @@ public final class TrafficReader {
     private final @Nullable ReplayWindow window;
     private final List<String> notes = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+    private final List<String> doubts = new ArrayList<>();
     private final BackendFilter filter;
     private @Nullable RequestReader openedLog;
+    private long keyless;
 
     /**
      * Prepares to read a file once.
@@ -71,20 +80,26 @@ public final class TrafficReader {
         KeyCounts keys = KeyCounts.read(isLog ? ofLog(input, options) : ofList(input));
         notes.add(0, keys.description());
         notes.addAll(filter.notes());
+        warnings.addAll(doubts);
         warnings.addAll(keys.warnings());
+        doubts.addAll(filter.doubts());
+        if (keyless > 0) {
+            warnings.add("the simulation includes " + Format.count(keyless, "request")
+                    + " without a key, but the tables of keys do not");
+        }
         warnings.addAll(filter.warnings());
-        return new Traffic(keys, notes, warnings, openedLog == null ? 0 : openedLog.malformedFraction());
+        return new Traffic(keys, notes, warnings, doubts, openedLog == null ? 0 : openedLog.malformedFraction());
     }
 
     /** Returns whether a file is a log. A table is not, because its rows may stand for several requests. */
     private boolean isLog(TextStream input, LogOptions options) throws IOException {
         if (String.valueOf(fields.key()).matches("\\d+|" + KeyFields.LINE)
-                || !RequestReader.recognizes(input, options)) {
+                || !LogDetector.isRequestLog(input, options)) {
             return false;
         }
         return input.head().stripLeading().startsWith("{")
-                || RequestReader.isAccessLog(Sample.of(input.head()))
-                || !RequestReader.recognizes(input, format);
+                || LogDetector.isAccessLog(Sample.of(input.head()))
+                || !LogDetector.isRequestLog(input, format);
     }
 
     private KeyReader ofList(TextStream input) throws IOException, KeyFileException {
@@ -110,7 +125,7 @@ public final class TrafficReader {
             return Optional.of(expression::evaluateOn);
         }
         if (hasUrls) {
-            warnings.add("the balancer hashes " + hashed + ", which these URLs do not show, so each URL was taken as"
+            doubts.add("the balancer hashes " + hashed + ", which these URLs do not show, so each URL was taken as"
                     + " that value. For exact results, use a log or a list that has the value");
         } else {
             notes.add("each key is taken as the value of " + hashed);
@@ -132,6 +147,13 @@ public final class TrafficReader {
         String name = keyName(log);
         KeyExpression expression = new KeyExpression(name);
         for (String field : expression.fields()) {
+            if (log.field(field) == null && field.startsWith("hash ")) {
+                throw new InvalidLineException(
+                        1,
+                        "Orrery cannot evaluate 'balance " + field
+                                + "'. Use a list with the hashed value of each request,"
+                                + " or choose a similar key with --field NAME");
+            }
             if (log.field(field) == null) {
                 throw new InvalidLineException(
                         1,
@@ -148,7 +170,11 @@ public final class TrafficReader {
                 return null;
             }
             if (window != null) {
-                window.add(request, key, log);
+                window.add(request, key, group.rules().sendsOnce(String.valueOf(log.field("method"))), log);
+                if (key.isEmpty()) {
+                    keyless++;
+                    return null;
+                }
             }
             return key;
         });

@@ -3,22 +3,13 @@ package dev.orrery.reports.nodes;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.orrery.algorithms.hashing.Algorithm;
-import dev.orrery.algorithms.hashing.Envoy;
-import dev.orrery.algorithms.hashing.Haproxy;
 import dev.orrery.algorithms.hashing.IpAddress;
-import dev.orrery.algorithms.hashing.Nginx;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.algorithms.hashing.PlacementSettings;
 import dev.orrery.algorithms.hashing.RedisSlots;
 import dev.orrery.algorithms.hashing.ServerList;
-import dev.orrery.algorithms.hashing.Twemproxy;
-import dev.orrery.algorithms.hashing.TwemproxyHash;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,15 +51,11 @@ public record BalancerSettings(
 
     /** Returns the hash functions that a product lets you choose. */
     public static List<String> hashes(Algorithm product) {
-        return switch (product) {
-            case HAPROXY ->
-                Arrays.stream(Haproxy.Hash.values())
-                        .flatMap(function -> Stream.of(function.toString(), function + AVALANCHE))
+        return product != Algorithm.HAPROXY && product != Algorithm.TWEMPROXY
+                ? List.of()
+                : PlacementSettings.hashes(product).stream()
+                        .filter(name -> !name.startsWith("source"))
                         .toList();
-            case TWEMPROXY ->
-                Arrays.stream(TwemproxyHash.values()).map(Object::toString).toList();
-            default -> List.of();
-        };
     }
 
     /** Returns a product's settings for a method, with the default hash function of that method. */
@@ -135,24 +122,8 @@ public record BalancerSettings(
      * @throws IllegalArgumentException if the product does not accept these servers
      */
     public Placement place(ServerList servers, @Nullable Integer size) {
-        if (size != null && product != Algorithm.ENVOY) {
-            throw new IllegalArgumentException(product + " does not accept a size");
-        }
-        return switch (method) {
-            case "ring-hash" -> Envoy.ringHash(servers, size == null ? Envoy.RING_SIZE : size);
-            case "maglev" -> Envoy.maglev(servers, size == null ? Envoy.TABLE_SIZE : size);
-            case "ketama", "modula" -> {
-                TwemproxyHash function = TwemproxyHash.valueOf(hash.toUpperCase(Locale.ROOT));
-                yield Twemproxy.of(servers, new Twemproxy.Pool(method.equals("modula"), function, hashTag, ejects));
-            }
-            case "map-based" -> Haproxy.mapBased(servers, haproxyHash());
-            case "ip_hash" -> Nginx.ipHash(servers);
-            case "plain" -> Nginx.converting(Nginx.plain(servers), key.conversion());
-            default ->
-                product == Algorithm.HAPROXY
-                        ? Haproxy.consistent(servers, haproxyHash())
-                        : Nginx.converting(Nginx.consistent(servers), key.conversion());
-        };
+        return new PlacementSettings(product, method, haproxyFunction(), hashTag, size)
+                .place(servers, key.conversion(), ejects);
     }
 
     /**
@@ -160,7 +131,7 @@ public record BalancerSettings(
      *
      * @throws IllegalArgumentException if that system lacks them
      */
-    public PlacementSettings simulated(int size) {
+    public PlacementSettings simulated(@Nullable Integer size) {
         boolean isBinary = key.equals(HashKey.BINARY_ADDRESS);
         if (isBinary && product == Algorithm.HAPROXY) {
             throw new IllegalArgumentException(
@@ -171,13 +142,5 @@ public record BalancerSettings(
 
     private String haproxyFunction() {
         return key.source() ? hash.replaceFirst("\\w+", "source") : hash;
-    }
-
-    private ToIntFunction<byte[]> haproxyHash() {
-        Haproxy.Hash function = Haproxy.Hash.valueOf(hash.replace(AVALANCHE, "").toUpperCase(Locale.ROOT));
-        ToIntFunction<byte[]> plain = key.source()
-                ? Haproxy::source
-                : bytes -> function.of(key.conversion().apply(bytes));
-        return hash.endsWith(AVALANCHE) ? bytes -> Haproxy.avalanche(plain.applyAsInt(bytes)) : plain;
     }
 }

@@ -29,6 +29,9 @@ final class HaproxyConfig {
     private static final Pattern OVERRIDING = Pattern.compile("(hash-preserve-affinity(?!\\s+always)|cookie|use-server"
             + "|stick(?=\\s+(on|match))|persist|load-server-state-from-file(?!\\s+none))\\s.*");
 
+    /** Directives that keep some requests out of the log. */
+    private static final Pattern UNLOGGED = Pattern.compile(".* set-log-level silent.*|option dontlog-normal");
+
     /** Server options whose value can be any word. */
     private static final Set<String> WITH_TEXT = Set.of("cookie", "track", "resolvers", "redir", "verifyhost", "guid");
 
@@ -74,7 +77,15 @@ final class HaproxyConfig {
                 defaults.put(heading.word(1), section);
             } else if (kind.matches("backend|listen|")) {
                 NodeGroup group = new HaproxyConfig(kind.isEmpty() ? "" : heading.word(1)).backend(heading, section);
-                group.context = () -> HaproxyRules.findRewrites(route(proxies, group.name(), section), group);
+                group.context = () -> {
+                    List<Line> route = route(proxies, group.name(), section);
+                    HaproxyRules.findRewrites(route, group);
+                    group.unlogged = route.stream()
+                            .filter(line -> UNLOGGED.matcher(String.join(" ", line.words()))
+                                    .matches())
+                            .findFirst()
+                            .orElse(null);
+                };
                 groups.add(group);
             }
             if (kind.matches("frontend|listen")) {

@@ -22,6 +22,7 @@ record HaproxyRules(ProxyRules rules) {
     /** Starts with HAProxy's defaults. It has no default timeout, and an hour stands for that. */
     HaproxyRules {
         rules.options.put("rules", "haproxy");
+        rules.retriesAnyMethod = true;
         rules.options.put("timeout", "1h");
         rules.options.put("retries", "3");
         rules.options.put("retry-on", "refused");

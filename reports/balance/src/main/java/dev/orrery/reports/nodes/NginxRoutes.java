@@ -1,17 +1,13 @@
 package dev.orrery.reports.nodes;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** The directives outside the upstream blocks of an nginx configuration: locations, rewrites, timeouts and retries. */
 final class NginxRoutes {
-    private static final Pattern PASS = Pattern.compile("(proxy|fastcgi|uwsgi|scgi|grpc|memcached)_pass");
     private static final Pattern USES_PATH = Pattern.compile("\\$\\{?(document_)?uri\\b");
     private static final Pattern USES_QUERY = Pattern.compile("\\$\\{?(arg_|args|is_args|query_string)");
     private static final Pattern REDIRECT =
@@ -21,47 +17,31 @@ final class NginxRoutes {
     private static final Pattern CHANGES_QUERY =
             Pattern.compile("rewrite \\S+ \\S*\\?.*|rewrite_by_lua.*|try_files .* [/$]\\S*|set \\$arg(s|_\\w+) .*");
 
-    private static final int TOP = -1;
-
-    /** A directive or the heading of a block, with the index of the enclosing block's heading. */
-    private record Directive(String name, Line line, int block) {}
-
-    private final List<Directive> directives = new ArrayList<>();
+    private final NginxTree root;
 
     NginxRoutes(List<Line> tokens) {
-        int block = TOP;
-        int start = 0;
-        for (int end = 0; end < tokens.size(); end++) {
-            String token = tokens.get(end).text();
-            if (token.equals("}")) {
-                block = block == TOP ? TOP : directives.get(block).block();
-                start = end + 1;
-            } else if (token.equals(";") || token.equals("{")) {
-                String text =
-                        tokens.subList(start, end).stream().map(Line::text).collect(Collectors.joining(" "));
-                directives.add(new Directive(
-                        tokens.get(start).text(), new Line(tokens.get(start).number(), text), block));
-                block = token.equals("{") ? directives.size() - 1 : block;
-                start = end + 1;
-            }
-        }
+        root = NginxTree.of(tokens);
     }
 
     /** Adds what these directives say about an upstream, which hashes an expression unless that is empty. */
     void applyTo(NodeGroup group, String expression) {
         Pattern target = Pattern.compile("(?i)(\\w+://)?" + Pattern.quote(group.name()) + "([/$].*)?");
-        List<Directive> all = directives.stream()
-                .filter(each -> PASS.matcher(each.name()).matches())
+        List<NginxTree> passes = root.descendants()
+                .filter(each ->
+                        each.isPass() && target.matcher(each.line.word(1)).matches())
                 .toList();
-        List<Directive> passes = all.stream()
-                .filter(pass -> target.matcher(pass.line().word(1)).matches())
-                .toList();
-        Set<Integer> servers = passes.stream().map(this::serverOf).collect(Collectors.toSet());
-        group.sharesLog = passes.size() < all.size();
-        for (Directive directive : directives) {
-            if (passes.isEmpty() || serverOf(directive) == TOP || servers.contains(serverOf(directive))) {
-                inspect(directive, group, expression);
-            }
+        List<NginxTree> servers =
+                passes.stream().flatMap(pass -> pass.server().stream()).toList();
+        root.descendants()
+                .filter(each ->
+                        passes.isEmpty() || each.server().map(servers::contains).orElse(true))
+                .forEach(each -> inspect(each, group, expression));
+        if (!passes.isEmpty()) {
+            NginxLocations locations = new NginxLocations(root, passes);
+            group.router = locations;
+            group.unlogged = locations.unlogged().orElse(null);
+        } else if (root.descendants().anyMatch(each -> each.name.equals("location"))) {
+            group.router = (url, status) -> NodeGroup.Reach.MAYBE;
         }
         if (passes.isEmpty()) {
             group.assumptions.add(
@@ -74,28 +54,27 @@ final class NginxRoutes {
         settings.stream().findFirst().ifPresent(group.rules.options::putAll);
         if (settings.size() > 1) {
             group.assumptions.add("the timeout and retries of line "
-                    + passes.get(0).line().number() + " apply to all requests, although other locations differ");
+                    + passes.get(0).line.number() + " apply to all requests, although other locations differ");
         }
     }
 
-    private static void inspect(Directive directive, NodeGroup group, String expression) {
-        String text = directive.line().text();
+    private static void inspect(NginxTree directive, NodeGroup group, String expression) {
+        String text = directive.line.text();
         boolean changes = (USES_PATH.matcher(expression).find()
                         && CHANGES_PATH.matcher(text).matches())
                 || (USES_QUERY.matcher(expression).find()
                         && CHANGES_QUERY.matcher(text).matches());
         if (changes && !REDIRECT.matcher(text).matches()) {
-            group.changesKey(directive.line(), directive.name());
+            group.changesKey(directive.line, directive.name);
         }
-        group.sharesLog |= text.matches("(root|alias|return|try_files|\\w*(proxy|cgi|uwsgi)_cache) (?!off$).*");
         if (text.matches("include (?!.*(mime\\.types|_params|modules)).*")) {
             group.assumptions.add("included files, which are not read, do not affect this upstream");
-        } else if (directive.name().matches("health_check|limit_req|limit_conn|\\w+_next_upstream_timeout")) {
-            group.rules.omit(directive.line(), directive.name());
+        } else if (directive.name.matches("health_check|limit_req|limit_conn|\\w+_next_upstream_timeout")) {
+            group.rules.omit(directive.line, directive.name);
         }
     }
 
-    private Map<String, String> options(Directive pass, ProxyRules rules) {
+    private static Map<String, String> options(NginxTree pass, ProxyRules rules) {
         Map<String, String> options = new LinkedHashMap<>();
         inherited(pass, "read_timeout")
                 .or(() -> inherited(pass, "timeout"))
@@ -113,6 +92,7 @@ final class NginxRoutes {
                 .ifPresent(tries -> options.put("retries", String.valueOf(tries - 1)));
         inherited(pass, "next_upstream").ifPresent(line -> {
             List<String> cases = line.words();
+            rules.retriesAnyMethod |= cases.contains("non_idempotent");
             if (cases.contains("off") || !(cases.contains("error") || cases.contains("on"))) {
                 options.put("retries", "0");
                 if (cases.contains("timeout")) {
@@ -125,33 +105,8 @@ final class NginxRoutes {
         return options;
     }
 
-    /** Finds the innermost setting of the module that a directive such as {@code proxy_pass} belongs to. */
-    private Optional<Line> inherited(Directive pass, String setting) {
-        String name = pass.name().replace("pass", setting);
-        List<Directive> candidates =
-                directives.stream().filter(each -> each.name().equals(name)).toList();
-        return blocksAround(pass).stream()
-                .flatMap(block -> candidates.stream().filter(each -> each.block() == block))
-                .findFirst()
-                .map(Directive::line);
-    }
-
-    private int serverOf(Directive directive) {
-        return blocksAround(directive).stream()
-                .filter(block -> block == TOP || directives.get(block).name().equals("server"))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    /** Returns the enclosing blocks, from the innermost to the top level. */
-    private List<Integer> blocksAround(Directive directive) {
-        List<Integer> blocks = new ArrayList<>();
-        for (int block = directive.block();
-                block != TOP;
-                block = directives.get(block).block()) {
-            blocks.add(block);
-        }
-        blocks.add(TOP);
-        return blocks;
+    /** Finds the setting of the module that a directive such as {@code proxy_pass} belongs to. */
+    private static Optional<Line> inherited(NginxTree pass, String setting) {
+        return pass.inherited(pass.name.replace("pass", setting));
     }
 }

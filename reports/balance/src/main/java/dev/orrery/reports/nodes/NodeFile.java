@@ -24,8 +24,10 @@ public final class NodeFile {
             throw group.error;
         }
         group.source = text;
+        if (groups.size() > 1) {
+            group.router = (url, status) -> NodeGroup.Reach.MAYBE;
+        }
         group.context.run();
-        group.sharesLog |= groups.size() > 1;
         groups.forEach(other -> other.rules.backends.forEach(
                 backend -> group.foreign.add(backend.server().name())));
         group.rules.backends.forEach(

@@ -5,6 +5,7 @@ import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.algorithms.hashing.Server;
 import dev.orrery.algorithms.hashing.ServerList;
+import dev.orrery.scenarios.input.Lines;
 import dev.orrery.sim.check.Counted;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -18,6 +19,18 @@ import org.jspecify.annotations.Nullable;
 /** A set of nodes and what their source says about them: a plain list, an upstream, a backend, a pool or a Redis cluster. */
 public final class NodeGroup {
     private static final int MAX_SERVERS = 100_000;
+
+    /** Whether a request goes to a group. */
+    public enum Reach {
+        YES,
+        NO,
+        MAYBE
+    }
+
+    /** The rules by which a balancer selects a group. */
+    interface Router {
+        Reach reach(String url, String status);
+    }
 
     private final String kind;
     private final String name;
@@ -38,11 +51,15 @@ public final class NodeGroup {
     /** Reads the rest of the file. This takes time in a large file, so it is done only for the group that is used. */
     Runnable context = () -> {};
 
-    boolean sharesLog;
+    Router router = (url, status) -> Reach.YES;
     String source = "";
 
     /** The address of each server by its name, if the format has both. */
     final Map<String, String> addresses = new TreeMap<>();
+
+    /** A directive with which requests reach the servers without a line in the log. */
+    @Nullable
+    Line unlogged;
 
     @Nullable
     Members listed;
@@ -215,9 +232,18 @@ public final class NodeGroup {
         return rules;
     }
 
-    /** Returns whether the balancer also handles requests that do not go to this group. */
-    public boolean sharesLog() {
-        return sharesLog;
+    /** Returns whether a logged request went to this group, as far as the configuration shows. */
+    public Reach reach(String url, String status) {
+        return router.reach(url, status);
+    }
+
+    /** Returns why a log may lack some of the group's requests, or null. */
+    public @Nullable String unlogged() {
+        return unlogged == null
+                ? null
+                : "the log may lack requests to " + title() + ", because of '"
+                        + Lines.shown(Lines.encoded(unlogged.text())) + "' on line " + unlogged.number()
+                        + ". If they do not matter, use a copy of the configuration without that line";
     }
 
     /** Returns whether only other groups of the file have a server. */

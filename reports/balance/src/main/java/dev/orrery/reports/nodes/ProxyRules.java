@@ -35,6 +35,7 @@ public final class ProxyRules {
     // The reader of the format fills in these fields.
     final List<Backend> backends = new ArrayList<>();
     final Map<String, String> options = new LinkedHashMap<>();
+    boolean retriesAnyMethod;
     private final Set<String> omitted = new LinkedHashSet<>();
 
     /** Records a setting that the simulation does not model. */
@@ -85,6 +86,11 @@ public final class ProxyRules {
                         backend.flags().contains("backup") && !backend.flags().contains("down"))
                 .map(backend -> backend.server().name())
                 .toList();
+    }
+
+    /** Returns whether the balancer never sends a request with an HTTP method again after a server may have received it. */
+    public boolean sendsOnce(String method) {
+        return !retriesAnyMethod && List.of("POST", "PATCH", "LOCK").contains(method);
     }
 
     /** Returns whether the balancer bounds the load of each server. */

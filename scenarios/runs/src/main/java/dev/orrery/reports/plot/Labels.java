@@ -37,7 +37,7 @@ public final class Labels {
     }
 
     /** Shortens labels to a width in pixels. The ellipsis goes where it keeps the most labels distinct. */
-    static List<String> shortened(List<String> labels, double width) {
+    public static List<String> shortened(List<String> labels, double width) {
         List<String> best = labels;
         long mostDistinct = -1;
         for (double head : new double[] {0.5, 0.25, 0.75, 0, 1}) {

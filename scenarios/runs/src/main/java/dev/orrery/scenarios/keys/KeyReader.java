@@ -11,6 +11,7 @@ import dev.orrery.scenarios.input.Lines;
 import dev.orrery.scenarios.input.Sample;
 import dev.orrery.scenarios.input.TextStream;
 import dev.orrery.scenarios.keys.KeyFormat.Entry;
+import dev.orrery.scenarios.log.LogDetector;
 import dev.orrery.scenarios.log.LogOptions;
 import dev.orrery.scenarios.log.LoggedRequest;
 import dev.orrery.scenarios.log.RequestReader;
@@ -85,8 +86,8 @@ public final class KeyReader {
         try {
             if (!byPosition
                     && (isJson(sample)
-                            ? RequestReader.recognizes(input, LogOptions.DETECT)
-                            : RequestReader.isAccessLog(sample))) {
+                            ? LogDetector.isRequestLog(input, LogOptions.DETECT)
+                            : LogDetector.isAccessLog(sample))) {
                 return new KeyReader(input, LogKeys.of(RequestReader.open(input, LogOptions.DETECT), fields));
             }
         } catch (InvalidLineException invalid) {
@@ -141,7 +142,7 @@ public final class KeyReader {
         List<String> content = sample.content();
         if (isJson(sample)) {
             return "JSON";
-        } else if (RequestReader.isAccessLog(sample)) {
+        } else if (LogDetector.isAccessLog(sample)) {
             return "an access log";
         } else if (Delimiter.detect(sample) != null) {
             return content.size() == 1 ? "a list on one line" : "a table or a log";

@@ -11,8 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -27,6 +29,12 @@ final class Columns {
 
     final Rows rows;
     final Dialect dialect;
+
+    /** Whether a success flag overrides an error status, as in a load test that expects that status. */
+    final boolean trustsFlag;
+
+    private final List<Integer> skipped = new ArrayList<>();
+    private final Set<LogField> chosenByUser = EnumSet.noneOf(LogField.class);
     private final List<List<String>> sample = new ArrayList<>();
 
     /** For each meaning, its field, or the fields that add up to it. */
@@ -41,13 +49,24 @@ final class Columns {
         Dialect named = Dialect.of(rows.names());
         // Applications also log a request_time, but only nginx's seconds always have a fraction.
         boolean isNginx = values("request_time").limit(20).allMatch(time -> time.matches("\\d{1,6}(\\.\\d{1,3})?"))
-                && values("request_time").anyMatch(time -> time.matches("\\d+\\.\\d{3}"));
+                && values("request_time").anyMatch(time -> time.matches("\\d+\\.\\d{3}"))
+                && candidates(LogField.DURATION).contains("request_time");
         dialect = named == Dialect.NGINX && !isNginx ? Dialect.OTHER : named;
         for (LogField field : LogField.values()) {
-            field.among(rows.names()).stream()
-                    .filter(name -> fits(field, name))
+            candidates(field).stream()
                     .findFirst()
                     .ifPresent(name -> fields.put(field, new int[] {rows.names().indexOf(name)}));
+        }
+        // Any of several such fields can report a failure.
+        for (LogField field : List.of(LogField.GRPC, LogField.ERROR)) {
+            fields.replace(
+                    field,
+                    field.among(rows.names()).stream()
+                            .mapToInt(rows.names()::indexOf)
+                            .toArray());
+        }
+        if (dialect == Dialect.OTHER) {
+            preferHttpStatus();
         }
         assign(dialect.fields, false);
         if (dialect == Dialect.CADDY && values(LogField.DURATION).allMatch(time -> time.matches("\\d+"))) {
@@ -55,10 +74,19 @@ final class Columns {
             units.remove(LogField.DURATION);
         }
         assign(given, true);
+        trustsFlag = chosenByUser.contains(LogField.SUCCESS)
+                || (dialect != Dialect.OTHER && dialect != Dialect.NGINX && !chosenByUser.contains(LogField.STATUS));
+        if (has(LogField.STATUS)
+                && IntStream.of(indices(LogField.GRPC)).anyMatch(index -> index == indices(LogField.STATUS)[0])) {
+            fields.remove(LogField.STATUS);
+        }
         if (has(LogField.START) || (has(LogField.END) && has(LogField.DURATION))) {
             fields.remove(LogField.TIME);
         }
-        if (dialect == Dialect.OTHER && has(LogField.START) && has(LogField.END) && !given.contains("duration=")) {
+        if (dialect == Dialect.OTHER
+                && has(LogField.START)
+                && has(LogField.END)
+                && !chosenByUser.contains(LogField.DURATION)) {
             fields.remove(LogField.DURATION);
         }
     }
@@ -77,6 +105,16 @@ final class Columns {
         } catch (InvalidLineException ignored) {
             // The sample may end inside a row. A real error is reported when the reader gets there.
         }
+    }
+
+    /** Returns the fields that could have a meaning, in order of preference. A field that few rows have cannot stand for all. */
+    private List<String> candidates(LogField field) {
+        List<String> fitting = field.among(rows.names()).stream()
+                .filter(name -> fits(field, name))
+                .toList();
+        long most =
+                fitting.stream().mapToLong(name -> values(name).count()).max().orElse(0);
+        return fitting.stream().filter(name -> 2 * values(name).count() >= most).toList();
     }
 
     /** Returns whether the values confirm a name that can also have another meaning. */
@@ -98,6 +136,49 @@ final class Columns {
         };
     }
 
+    /** Finds an HTTP status under a name such as {@code DownstreamStatus}. A status in words then becomes the success flag. */
+    private void preferHttpStatus() {
+        if (values(LogField.STATUS).noneMatch(Outcomes::isHttp)) {
+            Stream.concat(httpStatuses(false), httpStatuses(true))
+                    .findFirst()
+                    .ifPresent(name ->
+                            fields.put(LogField.STATUS, new int[] {rows.names().indexOf(name)}));
+        }
+        if (values(LogField.STATUS).anyMatch(Outcomes::isHttp)) {
+            // With "info", the words are log levels.
+            candidates(LogField.STATUS).stream()
+                    .filter(name -> values(name).findAny().isPresent()
+                            && values(name)
+                                    .allMatch(word -> Outcomes.ofWord(word) != null && !word.equalsIgnoreCase("info")))
+                    .findFirst()
+                    .ifPresent(name -> fields.putIfAbsent(
+                            LogField.SUCCESS, new int[] {rows.names().indexOf(name)}));
+        }
+    }
+
+    /** Returns the fields with the HTTP statuses that clients got, or else with those between a proxy and its servers. */
+    private Stream<String> httpStatuses(boolean internal) {
+        return rows.names().stream()
+                .filter(name -> LogField.plain(name).matches(".*(status(code)?|(http|response|result)code)")
+                        && name.matches("(?i).*(upstream|origin|backend|target|cache).*") == internal
+                        && values(name).findAny().isPresent()
+                        && values(name).allMatch(Outcomes::isHttp));
+    }
+
+    /** Returns why another field could be the duration or the status; null if none could, or if a dialect or the user has decided. */
+    @Nullable
+    String ambiguity(LogField field) {
+        if (dialect != Dialect.OTHER || !has(field) || chosenByUser.contains(field)) {
+            return null;
+        }
+        return (field == LogField.STATUS ? httpStatuses(false) : candidates(field).stream())
+                .filter(name -> !values(name).toList().equals(values(field).toList()))
+                .findFirst()
+                .map(rival -> "the " + field + " may be '" + Lines.shown(rival) + "' instead of '" + name(field)
+                        + "'; choose a field with --log-format " + field + "=NAME")
+                .orElse(null);
+    }
+
     private void assign(String list, boolean byUser) throws InvalidLineException {
         for (String text : list.isEmpty() ? new String[0] : list.split(",", -1)) {
             Matcher entry = ENTRY.matcher(Lines.encoded(text));
@@ -114,6 +195,9 @@ final class Columns {
             if (IntStream.of(indices).allMatch(index -> index >= 0)) {
                 fields.values().removeIf(other -> byUser && field.isTime() && Arrays.equals(other, indices));
                 fields.put(field, indices);
+                if (byUser) {
+                    chosenByUser.add(field);
+                }
                 units.compute(
                         field, (unused, old) -> entry.group(3) == null ? null : LatencyUnit.named(entry.group(3)));
             } else if (byUser) {
@@ -127,6 +211,12 @@ final class Columns {
         return fields.containsKey(field);
     }
 
+    /** Stops reading a field, which is then neither present nor {@linkplain #ignored ignored}. */
+    void skip(LogField field) {
+        IntStream.of(indices(field)).forEach(skipped::add);
+        fields.remove(field);
+    }
+
     int[] indices(LogField field) {
         return fields.getOrDefault(field, NONE);
     }
@@ -135,6 +225,17 @@ final class Columns {
     String get(LogField field) {
         int[] indices = fields.get(field);
         return indices == null ? "" : rows.get(indices[0]);
+    }
+
+    /** Returns the field at an index; an empty string for -1. */
+    String get(int index) {
+        return index < 0 ? "" : rows.get(index);
+    }
+
+    /** Returns a field that may be an integer, which a data frame writes as 200.0. */
+    String integer(LogField field) {
+        String value = get(field);
+        return value.endsWith(".0") ? value.substring(0, value.length() - 2) : value;
     }
 
     /** Returns the name that the log has for a meaning. */
@@ -174,6 +275,7 @@ final class Columns {
         fields.values().stream()
                 .flatMapToInt(IntStream::of)
                 .forEach(index -> ignored.remove(rows.names().get(index)));
+        skipped.forEach(index -> ignored.remove(rows.names().get(index)));
         return ignored.stream().map(Lines::shown).toList();
     }
 

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 final class JMeterSamples {
     private static final String TRANSACTION = "Number of samples in transaction";
     private static final Pattern SUB_SAMPLE = Pattern.compile("-\\d[-\\d]*");
-    private static final Pattern MILLIS = Pattern.compile("\\d{1,18}");
 
     private final Columns columns;
     private final Anomalies anomalies;
@@ -44,7 +43,7 @@ final class JMeterSamples {
     /** Returns why the current row is skipped, or null if it is a request. */
     @Nullable
     String skipped(String message, long line) {
-        String thread = field(threadField);
+        String thread = columns.get(threadField);
         long start = millis(columns.get(LogField.TIME));
         long end = start + millis(columns.get(LogField.DURATION));
         if (!thread.equals(openThread) || start > openUntil) {
@@ -56,7 +55,7 @@ final class JMeterSamples {
                 if (lastStartByThread.getOrDefault(thread, -1L) < start && !message.startsWith(TRANSACTION + " : 0,")) {
                     openTransactions++;
                     openThread = thread;
-                    openUntil = end + millis(field(idleField)) - 1;
+                    openUntil = end + millis(columns.get(idleField)) - 1;
                 }
                 return "skipped %s with a transaction, which is the sum of other requests";
             }
@@ -82,12 +81,15 @@ final class JMeterSamples {
         return withoutSamples + openTransactions;
     }
 
-    private String field(int index) {
-        return index < 0 ? "" : columns.rows.get(index);
-    }
-
     /** Returns 0 for a formatted date. */
     private static long millis(String value) {
-        return MILLIS.matcher(value).matches() ? Long.parseLong(value) : 0;
+        long millis = 0;
+        for (int at = 0; at < value.length(); at++) {
+            if (!Character.isDigit(value.charAt(at))) {
+                return 0;
+            }
+            millis = 10 * millis + (value.charAt(at) - '0');
+        }
+        return millis;
     }
 }

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.log;
 
+import dev.orrery.scenarios.input.TextStream;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,8 +11,8 @@ import java.util.regex.Pattern;
  * its end, so that the next object keeps its line number.
  */
 final class JsonLineStream extends InputStream {
-    /** The start of a file that needs this conversion. */
-    static final Pattern NEEDED = Pattern.compile("\\s*+(?:\\[\\s*+\\{\\s*+|\\{ *+[\r\n]\\s*+)\"|[\\s\\[]*+\\{:");
+    private static final Pattern DOCUMENT =
+            Pattern.compile("\\s*+(?:\\[\\s*+\\{\\s*+|\\{ *+[\r\n]\\s*+)\"|[\\s\\[]*+\\{:");
 
     private final InputStream in;
     private int depth;
@@ -22,6 +23,11 @@ final class JsonLineStream extends InputStream {
 
     JsonLineStream(InputStream in) {
         this.in = new BufferedInputStream(in);
+    }
+
+    /** Returns whether a file needs this conversion. */
+    static boolean isNeeded(TextStream input) {
+        return DOCUMENT.matcher(input.head()).lookingAt();
     }
 
     @Override

@@ -24,8 +24,9 @@ public final class LogClock {
     private long start;
     private long duration;
 
-    LogClock(Columns columns, @Nullable LatencyUnit given) throws InvalidLineException {
+    LogClock(Columns columns, LogOptions options) throws InvalidLineException {
         this.columns = columns;
+        LatencyUnit given = options.timeUnit();
         for (LogField field : LogField.values()) {
             if (field.isTime() && columns.has(field)) {
                 TimeParser parser = new TimeParser(unit(field, given));
@@ -40,7 +41,9 @@ public final class LogClock {
         hasDates = columns.values(stamp)
                 .anyMatch(value ->
                         value.contains(":") || TimeParser.isDate(parser(stamp).parse(value)));
-        if (given != null && parsers.values().stream().noneMatch(parser -> parser.unit() == given)) {
+        if (given != null
+                && !options.isShared()
+                && parsers.values().stream().noneMatch(parser -> parser.unit() == given)) {
             throw new InvalidLineException(
                     1, "the file already states its units (" + description() + "); remove --time-unit");
         }
@@ -154,6 +157,14 @@ public final class LogClock {
 
     long resolution() {
         return parser(stamp).resolution();
+    }
+
+    /** Returns whether all durations so far are whole seconds, which says little about fast requests. */
+    public boolean hasCoarseDurations() {
+        return hasDurations()
+                && parser(columns.has(LogField.DURATION) ? LogField.DURATION : LogField.END)
+                                .resolution()
+                        == TimeParser.SECOND;
     }
 
     /** Returns how the times were read, such as {@code end: time_local, duration: request_time in s}. */

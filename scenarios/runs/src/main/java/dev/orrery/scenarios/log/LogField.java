@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,23 +18,30 @@ public enum LogField {
     END("end finish endtime finishtime endedat completedat complete completed completetime return returntime"),
     /** A timestamp that the dialect defines as the start or the end. */
     TIME("msec timeiso8601 timelocal timestamp ts time t at clock datetime date monotonic"),
-    DURATION("duration elapsed latency responsetime requesttime took"),
+    DURATION("duration elapsed latency responsetime requesttime took eventduration"),
     LABEL("label name endpoint route f op operation function func fn command cmd action"),
     /** A request line, such as {@code GET /a HTTP/1.1}. */
     REQUEST("request"),
     METHOD("method requestmethod httpmethod"),
-    URL("requesturi url uri path requesturl requestpath xenvoyoriginpath"),
+    URL("requesturi url uri path requesturl requestpath xenvoyoriginpath urloriginal urlpath"),
     STATUS("status outcome statuscode httpstatus responsecode responsestatus code result state type"),
-    /** A flag that overrides the status. */
+    /** The status of a gRPC call, which fails with the HTTP status 200. */
+    GRPC("grpcstatus grpccode grpcstatuscode rpcgrpcstatuscode upstreamhttpgrpcstatus upstreamtrailergrpcstatus"
+            + " senthttpgrpcstatus senttrailergrpcstatus"),
+    /** A flag that says whether a request succeeded. */
     SUCCESS("success succeeded ok expectedresponse"),
-    /** A message that only failed requests have. */
-    ERROR("error"),
+    /** A message or a flag that only failed requests have. */
+    ERROR("error errormessage errormsg exception failure failed iserror haserror"),
     KEY("key k cachekey"),
     CLIENT("remoteaddr client clientip remoteip downstreamremoteaddress"),
     HOST("host httphost authority vhost"),
     POOL("pool proxyupstreamname upstreamcluster backendname proxyhost"),
     SERVER("upstreamaddr upstreamhost server upstream backend"),
     BYTES("bodybytessent bytessent bytes size");
+
+    /** The objects in which JSON logs nest the fields of a request, as in {@code httpRequest.latency} or {@code req.url}. */
+    private static final Pattern HTTP_OBJECT =
+            Pattern.compile("(?i)^(?:(?:http|(?:http_?)?(?:request|response)|req|res)\\.)++");
 
     private final String names;
 
@@ -42,7 +51,14 @@ public enum LogField {
 
     /** Returns the fields that have a usual name for this meaning, in order of preference. */
     List<String> among(List<String> fields) {
-        List<String> plain = fields.stream().map(LogField::plain).toList();
+        List<String> found = among(fields, LogField::plain);
+        return found.isEmpty() && List.of(DURATION, METHOD, URL, STATUS).contains(this)
+                ? among(fields, field -> plain(HTTP_OBJECT.matcher(field).replaceFirst("")))
+                : found;
+    }
+
+    private List<String> among(List<String> fields, UnaryOperator<String> simplified) {
+        List<String> plain = fields.stream().map(simplified).toList();
         List<String> found = new ArrayList<>();
         for (String name : names.split(" ", -1)) {
             for (int i = 0; i < fields.size(); i++) {
@@ -56,7 +72,8 @@ public enum LogField {
 
     /** Returns the unit with which a field's name ends, or null. */
     @Nullable
-    LatencyUnit unitOf(String field) {
+    LatencyUnit unitOf(String nested) {
+        String field = HTTP_OBJECT.matcher(nested).replaceFirst("");
         List<String> usual = List.of(names.split(" ", -1));
         if (usual.contains(plain(field))) {
             return null;

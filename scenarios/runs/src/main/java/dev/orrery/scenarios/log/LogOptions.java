@@ -9,13 +9,14 @@ import org.jspecify.annotations.Nullable;
  * @param format a dialect's name, an nginx or Apache format string, the text of a configuration with such strings, or a
  *     list of fields such as {@code end=ts,duration=took:ms}
  * @param timeUnit the unit of times and durations for which the log states no unit
+ * @param isShared whether the options are for several files, so that another file may be the one that needs the unit
  */
-public record LogOptions(@Nullable String format, @Nullable LatencyUnit timeUnit) {
+public record LogOptions(@Nullable String format, @Nullable LatencyUnit timeUnit, boolean isShared) {
     /** The options that detect everything. */
-    public static final LogOptions DETECT = new LogOptions(null, null);
+    public static final LogOptions DETECT = new LogOptions(null, null, false);
 
     /** Returns these options with another format. */
     public LogOptions withFormat(@Nullable String other) {
-        return new LogOptions(other, timeUnit);
+        return new LogOptions(other, timeUnit, isShared);
     }
 }

@@ -2,10 +2,13 @@ package dev.orrery.scenarios.log;
 
 import dev.orrery.sim.request.Request.Outcome;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The outcomes that the statuses and flags of logs stand for. */
 final class Outcomes {
+    private static final Pattern NO_ERROR = Pattern.compile("(?i)0(\\.0)?|-|false|no?|none|null|nan|n/?a");
+
     private Outcomes() {}
 
     /** Returns the outcome of a word such as {@code ok}, or null if the word is unknown. */
@@ -46,6 +49,6 @@ final class Outcomes {
 
     /** Returns whether the value of a field named error reports an error. */
     static boolean isError(String value) {
-        return !value.isEmpty() && !value.equals("0") && !value.equals("-") && !value.equalsIgnoreCase("false");
+        return !value.isEmpty() && !NO_ERROR.matcher(value).matches();
     }
 }

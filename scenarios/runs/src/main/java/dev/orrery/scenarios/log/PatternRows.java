@@ -148,7 +148,7 @@ final class PatternRows implements Rows {
         tail = from;
         for (matched = 0; matched < shapes.length; matched++) {
             int start = tail + literals[matched].length();
-            int end = line.startsWith(literals[matched], tail) ? end(start, shapes[matched], delimiters[matched]) : -1;
+            int end = isAt(literals[matched], tail) ? end(start, shapes[matched], delimiters[matched]) : -1;
             if (end < 0 || !isValid(shapes[matched], start, end)) {
                 return matched >= required;
             }
@@ -176,14 +176,26 @@ final class PatternRows implements Rows {
         // Searching for one character is much faster than searching for a string.
         char first = next.charAt(0);
         int end = line.indexOf(first, start);
-        while (end >= 0 && (!line.startsWith(next, end) || (first == '"' && isEscaped(end)))) {
+        while (end >= 0 && (!isAt(next, end) || (first == '"' && isEscaped(end)))) {
             end = line.indexOf(first, end + 1);
         }
         return end;
     }
 
+    /** Most literals have one or two characters, for which this is faster than {@code startsWith}. */
+    private boolean isAt(String literal, int at) {
+        int length = literal.length();
+        if (length == 0 || length > 2) {
+            return line.startsWith(literal, at);
+        }
+        return at >= 0
+                && at + length <= line.length()
+                && line.charAt(at) == literal.charAt(0)
+                && line.charAt(at + length - 1) == literal.charAt(length - 1);
+    }
+
     private boolean continuesList(int space) {
-        return line.startsWith(", ", space - 1) || line.startsWith(" : ", space) || line.startsWith(" : ", space - 2);
+        return isAt(", ", space - 1) || line.startsWith(" : ", space) || line.startsWith(" : ", space - 2);
     }
 
     private int endOfWord(int from) {
@@ -225,14 +237,13 @@ final class PatternRows implements Rows {
         if (at < 0) {
             return "";
         }
-        boolean quoted = line.startsWith("\"", at + prefix.length());
+        boolean quoted = isAt("\"", at + prefix.length());
         int start = at + prefix.length() + (quoted ? 1 : 0);
         return line.substring(start, Math.max(start, end(start, Shape.LIST, quoted ? "\"" : "")));
     }
 
     /** Restores the bytes that the server escaped when it wrote the log. */
     private static String unescaped(String logged) {
-
         StringBuilder text = new StringBuilder();
         int at = 0;
         while (at < logged.length()) {
@@ -256,6 +267,11 @@ final class PatternRows implements Rows {
     @Override
     public List<String> names() {
         return names;
+    }
+
+    @Override
+    public boolean isAccessLog() {
+        return true;
     }
 
     @Override

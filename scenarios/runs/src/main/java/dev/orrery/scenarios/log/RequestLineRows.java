@@ -28,6 +28,11 @@ final class RequestLineRows implements Rows {
     }
 
     @Override
+    public boolean isAccessLog() {
+        return true;
+    }
+
+    @Override
     public String syntax() {
         return quoted.syntax();
     }

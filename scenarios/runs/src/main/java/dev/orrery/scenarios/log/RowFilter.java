@@ -3,11 +3,16 @@ package dev.orrery.scenarios.log;
 import dev.orrery.scenarios.input.Anomalies;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rules by which a dialect's requests differ from its other rows. */
 final class RowFilter {
+    static final String LOGASAP = "option logasap omits the transfer of the response from the durations and the errors";
+
+    private static final Pattern TROUBLE = Pattern.compile("(?i)time[d ]*out|abort|cancel|error|fail");
+
     private final Columns columns;
     private final Anomalies anomalies;
 
@@ -16,6 +21,8 @@ final class RowFilter {
 
     final JMeterSamples jmeter;
     private long dropped;
+    private boolean isGrpc;
+    private boolean hasPartialDurations;
 
     RowFilter(Columns columns, Anomalies anomalies) {
         this.columns = columns;
@@ -26,14 +33,14 @@ final class RowFilter {
             case K6_JSON -> names.indexOf("metric");
             case JMETER -> names.indexOf("responseMessage");
             case CADDY -> names.indexOf("logger");
-            default -> -1;
+            default -> Math.max(names.indexOf("msg"), names.indexOf("message"));
         };
         jmeter = new JMeterSamples(columns, anomalies);
     }
 
     /** Returns whether the current row is a request, and otherwise counts it as skipped. */
     boolean accepts(long line) {
-        String value = kind < 0 ? "" : columns.rows.get(kind);
+        String value = columns.get(kind);
         String skipped = switch (columns.dialect) {
             case K6_CSV, K6_JSON -> ofK6(value);
             case JMETER -> jmeter.skipped(value, line);
@@ -41,7 +48,7 @@ final class RowFilter {
             case CADDY -> value.startsWith("http.log.access") ? null : "skipped %s from other loggers";
             case HAPROXY -> {
                 if (columns.get(LogField.DURATION).startsWith("+")) {
-                    anomalies.add("option logasap omits the transfer of the response from the duration in %s", line);
+                    hasPartialDurations = true;
                 }
                 yield null;
             }
@@ -52,24 +59,23 @@ final class RowFilter {
                                         && columns.get(LogField.STATUS).equals("0"))
                         ? "skipped %s with a TCP connection"
                         : null;
-            default ->
-                columns.rows instanceof JsonRows
-                                && columns.has(LogField.DURATION)
-                                && Stream.of(
-                                                LogField.DURATION,
-                                                LogField.STATUS,
-                                                LogField.SUCCESS,
-                                                LogField.ERROR,
-                                                LogField.URL,
-                                                LogField.START)
-                                        .allMatch(field -> columns.get(field).isEmpty())
-                        ? "skipped %s without a request"
-                        : null;
+            default -> isOtherMessage(value) ? "skipped %s without a request" : null;
         };
         if (skipped != null) {
             anomalies.add(skipped, line);
         }
         return skipped == null;
+    }
+
+    /** Returns whether a row of an application's log is not a request's result. A message may mention a URL, unless it reports trouble. */
+    private boolean isOtherMessage(String message) {
+        return columns.rows instanceof JsonRows
+                && columns.has(LogField.DURATION)
+                && columns.get(LogField.DURATION).isEmpty()
+                && Stream.of(LogField.STATUS, LogField.SUCCESS, LogField.ERROR, LogField.START)
+                        .allMatch(field -> columns.get(field).isEmpty())
+                && (columns.get(LogField.URL).isEmpty()
+                        || !(message.isEmpty() || TROUBLE.matcher(message).find()));
     }
 
     private @Nullable String ofK6(String metric) {
@@ -78,9 +84,19 @@ final class RowFilter {
             dropped += new BigDecimal(value).longValue();
             return "found %s with dropped iterations, which were never sent";
         }
-        return metric.equals("http_req_duration") && !value.isEmpty()
+        isGrpc = metric.equals("grpc_req_duration");
+        return (isGrpc || metric.equals("http_req_duration")) && !value.isEmpty()
                 ? null
-                : "skipped %s with other metrics than http_req_duration";
+                : "skipped %s with other metrics than the duration of a request";
+    }
+
+    /** Returns whether the current row is a gRPC call by k6. */
+    boolean isGrpc() {
+        return isGrpc;
+    }
+
+    boolean hasPartialDurations() {
+        return hasPartialDurations;
     }
 
     long dropped() {

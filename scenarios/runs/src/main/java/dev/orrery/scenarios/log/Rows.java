@@ -30,6 +30,11 @@ interface Rows {
         return get(field);
     }
 
+    /** Returns whether the rows are a server's lines of text, rather than CSV or JSON. */
+    default boolean isAccessLog() {
+        return false;
+    }
+
     /** Returns the name of the syntax, such as {@code CSV}. */
     String syntax();
 }

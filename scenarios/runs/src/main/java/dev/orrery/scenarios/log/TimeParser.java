@@ -37,6 +37,8 @@ final class TimeParser {
     private String beforeSeconds = "";
     private String afterSeconds = "";
     private long minute;
+    private @Nullable String lastDate;
+    private long lastNanos;
 
     /** Creates a parser whose numbers have a unit. Without a unit, it reads only dates and values such as {@code 3ms}. */
     TimeParser(@Nullable LatencyUnit unit) {
@@ -51,8 +53,12 @@ final class TimeParser {
 
     /** Returns the nanoseconds that a value stands for, or {@code UNKNOWN} if it is invalid. */
     long parse(String text) {
-        if (text.indexOf(':') >= 0) {
-            return date(text);
+        if (text.equals(lastDate)) {
+            return lastNanos;
+        } else if (text.indexOf(':') >= 0) {
+            lastNanos = date(text);
+            lastDate = text;
+            return lastNanos;
         }
         long plain = unit == null ? UNKNOWN : decimal(text, 0, text.length(), nanosPerUnit);
         if (plain != UNKNOWN) {
@@ -73,7 +79,7 @@ final class TimeParser {
     private long decimal(String text, int from, int to, long scale) {
         long whole = 0;
         int at = from;
-        while (at < to && at - from < 18 && Character.isDigit(text.charAt(at))) {
+        while (at < to && at - from < 18 && isDigit(text.charAt(at))) {
             whole = 10 * whole + (text.charAt(at++) - '0');
         }
         if (at == from || whole > Long.MAX_VALUE / 2 / scale || (at < to && text.charAt(at++) != '.')) {
@@ -82,7 +88,7 @@ final class TimeParser {
         long nanos = whole * scale;
         long step = scale;
         for (; at < to; at++) {
-            if (!Character.isDigit(text.charAt(at))) {
+            if (!isDigit(text.charAt(at))) {
                 return UNKNOWN;
             }
             step /= 10;
@@ -90,6 +96,10 @@ final class TimeParser {
         }
         resolution = Math.max(1, Math.min(resolution, step));
         return nanos;
+    }
+
+    private static boolean isDigit(char c) {
+        return c >= '0' && c <= '9';
     }
 
     private long date(String text) {

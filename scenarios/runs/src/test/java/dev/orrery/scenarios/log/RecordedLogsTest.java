@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,43 @@ final class RecordedLogsTest {
 
         assertEquals(3_006_700_000L, requests.get(0).start() + requests.get(0).duration());
         assertEquals(3_006_700_000L, requests.get(1).start());
+    }
+
+    /** JMeter 5.6.3 ran a plan with a transaction, a redirect and an assertion. */
+    @Test
+    void requestsEqualTheSummaryThatJmeterPrinted() throws IOException {
+        List<LoggedRequest> requests = RequestReaderTest.read(text("jmeter.jtl"), null);
+        LongSummaryStatistics millis =
+                requests.stream().mapToLong(each -> each.duration() / 1_000_000).summaryStatistics();
+        long errors = requests.stream()
+                .filter(each -> each.outcome() == Outcome.FAILED)
+                .count();
+
+        assertEquals(
+                List.of(20L, 126L, 7L, 340L, 8L),
+                List.of(millis.getCount(), (long) millis.getAverage(), millis.getMin(), millis.getMax(), errors));
+    }
+
+    @Test
+    void failedAssertionOfJmeterHasItsMessage() throws IOException {
+        assertEquals(
+                List.of("", "Test failed: text expected to contain /welcome, friend/"),
+                RequestReaderTest.read(text("jmeter.jtl"), null).stream()
+                        .map(LoggedRequest::message)
+                        .distinct()
+                        .toList());
+    }
+
+    /** vegeta 5.8.1 wrote this file with {@code dump}, which later versions call {@code encode}. */
+    @Test
+    void requestsEqualTheReportOfVegeta() throws IOException {
+        List<LoggedRequest> requests = RequestReaderTest.read(text("vegeta.json"), null);
+        LatencyDistribution all = LatencyDistribution.of(requests.stream().mapToLong(LoggedRequest::duration));
+        long successes =
+                requests.stream().filter(each -> each.outcome() == Outcome.OK).count();
+
+        assertEquals(
+                List.of(20L, 10L, 129_039_249L, 304_715_088L), List.of(all.count(), successes, all.mean(), all.max()));
     }
 
     private static String text(String name) throws IOException {

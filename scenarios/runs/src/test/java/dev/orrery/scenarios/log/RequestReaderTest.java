@@ -53,10 +53,12 @@ final class RequestReaderTest {
                         "GET /a",
                         "504",
                         Outcome.FAILED,
+                        "",
                         "/a?b",
                         "192.0.2.1",
                         "p",
                         "10.0.0.2:80",
+                        log.contains("10.0.0.1:80, ") ? "10.0.0.1:80" : "",
                         7)),
                 read(log));
     }
@@ -78,6 +80,19 @@ final class RequestReaderTest {
                 JMETER
                         + "1772618400000,2000,a,500,,false~1772618400000,900,a-0,302,,true~1772618400900,1100,a-1,500,,false",
                 "[{:start 1772618400, :latency_ms 2000~ :status :fail}]",
+                "{'start_time':'2026-03-04T10:00:00Z','duration':2000,'response_flags':'-','response_code':200,'grpc_status':14}",
+                "metric_name,timestamp,metric_value,status~grpc_req_duration,1772618402,2000,14",
+                "{'ts':1772618400,'latency_s':2,'status':'success','status_code':500}",
+                "{'ts':1772618400,'response':{'latency_ms':2000,'status':401},'success':true}",
+                "{'timestamp':'2026-03-04T10:00:00Z','httpRequest':{'latency':'2s','status':503}}",
+                "{'time':1772618400,'duration_s':2,'OriginStatus':200,'DownstreamStatus':504}",
+                "{'time':1772618400,'duration_s':2,'CacheResponseStatus':200,'EdgeResponseStatus':504}",
+                "{'ts':1772618400,'latency_s':2,'status':'ok','http_code':500}",
+                "{'time':1772618399,'req':{'url':'/a'},'msg':'incoming request'}~"
+                        + "{'time':1772618400,'res':{'statusCode':500},'responseTime':'2s','msg':'request completed'}",
+                "ts,latency_s,status_code,failed~1772618400,2,200,true",
+                "ts,latency_s,status_code,error,exception~1772618400,2,200,,boom",
+                "ts,latency_s,status_code,result~1772618400,2,200,KO",
                 "end,latency,ok~2026-03-04 10:00:02,2s,0",
                 "[~ {~  'start': 1772618400,~  'took_ms': 2e3,~  'error': {'why': '}'}~ }~]"
             })
@@ -95,11 +110,43 @@ final class RequestReaderTest {
         String sample = "1772618" + second + "000,20,a,200,,true~";
         String transaction = "1772618400000,20,t,,Number of samples in transaction : 1,false~";
         String log = (JMETER + (isSampleFirst ? sample + transaction : transaction + sample)).replace('~', '\n');
-        RequestReader reader = RequestReader.open(
-                new ByteArrayInputStream(log.getBytes(StandardCharsets.UTF_8)), new LogOptions(null, null));
+        RequestReader reader =
+                RequestReader.open(new ByteArrayInputStream(log.getBytes(StandardCharsets.UTF_8)), LogOptions.DETECT);
         reader.next();
         assertEquals(null, reader.next());
         assertEquals(empty, reader.unreadable());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '!',
+            value = {
+                "! " + JMETER + "1772618400000,20,a,404,,true",
+                "success=ok ! start_ms,status,ok~1,404,true",
+                "! start_ms,status,grpc_status~1,200,OK",
+                "status=grpc_status ! start_ms,grpc_status~1,0",
+                "! metric_name,timestamp,metric_value,status~grpc_req_duration,1772618402,20,0",
+                "! start_ms,status,http.status_code~1,info,200",
+                "! start_ms,status,failed,error,result~1,200,no,None,OK",
+                "! start_ms,status,upstream_status~1,200,502"
+            })
+    void expectedOrHandledErrorIsASuccess(@Nullable String format, String log) throws IOException {
+        assertEquals(Outcome.OK, read(expanded(log), format).get(0).outcome());
+    }
+
+    @Test
+    void fieldOfAFewRowsIsNotTheDurationOfAll() throws IOException {
+        String rows = "{'ts':1772618400,'took_ms':7}~".repeat(3) + "{'ts':1772618400,'request_time':0.321}";
+
+        assertEquals(7_000_000, read(rows).get(0).duration());
+    }
+
+    @Test
+    void messageAboutATimeoutIsARequestWithAnUnknownOutcome() throws IOException {
+        String rows =
+                "{'ts':1772618400,'took_ms':7,'status':200}~{'ts':1772618400,'url':'/a','msg':'request timed out'}";
+
+        assertEquals(Outcome.UNKNOWN, read(rows).get(1).outcome());
     }
 
     @Test
@@ -118,8 +165,8 @@ final class RequestReaderTest {
     })
     void skippedLineMayBeARequestUnlessItIsAKnownMessage(String line, int unreadable) throws IOException {
         String log = line + "\n" + COMBINED.replace('\'', '"');
-        RequestReader reader = RequestReader.open(
-                new ByteArrayInputStream(log.getBytes(StandardCharsets.UTF_8)), new LogOptions(null, null));
+        RequestReader reader =
+                RequestReader.open(new ByteArrayInputStream(log.getBytes(StandardCharsets.UTF_8)), LogOptions.DETECT);
         reader.next();
         assertEquals(unreadable, reader.unreadable());
     }

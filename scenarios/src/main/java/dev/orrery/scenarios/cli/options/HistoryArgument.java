@@ -8,7 +8,7 @@ import dev.orrery.scenarios.history.HistoryFile;
 import dev.orrery.scenarios.history.format.HistoryFormat;
 import dev.orrery.scenarios.input.NotTextException;
 import dev.orrery.scenarios.input.TextDecoder;
-import dev.orrery.scenarios.log.RequestReader;
+import dev.orrery.scenarios.log.LogDetector;
 import dev.orrery.sim.history.HistoryText;
 import dev.orrery.sim.history.UnreadableHistoryException;
 import java.io.IOException;
@@ -112,7 +112,7 @@ public final class HistoryArgument {
     public HistoryFile readLatencies(String timeUnit, @Nullable InputStream first)
             throws FolderException, UnreadableFileException {
         piped = first;
-        advice = ". If this is a request log, " + RequestReader.FORMAT_ADVICE;
+        advice = ". If this is a request log, " + LogDetector.FORMAT_ADVICE;
         return read(text -> text.forLatencies(timeUnit));
     }
 
@@ -126,12 +126,14 @@ public final class HistoryArgument {
                             text.text(),
                             1,
                             1,
-                            "unrecognized format; the supported formats are "
+                            "unrecognized format"
+                                    + (advice.isEmpty()
+                                            ? "; the supported formats are "
+                                            : advice + ". The formats of histories are ")
                                     + String.join(", ", HistoryFormat.names())
                                     + (name().contains(".csv")
                                             ? ". A CSV file must start with its header, so remove any lines above it"
-                                            : "")
-                                    + advice));
+                                            : "")));
         } catch (UnreadableHistoryException wrong) {
             HistoryText.File file = text.files().get(wrong.file());
             throw new UnreadableFileException(
@@ -139,8 +141,15 @@ public final class HistoryArgument {
                     text.text().substring(file.begin()),
                     wrong.line(),
                     wrong.column(),
-                    wrong.what() + (text.text().contains("invoke") ? "" : advice));
+                    text.text().contains("invoke") ? wrong.what() : withAdvice(wrong.what()));
         }
+    }
+
+    /** Adds the advice for request logs. It comes first if the file is not even a list of events. */
+    private String withAdvice(String problem) {
+        return advice.isEmpty() || !problem.contains(":type")
+                ? problem + advice
+                : "found no requests with a time and a duration" + advice + ". If it is a history, " + problem;
     }
 
     /** Returns whether the argument is a file with a history, not a run or a scenario. */

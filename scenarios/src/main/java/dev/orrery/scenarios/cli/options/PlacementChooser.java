@@ -2,10 +2,6 @@ package dev.orrery.scenarios.cli.options;
 
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.HashFunction;
-import dev.orrery.algorithms.hashing.Kafka;
-import dev.orrery.algorithms.hashing.Ketama;
-import dev.orrery.algorithms.hashing.KetamaClient;
-import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.algorithms.hashing.PlacementSettings;
 import dev.orrery.algorithms.hashing.RedisSlots;
@@ -162,15 +158,20 @@ final class PlacementChooser {
                     "--simulate compares policies that can send a request to any server, which " + choice.algorithm()
                             + " cannot do: omit --simulate");
         }
-        int points = Objects.requireNonNullElse(size, 0);
-        return choice.settings() != null
-                ? choice.settings().simulated(points)
-                : new PlacementSettings(
-                        choice.algorithm(),
-                        Objects.toString(client == null ? order : client, ""),
-                        Objects.toString(hash, ""),
-                        "",
-                        points);
+        return choice.settings() != null ? choice.settings().simulated(size) : settings(choice.algorithm());
+    }
+
+    /** Returns the options for an algorithm that is not a configurable load balancer. */
+    private PlacementSettings settings(Algorithm algorithm) {
+        String variant = client != null
+                ? oneOf("client", client, PlacementSettings.methods(algorithm))
+                : order != null ? oneOf("order", order, PlacementSettings.methods(algorithm)) : "";
+        return new PlacementSettings(
+                algorithm,
+                variant,
+                hash == null ? "" : oneOf("hash function", hash, PlacementSettings.hashes(algorithm)),
+                "",
+                size);
     }
 
     /** Returns whether a group has a policy that does not hash, but that can be simulated. */
@@ -218,8 +219,7 @@ final class PlacementChooser {
         String field = configured == null ? null : configured.key().field();
         if (methods.isEmpty()) {
             List<String> details = new ArrayList<>();
-            Placement placement =
-                    algorithm == Algorithm.KAFKA ? kafka(group.members(), details) : place(algorithm, group, details);
+            Placement placement = place(algorithm, group, details);
             String description = algorithm + (details.isEmpty() ? "" : " (" + String.join(", ", details) + ")");
             return new Choice(algorithm, description, placement, null, field);
         }
@@ -247,49 +247,35 @@ final class PlacementChooser {
         }
     }
 
-    private Placement kafka(Members partitions, List<String> details) {
-        String library = client == null ? "java" : oneOf("client", client, List.of("java", "librdkafka"));
-        HashFunction function = library.equals("java") ? HashFunction.MURMUR2 : HashFunction.CRC32;
-        if (hash != null) {
-            function = oneOf("hash function", hash, Kafka.FUNCTIONS);
-        }
-        if (library.equals("java") && function != HashFunction.MURMUR2) {
-            throw new IllegalArgumentException("Kafka's Java client always uses murmur2: add --client librdkafka");
-        }
-        details.addAll(List.of(library + " client", function.toString()));
-        return Kafka.of(partitions, function);
-    }
-
     private Placement place(Algorithm algorithm, NodeGroup group, List<String> details) {
-        Members members = group.members();
-        Placement placement;
+        PlacementSettings settings = settings(algorithm);
         if (algorithm == Algorithm.REDIS && group.slots() != null) {
             details.add("the cluster's own slots");
-            placement = group.slots();
-        } else if (client != null) {
-            details.add(client);
-            placement = Ketama.of(members, oneOf("client", client, List.of(KetamaClient.values())));
-        } else if (order != null
-                && oneOf("order", order, List.of("name", "given")).equals("given")) {
-            details.add("given order");
-            placement = algorithm.placeAsGiven(members);
-        } else if (size != null) {
-            details.add("size " + size);
-            int max = algorithm == Algorithm.MULTIPROBE ? MAX_PROBES : MAX_SIZE;
-            // The size of bounded is a percentage, which costs neither memory nor time.
-            if (size > max && algorithm != Algorithm.BOUNDED) {
-                throw new IllegalArgumentException(
-                        "--size must be at most " + max + " for " + algorithm + ", not " + size);
-            }
-            placement = algorithm.place(members, size);
+            return group.slots();
+        } else if (algorithm == Algorithm.KAFKA) {
+            details.addAll(kafkaDetails());
         } else {
-            placement = algorithm.place(members);
+            Stream.of(client, "given".equals(order) ? "given order" : null, size == null ? null : "size " + size, hash)
+                    .filter(Objects::nonNull)
+                    .forEach(details::add);
         }
-        if (hash == null) {
-            return placement;
+        int max = algorithm == Algorithm.MULTIPROBE ? MAX_PROBES : MAX_SIZE;
+        // The size of bounded is a percentage, which costs neither memory nor time.
+        if (size != null && size > max && algorithm != Algorithm.BOUNDED) {
+            throw new IllegalArgumentException("--size must be at most " + max + " for " + algorithm + ", not " + size);
         }
-        details.add(hash);
-        return oneOf("hash function", hash, List.of(HashFunction.values())).applyTo(placement);
+        return settings.place(group.members());
+    }
+
+    private List<String> kafkaDetails() {
+        boolean isJava = !"librdkafka".equals(client);
+        String murmur = HashFunction.MURMUR2.toString();
+        if (isJava && hash != null && !hash.equals(murmur)) {
+            throw new IllegalArgumentException("Kafka's Java client always uses murmur2: add --client librdkafka");
+        }
+        return isJava
+                ? List.of("java client", murmur)
+                : List.of("librdkafka client", Objects.toString(hash, HashFunction.CRC32.toString()));
     }
 
     /** Records what was detected in a group, and how the placement differs from what the group's source says. */

@@ -5,6 +5,7 @@ import dev.orrery.reports.balance.SimulationReport;
 import dev.orrery.reports.balance.Threshold;
 import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.result.Verdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,11 +31,16 @@ public record BalanceSummary(BalanceReport report, CommandOutput output) {
         }
         List<Threshold.Verdict> verdicts = report.verdicts();
         for (Threshold.Verdict verdict : verdicts) {
-            lines.add(TextLayout.INDENT + (verdict.passed() ? symbols.pass() : symbols.fail()) + " " + verdict.text());
+            lines.add(TextLayout.INDENT + symbols.of(report.verdict(verdict)) + " " + verdict.text());
         }
-        if (!verdicts.isEmpty()) {
-            lines.add((report.passed() ? symbols.success("PASSED") : symbols.failure("FAILED")) + "  "
-                    + verdicts.stream().filter(Threshold.Verdict::passed).count() + " of "
+        if (report.verdict() == Verdict.INCONCLUSIVE) {
+            lines.add(symbols.uncertain("INCONCLUSIVE") + "  "
+                    + report.origin().doubts().get(0));
+        } else if (!verdicts.isEmpty()) {
+            lines.add((report.verdict() == Verdict.PASS ? symbols.success("PASSED") : symbols.failure("FAILED")) + "  "
+                    + verdicts.stream()
+                            .filter(each -> report.verdict(each) == Verdict.PASS)
+                            .count() + " of "
                     + Format.count(verdicts.size(), "threshold") + " met");
         }
         if (simulation != null) {

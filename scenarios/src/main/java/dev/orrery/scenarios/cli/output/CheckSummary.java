@@ -99,12 +99,7 @@ final class CheckSummary {
                 lines.add(INDENT + symbols.unviolated(threshold.name(), "", threshold.notExercised()));
                 continue;
             }
-            String symbol = switch (threshold.verdict()) {
-                case PASS -> symbols.pass();
-                case INCONCLUSIVE -> symbols.unknown();
-                case FAIL -> symbols.fail();
-            };
-            lines.add(INDENT + symbol + " " + threshold.name() + "  "
+            lines.add(INDENT + symbols.of(threshold.verdict()) + " " + threshold.name() + "  "
                     + Durations.brief(threshold.value(), threshold.limit()) + ", limit " + threshold.limit());
             if (threshold.verdict() == Verdict.PASS) {
                 caveat(threshold).ifPresent(caveat -> lines.add(INDENT.repeat(3) + caveat));

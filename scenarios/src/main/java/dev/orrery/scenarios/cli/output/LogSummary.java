@@ -35,13 +35,8 @@ public final class LogSummary {
             output.print(List.of(""));
         }
         for (RunResult.Threshold threshold : report.thresholds()) {
-            String symbol = switch (threshold.verdict()) {
-                case PASS -> output.symbols().pass();
-                case FAIL -> output.symbols().fail();
-                case INCONCLUSIVE -> output.symbols().unknown();
-            };
-            output.print(List.of(TextLayout.INDENT + symbol + " " + threshold.name() + " " + threshold.limit() + ": "
-                    + threshold.value()));
+            output.print(List.of(TextLayout.INDENT + output.symbols().of(threshold.verdict()) + " " + threshold.name()
+                    + " " + threshold.limit() + ": " + threshold.value()));
         }
         if (output.isDetailed()) {
             output.printField("report", page.toString());

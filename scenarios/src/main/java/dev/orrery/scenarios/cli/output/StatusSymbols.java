@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.scenarios.result.Verdict;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -43,6 +44,15 @@ public final class StatusSymbols {
     /** Returns the symbol of a check without a verdict. */
     public String unknown() {
         return styled(ascii ? "?   " : "?", Style.fg_yellow);
+    }
+
+    /** Returns the symbol of a verdict. */
+    public String of(Verdict verdict) {
+        return switch (verdict) {
+            case PASS -> pass();
+            case FAIL -> fail();
+            case INCONCLUSIVE -> unknown();
+        };
     }
 
     /** Returns the symbol of a check that was not exercised. */

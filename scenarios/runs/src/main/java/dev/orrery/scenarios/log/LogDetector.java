@@ -1,0 +1,99 @@
+package dev.orrery.scenarios.log;
+
+import dev.orrery.scenarios.input.InvalidLineException;
+import dev.orrery.scenarios.input.Sample;
+import dev.orrery.scenarios.input.TextStream;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The rules that tell a request log from other files, by its first lines. */
+public final class LogDetector {
+    /** The advice for a file in an unknown format. */
+    public static final String FORMAT_ADVICE =
+            "give its nginx or Apache format with --log-format 'STRING' or --log-format @nginx.conf, or name the"
+                    + " fields of a CSV or JSON file, as in --log-format start=ts,duration=took:ms. Orrery detects "
+                    + String.join(", ", Dialect.tools());
+
+    private LogDetector() {}
+
+    /** Returns whether a file has one request per row, unlike a list of keys or a history of events. */
+    public static boolean isRequestLog(TextStream input, LogOptions options) throws IOException {
+        if (conversion(input) != null) {
+            return true;
+        }
+        Columns columns = input.whyNotText() == null ? find(input, options) : null;
+        if (columns == null || isHistory(columns)) {
+            return false;
+        }
+        return columns.rows.isAccessLog()
+                || columns.dialect != Dialect.OTHER
+                || (columns.has(LogField.START) && columns.has(LogField.END))
+                || (Stream.of(LogField.START, LogField.TIME, LogField.END).anyMatch(columns::has)
+                        && Stream.of(LogField.DURATION, LogField.URL, LogField.REQUEST)
+                                .anyMatch(columns::has));
+    }
+
+    /** Returns whether a file is the text log of a web server or a load balancer. */
+    public static boolean isAccessLog(Sample sample) throws IOException {
+        Rows rows = LogFormats.detect(sample, "");
+        return rows != null && rows.isAccessLog();
+    }
+
+    /**
+     * Returns the fields of a log.
+     *
+     * @throws InvalidLineException if the format is unknown, or is not the format that the user named
+     */
+    static Columns columns(TextStream input, LogOptions options) throws IOException {
+        String notText = conversion(input) != null ? conversion(input) : input.whyNotText();
+        if (notText != null) {
+            throw new InvalidLineException(1, notText);
+        }
+        Columns columns = find(input, options);
+        if (columns == null) {
+            throw new InvalidLineException(1, "this is not a request log in a known format; " + FORMAT_ADVICE);
+        }
+        String named = String.valueOf(options.format());
+        boolean isCommon =
+                columns.rows.isAccessLog() && columns.dialect == Dialect.OTHER && named.matches("nginx|apache");
+        if (Dialect.tools().contains(named) && !columns.dialect.tool.endsWith(named) && !isCommon) {
+            throw new InvalidLineException(1, "this is not the default format of " + named + "; " + FORMAT_ADVICE);
+        }
+        return columns;
+    }
+
+    private static @Nullable Columns find(TextStream input, LogOptions options) throws IOException {
+        String head = JsonLineStream.isNeeded(input)
+                ? TextStream.open(new JsonLineStream(
+                                new ByteArrayInputStream(input.head().getBytes(StandardCharsets.ISO_8859_1))))
+                        .head()
+                : input.head();
+        Sample sample = Sample.of(head);
+        String format = Objects.requireNonNullElse(options.format(), "");
+        Rows rows = LogFormats.detect(sample, format);
+        return rows == null ? null : new Columns(rows, sample, LogFormats.isFieldList(format) ? format : "");
+    }
+
+    /** Returns whether the rows are Porcupine's operations, or separate events for invocations and responses. */
+    private static boolean isHistory(Columns columns) {
+        return columns.rows.names().containsAll(List.of("Call", "Return"))
+                || Stream.of("type", "event", "phase")
+                        .flatMap(columns::values)
+                        .anyMatch(type -> type.matches("(?i):?invoke|invocation|call"));
+    }
+
+    /** Returns how to convert a known tool's log that cannot be read, or null for any other file. */
+    private static @Nullable String conversion(TextStream input) {
+        if (input.head().startsWith("<") && input.head().contains("<testResults")) {
+            return "this is JMeter's XML format; run JMeter with -Jjmeter.save.saveservice.output_format=csv";
+        }
+        return input.whyNotText() != null && input.head().contains("BytesOut")
+                ? "this is vegeta's binary format; convert it with vegeta encode"
+                : null;
+    }
+}

@@ -1,0 +1,195 @@
+package dev.orrery.scenarios.log;
+
+import dev.orrery.scenarios.input.Anomalies;
+import dev.orrery.scenarios.input.Lines;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The URL, the label and the addresses in a log's current row, and its other fields by name. */
+final class RowFields {
+    private static final List<String> DERIVED = List.of(
+            "url",
+            "path",
+            "target",
+            "host",
+            "host-url",
+            "method",
+            "protocol",
+            "client",
+            "user",
+            "referer",
+            "user-agent");
+
+    /** A request line, with the label that it gets if the log has no labels. */
+    private record Parsed(RequestLine line, String label) {}
+
+    private final Columns columns;
+    private final Memo<Parsed> requestLines = new Memo<>(this::parse);
+    private final Map<String, Integer> indices = new LinkedHashMap<>();
+    private final boolean hasHosts;
+
+    /** The field with the query of the URL, or -1. */
+    private final int query;
+
+    private RequestLine request = RequestLine.INVALID;
+    private String label = "";
+    private String servers = "";
+    private boolean hasRow;
+
+    RowFields(Columns columns, Anomalies anomalies) {
+        this.columns = columns;
+        long absolute = columns.values(LogField.REQUEST)
+                .filter(line -> !RequestLine.parse(line).authority().isEmpty())
+                .count();
+        hasHosts = columns.has(LogField.HOST)
+                || columns.values(LogField.URL).anyMatch(url -> url.startsWith("http"))
+                || 2 * absolute > columns.sampleSize();
+        query = Math.max(
+                columns.rows.names().indexOf("args"), columns.rows.names().indexOf("query_string"));
+        if ((columns.rows.isAccessLog() || columns.dialect == Dialect.NGINX)
+                && query < 0
+                && !columns.has(LogField.REQUEST)
+                && columns.name(LogField.URL).equals("uri")) {
+            anomalies.add("the field uri may lack the query of the URL");
+        }
+    }
+
+    /** Moves to the current row. */
+    void read() {
+        hasRow = true;
+        servers = columns.get(LogField.SERVER);
+        String given = columns.get(LogField.LABEL);
+        if (columns.has(LogField.REQUEST)) {
+            Parsed parsed = requestLines.of(columns.get(LogField.REQUEST));
+            request = parsed.line();
+            label = given.isEmpty() ? parsed.label() : label(request, given);
+        } else {
+            request = new RequestLine(columns.get(LogField.METHOD), target(), "");
+            label = label(request, given);
+        }
+    }
+
+    private Parsed parse(String text) {
+        RequestLine line = RequestLine.parse(text);
+        return new Parsed(line, label(line, ""));
+    }
+
+    boolean hasUrls() {
+        return columns.has(LogField.URL) || columns.has(LogField.REQUEST);
+    }
+
+    String key() {
+        return columns.has(LogField.KEY) ? columns.get(LogField.KEY) : request.url();
+    }
+
+    private String target() {
+        String url = columns.get(LogField.URL);
+        String arguments = url.contains("?") ? "" : columns.get(query);
+        return arguments.isEmpty() || arguments.startsWith("?") ? url + arguments : url + "?" + arguments;
+    }
+
+    String label() {
+        return label;
+    }
+
+    private String label(RequestLine line, String given) {
+        // k6 names a request after its URL by default.
+        String name = given.isEmpty() || given.equals(line.target()) ? line.path() : given;
+        if (name.isEmpty() && line.method().isEmpty()) {
+            return columns.has(LogField.REQUEST) ? "(invalid request)" : "request";
+        }
+        return Lines.decoded(
+                line.method().isEmpty() || name.startsWith(line.method()) ? name : (line.method() + " " + name).trim());
+    }
+
+    String client() {
+        String address = columns.get(LogField.CLIENT);
+        if (address.startsWith("[") && address.contains("]")) {
+            return address.substring(1, address.indexOf(']'));
+        }
+        int first = address.indexOf(':');
+        int colon = first < 0 ? first : address.lastIndexOf(':');
+        boolean alwaysHasPort = columns.dialect == Dialect.HAPROXY || columns.dialect == Dialect.ALB;
+        return colon > 0 && (alwaysHasPort || colon == first) ? address.substring(0, colon) : address;
+    }
+
+    /** Returns the first server of a request that nginx retried, or an empty string. */
+    String retriedAfter() {
+        int comma = servers.indexOf(',');
+        return comma < 0 || !servers.startsWith(", ", comma) ? "" : servers.substring(0, comma);
+    }
+
+    String server() {
+        boolean isList = servers.indexOf(' ') > 0 && (servers.contains(", ") || servers.contains(" : "));
+        String server = isList ? servers.substring(servers.lastIndexOf(' ') + 1) : servers;
+        // HAProxy writes <NOSRV> or <STATS> if it responded itself.
+        return server.equals("-") || (columns.dialect == Dialect.HAPROXY && server.startsWith("<")) ? "" : server;
+    }
+
+    long bytes() {
+        String size = columns.integer(LogField.BYTES);
+        try {
+            return size.isEmpty() ? 0 : Math.max(0, Long.parseLong(size));
+        } catch (NumberFormatException invalid) {
+            return 0;
+        }
+    }
+
+    /** Returns a field: an empty string if it has no value, or null if the log has no such field. */
+    @Nullable
+    String field(String name) {
+        String part = hasUrls() ? partOfRequest(name) : null;
+        if (part != null) {
+            return part;
+        }
+        if (name.equals("client") && columns.has(LogField.CLIENT)) {
+            return hasRow ? client() : "";
+        }
+        int index = indices.computeIfAbsent(name, this::indexOf);
+        return index < 0 ? null : hasRow ? columns.get(index) : "";
+    }
+
+    private @Nullable String partOfRequest(String name) {
+        return switch (name) {
+            case "url" -> request.url();
+            case "path" -> request.path();
+            case "target" -> request.target();
+            case "method" -> request.method();
+            case "protocol" -> columns.has(LogField.REQUEST) ? request.protocol() : null;
+            case "host" -> hasHosts ? host() : null;
+            case "host-url" -> !hasHosts ? null : host().isEmpty() ? "" : host() + request.url();
+            default -> null;
+        };
+    }
+
+    /** Returns the host as nginx's {@code $host} has it. */
+    private String host() {
+        String host = request.authority().isEmpty() && hasRow ? columns.get(LogField.HOST) : request.authority();
+        int colon = host.lastIndexOf(':');
+        return (colon > host.lastIndexOf(']') ? host.substring(0, colon) : host).toLowerCase(Locale.ROOT);
+    }
+
+    private int indexOf(String name) {
+        List<String> names = columns.rows.names().stream().map(LogField::plain).toList();
+        return Stream.of("", "http", "remote")
+                .mapToInt(prefix -> names.indexOf(prefix + LogField.plain(Lines.encoded(name))))
+                .filter(index -> index >= 0)
+                .findFirst()
+                .orElse(-1);
+    }
+
+    /** Returns the names that {@link #field} accepts. */
+    List<String> names() {
+        return Stream.concat(
+                        DERIVED.stream().filter(name -> field(name) != null),
+                        columns.rows.names().stream()
+                                .filter(name -> !name.equals("_"))
+                                .map(Lines::shown))
+                .distinct()
+                .toList();
+    }
+}
