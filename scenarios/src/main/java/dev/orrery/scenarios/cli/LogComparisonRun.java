@@ -37,7 +37,7 @@ record LogComparisonRun(CommandSpec spec, List<String> words, LogOptions options
                 }
             }
         }
-        return !options.equals(LogOptions.DETECT);
+        return options.format() != null || options.timeUnit() != null;
     }
 
     /** Prints and writes the comparison, and returns the path of the HTML report. */
