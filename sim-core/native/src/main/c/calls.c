@@ -37,7 +37,7 @@ static const unsigned CONTAINED[] = {
     SYS_shmget, SYS_shmat, SYS_socketpair,
     // Paths and permissions.
     SYS_access, SYS_faccessat, SYS_faccessat2, SYS_readlink, SYS_readlinkat, SYS_getcwd, SYS_chdir,
-    SYS_chmod, SYS_fchmod, SYS_fchmodat, SYS_chown, SYS_fchown, SYS_lchown, SYS_fchownat,
+    SYS_chown, SYS_fchown, SYS_lchown, SYS_fchownat,
     // Processes and users.
     SYS_set_tid_address, SYS_getpid, SYS_getppid, SYS_gettid, SYS_getpgid, SYS_getpgrp, SYS_setpgid, SYS_getsid, SYS_setsid,
     SYS_getuid, SYS_geteuid, SYS_getgid, SYS_getegid, SYS_getresuid, SYS_getresgid,
@@ -111,7 +111,7 @@ Outcome refuse(Thread *t, const char *what, int error) {
     return respond(t, -error);
 }
 
-static Outcome refuse_by_name(Thread *t) {
+Outcome refuse_by_name(Thread *t) {
     char what[64];
     bool has_name = t->number >= 0 && t->number < (long)(sizeof NAMES / sizeof *NAMES) && NAMES[t->number];
     if (has_name) snprintf(what, sizeof what, "the system call %s", NAMES[t->number]);
@@ -168,16 +168,6 @@ Outcome dispatch(Thread *t) {
         respond(t, 0);
         return YIELDS;
 
-    case SYS_stat: case SYS_lstat: case SYS_fstat: case SYS_newfstatat: return file_status(t);
-    case SYS_statfs: case SYS_fstatfs: return file_system_status(t);
-    case SYS_getdents64: return list_directory(t);
-    case SYS_open: case SYS_openat: case SYS_creat: return open_file(t);
-    case SYS_truncate: case SYS_ftruncate: case SYS_fallocate: return resize_file(t);
-    case SYS_mkdir: case SYS_mkdirat: return make_directory(t);
-    case SYS_rename: case SYS_renameat: case SYS_renameat2: case SYS_unlink: case SYS_unlinkat: case SYS_rmdir: return change_name(t);
-    case SYS_link: case SYS_linkat: case SYS_symlink: case SYS_symlinkat: return make_link(t);
-    case SYS_fsync: case SYS_fdatasync: case SYS_sync: case SYS_syncfs: return sync_file(t);
-    case SYS_mmap: return map_shared(t);
     case SYS_ioctl: return control_file(t);
 
     case SYS_socket: return open_socket(t);
@@ -202,20 +192,16 @@ Outcome dispatch(Thread *t) {
     case SYS_fork: case SYS_vfork: case SYS_exit_group: case SYS_shmctl: return RUNS;
 
     // Hints and attributes without an effect in a simulation.
-    case SYS_sched_setaffinity: case SYS_setpriority: case SYS_fadvise64: case SYS_readahead: case SYS_sync_file_range: case SYS_msync:
+    case SYS_sched_setaffinity: case SYS_setpriority: case SYS_fadvise64: case SYS_readahead: case SYS_sync_file_range:
     case SYS_mlock: case SYS_munlock: case SYS_mlockall: case SYS_munlockall: case SYS_getgroups: case SYS_sched_getscheduler:
         return respond(t, 0);
-    case SYS_utime: case SYS_utimes: return respond(t, perform(t, SYS_access, (uint64_t[6]){t->arg[0], W_OK}));
-    case SYS_utimensat: return respond(t, t->arg[1] ? perform(t, SYS_faccessat, (uint64_t[6]){t->arg[0], t->arg[1], W_OK}) : 0);
     case SYS_getpriority: return respond(t, 20);
-    case SYS_getxattr: case SYS_lgetxattr: case SYS_fgetxattr: case SYS_listxattr: case SYS_llistxattr: case SYS_flistxattr:
-    case SYS_setxattr: case SYS_lsetxattr: case SYS_fsetxattr: return respond(t, -ENOTSUP);
 
     // Libraries try these calls, and use older ones if the kernel lacks them.
     case SYS_rseq: case SYS_clone3: case SYS_statx: case SYS_membarrier: case SYS_pidfd_open: case SYS_io_uring_setup:
     case SYS_mincore: case SYS_copy_file_range: case SYS_splice: return respond(t, -ENOSYS);
 
-    default: return refuse_by_name(t);
+    default: return dispatch_file_call(t);
     }
 }
 

@@ -29,7 +29,6 @@
 // The user and group of the program. PostgreSQL does not run as root.
 #define USER 1000
 
-#define MAX_FILES 1024
 #define STACK_BYTES (8 << 20)
 
 // Ends the supervisor if a call fails, and otherwise returns its result.
@@ -42,11 +41,12 @@
 
 enum FrameType {
     // To the supervisor.
-    NO_NAMESPACES, INTERACTIVE, SHARE, ARGUMENT, VARIABLE, BOOT, PUT_FILE, GO, SIGNAL, DISK_DONE, ACCEPTED, CONNECTED,
+    NO_NAMESPACES, INTERACTIVE, SHARE, HIDE, ARGUMENT, VARIABLE, BOOT, PUT_FILE, GO, SIGNAL, DISK_DONE, ACCEPTED, CONNECTED,
     // In both directions.
     BYTES, CREDIT, END, CLOSE,
     // To the simulator.
-    IDLE, EXITED, FAILED, WEAKNESS, REFUSED, OUTPUT, LISTEN, UNLISTEN, CONNECT, KEEP_ALIVE, WRITE, TRUNCATE, RENAME, DELETE, SYNC
+    IDLE, EXITED, FAILED, WEAKNESS, REFUSED, OUTPUT, LISTEN, UNLISTEN, CONNECT, KEEP_ALIVE, WRITE, TRUNCATE, RENAME, DELETE, SYNC,
+    ATTRIBUTES, FREE_SPACE
 };
 
 typedef struct {
@@ -182,33 +182,6 @@ Outcome use_timerfd(Thread *t);
 // Returns the time of the next expiration.
 int64_t expire_timerfds(void);
 
-// --- machine.c: time, randomness and the identity of the machine
-
-#define now (scratch->clock.monotonic)
-#define wall_offset (scratch->clock.offset)
-
-// Arguments that the supervisor passes to the kernel in a thread's name.
-typedef struct {
-    Clock clock;
-    int64_t zero_timeout[2];
-    char paths[2][PATH_MAX];
-    uint64_t letter[32];
-} Scratch;
-
-extern Scratch *scratch;
-uint64_t address_in_program(const void *member);
-// The shared memory segment with the vDSO and the scratch space.
-extern int clock_segment;
-void create_clock(void);
-extern uint64_t random_state;
-uint64_t next_random(void);
-int64_t read_clock(void);
-long poke_random(Thread *t, uint64_t address, size_t bytes);
-Outcome describe_machine(Thread *t);
-Outcome resource_limit(Thread *t);
-Outcome set_alarm(Thread *t);
-Outcome use_timer(Thread *t);
-
 // --- waits.c: the calls that can block
 
 // Sets the deadline, unless the call is a retry, and returns whether it has passed.
@@ -222,34 +195,6 @@ Outcome await_child(Thread *t);
 Outcome await_signal(Thread *t);
 Outcome await_lock(Thread *t);
 Outcome transfer(Thread *t, short events);
-
-// --- inodes.c: the metadata of files
-
-typedef struct {
-    dev_t device;
-    ino_t real_number, number;
-    int64_t modified;
-    // For a socket: whether keep-alive is on, the idle time and the interval in seconds, and the number of probes.
-    int32_t keep_alive[4];
-} Inode;
-
-Inode *inode_of(const struct stat *status);
-Outcome file_status(Thread *t);
-Outcome file_system_status(Thread *t);
-Outcome list_directory(Thread *t);
-
-// --- disk.c: changes of files
-
-void put_file(Frame frame, const char *data);
-Outcome write_file(Thread *t, int copy, struct stat *status);
-Outcome open_file(Thread *t);
-Outcome resize_file(Thread *t);
-Outcome make_directory(Thread *t);
-Outcome change_name(Thread *t);
-Outcome make_link(Thread *t);
-Outcome map_shared(Thread *t);
-Outcome sync_file(Thread *t);
-void finish_disk_call(Frame frame);
 
 // --- sockets.c and streams.c: TCP
 
@@ -287,35 +232,6 @@ Outcome dispatch(Thread *t);
 Outcome refuse(Thread *t, const char *what, int error);
 // Tells the limit for calls that virtual time has had a chance to pass, and returns whether the program had reached that limit.
 bool reset_call_budget(void);
+Outcome refuse_by_name(Thread *t);
 
-// --- sandbox.c: the namespaces of the node
-
-// The real /proc, which the program does not see.
-extern int real_proc;
-extern dev_t disk_device;
-extern bool has_namespaces;
-extern char host_name[64];
-void make_parents(const char *path, mode_t mode);
-void enter_sandbox(char **shared);
-pid_t launch(char **arguments, char **environment, const int console[3]);
-
-// --- tree.c and identities.c: the replacement for namespaces. With namespaces, the conversions change nothing.
-
-void create_tree(char **shared);
-void remove_tree(void);
-void confine_to_tree(void);
-// Returns whether the path has changed.
-bool to_real_path(char path[PATH_MAX]);
-// Returns false for a path outside the tree.
-bool to_visible_path(char path[PATH_MAX]);
-// Replaces the paths among the arguments of a call, and returns whether the call has any.
-bool redirect_paths(Thread *t, long number, uint64_t arg[6]);
-Outcome change_mode(Thread *t);
-Outcome use_unix_socket(Thread *t);
-Outcome working_directory(Thread *t);
-
-void add_process_id(pid_t real);
-pid_t visible_id(pid_t real);
-pid_t actual_id(pid_t visible);
-void remove_segments(void);
-Outcome dispatch_without_namespaces(Thread *t);
+#include "files.h"

@@ -18,6 +18,8 @@ record Frame(Kind type, int id, long first, long second, byte[] data) {
         INTERACTIVE,
         /** A real path that the program may read. */
         SHARE,
+        /** A real path inside a shared directory that the program must not see. */
+        HIDE,
         /** A word of the command. */
         ARGUMENT,
         /** An environment variable. */
@@ -73,7 +75,11 @@ record Frame(Kind type, int id, long first, long second, byte[] data) {
         /** A thread has deleted a path. */
         DELETE,
         /** A thread syncs a path, or all files if the path is empty. */
-        SYNC
+        SYNC,
+        /** A thread changes the mode or the modification time of a path. */
+        ATTRIBUTES,
+        /** A thread asks how much space the disk has left. */
+        FREE_SPACE
     }
 
     static Frame of(Kind type, int id, long first) {

@@ -44,7 +44,7 @@ public final class NativeProcess implements Server {
     private final long uptime;
     private final Tcp tcp;
     private final Streams streams;
-    private final StoredFiles files;
+    private final NodeFiles files;
     final Console console;
     private final Timer deadline;
     private final Timer change;
@@ -90,7 +90,7 @@ public final class NativeProcess implements Server {
         // Programs seed their timeouts from the clock. With equal clocks, etcd's nodes never elect a leader.
         wallOrigin = startNanos + host.random().below(MAX_CLOCK_OFFSET_NANOS);
         uptime = MIN_UPTIME_NANOS + host.random().below(MIN_UPTIME_NANOS);
-        files = new StoredFiles(host);
+        files = new NodeFiles(host, () -> wallOrigin + host.clock().wall(), this::sendFile);
         console = new Console(host, program.get().roles());
         deadline = host.timer("deadline", () -> advance(/* isDue= */ true));
         change = host.timer("sockets", () -> advance(/* isDue= */ false));
@@ -124,16 +124,12 @@ public final class NativeProcess implements Server {
             send(Frame.of(Kind.INTERACTIVE, terminal.isNonBlocking() ? 1 : 0, 0));
         }
         program.get().sharedPaths().forEach(path -> send(Frame.of(Kind.SHARE, path)));
+        program.get().hiddenPaths().forEach(path -> send(Frame.of(Kind.HIDE, path)));
         program.get().words(host.self()).forEach(word -> send(Frame.of(Kind.ARGUMENT, word)));
         program.get().variables(host.self()).forEach(variable -> send(Frame.of(Kind.VARIABLE, variable)));
         int loopSeconds = Integer.getInteger(LOOP_SECONDS, DEFAULT_LOOP_SECONDS);
         send(new Frame(Kind.BOOT, loopSeconds, host.random().next(), Streams.number(tcp.localHost()), bytes(name)));
-        put("/etc/hostname", name + "\n");
-        put("/etc/passwd", "orrery:x:1000:1000::/data:/bin/sh\n");
-        put("/etc/group", "orrery:x:1000:\n");
-        put("/etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files\n");
-        put("/etc/resolv.conf", "");
-        files.load(program.get().initialFiles(host.self()), this::put, () -> {
+        files.boot(program.get().initialFiles(host.self()), () -> {
             isIdle = true;
             advance(/* isDue= */ true);
         });
@@ -143,13 +139,9 @@ public final class NativeProcess implements Server {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private void put(String path, String text) {
-        put(path, 0, bytes(text).length, bytes(text));
-    }
-
-    private void put(String path, long offset, long fileLength, byte[] content) {
+    private void sendFile(Frame frame, byte[] content) {
         if (supervisor != null) {
-            supervisor.send(new Frame(Kind.PUT_FILE, 0, offset, fileLength, bytes(path + "\0")), content);
+            supervisor.send(frame, content);
         }
     }
 
@@ -180,7 +172,7 @@ public final class NativeProcess implements Server {
         isIdle = false;
         if (knownNodes < nodes.size() || knownNodes == 0) {
             knownNodes = Math.max(1, nodes.size());
-            put("/etc/hosts", tcp.hosts());
+            files.put("/etc/hosts", tcp.hosts());
         }
         streams.exchange();
         while (hasNews && supervisor != null) {
@@ -248,9 +240,9 @@ public final class NativeProcess implements Server {
                     terminal.log(bytes(line + "\n"));
                 }
             }
-            case WRITE, TRUNCATE, RENAME, DELETE, SYNC ->
-                files.handle(frame, error -> {
-                    send(Frame.of(Kind.DISK_DONE, frame.id(), error));
+            case WRITE, TRUNCATE, RENAME, DELETE, SYNC, ATTRIBUTES, FREE_SPACE ->
+                files.handle(frame, response -> {
+                    send(response);
                     advance(/* isDue= */ false);
                 });
             default -> streams.handle(frame);

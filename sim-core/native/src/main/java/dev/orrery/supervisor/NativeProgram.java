@@ -56,6 +56,7 @@ public final class NativeProgram implements ServerSupplier {
 
     private final Set<Path> executables = new LinkedHashSet<>();
     private final Set<String> shared = new LinkedHashSet<>();
+    private final Set<String> hidden = new LinkedHashSet<>();
     private final Map<String, String> environment = new TreeMap<>();
     private final Map<String, String> files = new TreeMap<>();
     private final Map<String, String> roles = new TreeMap<>();
@@ -145,6 +146,7 @@ public final class NativeProgram implements ServerSupplier {
         copy.executables.addAll(executables);
         copy.isHashingCalls = isHashingCalls;
         copy.shared.addAll(shared);
+        copy.hidden.addAll(hidden);
         copy.environment.putAll(environment);
         copy.files.putAll(files);
         copy.roles.putAll(roles);
@@ -226,6 +228,11 @@ public final class NativeProgram implements ServerSupplier {
         return with(copy -> copy.shared.add(path.toAbsolutePath().normalize().toString()));
     }
 
+    /** Returns a copy that does not see a file or directory inside a directory that it can read. The path need not exist yet. */
+    NativeProgram hiding(Path path) {
+        return with(copy -> copy.hidden.add(path.toString()));
+    }
+
     /** Returns a copy that can read no other real files than these. */
     NativeProgram readingOnly(List<Path> paths) {
         return with(copy -> {
@@ -264,6 +271,10 @@ public final class NativeProgram implements ServerSupplier {
 
     Set<String> sharedPaths() {
         return shared;
+    }
+
+    Set<String> hiddenPaths() {
+        return hidden;
     }
 
     Map<String, String> roles() {
