@@ -8,6 +8,8 @@
 // One write is limited to this size.
 #define MAX_WRITE_BYTES (256 << 20)
 
+#define TEMPORARY_COPY "/proc/.copy"
+
 // The thread whose change is on its way to the disk. Other changes wait, so that both copies of a file change in the same order.
 static pid_t changing;
 
@@ -57,7 +59,7 @@ static void resolve(Thread *t, int directory, uint64_t address, Name *name) {
     char *slash = strrchr(given, '/');
     const char *last = slash ? slash + 1 : given;
     if (slash) *slash = 0;
-    int parent = locate(t, directory, !slash ? "." : *given ? given : "/");
+    int parent = open_as(t, directory, !slash ? "." : *given ? given : "/", O_PATH);
     if (find_on_disk(parent, &name->status, name->path) && S_ISDIR(name->status.st_mode) && strlen(last) <= NAME_MAX) {
         name->is_on_disk = true;
         name->exists = !fstatat(parent, last, &name->status, AT_SYMLINK_NOFOLLOW);
@@ -175,12 +177,31 @@ static int descriptor_in(const char *path) {
     return has_number && !path[length] ? file : -1;
 }
 
+// Opens a file without a name that has a given content.
+static Outcome open_content(Thread *t, int flags, const void *content, size_t length) {
+    int file = MUST(open(".." TEMPORARY_COPY, O_WRONLY | O_CREAT | O_EXCL, 0444));
+    MUST(write(file, content, length));
+    close(file);
+    strcpy(scratch->paths[1], TEMPORARY_COPY);
+    long result = perform(t, SYS_openat, (uint64_t[6]){AT_FDCWD, address_in_program(scratch->paths[1]), flags});
+    unlink(".." TEMPORARY_COPY);
+    return respond(t, result);
+}
+
 Outcome open_file(Thread *t) {
     bool is_relative = t->number == SYS_openat;
     int flags = t->number == SYS_creat ? O_CREAT | O_TRUNC : t->arg[is_relative + 1];
     char path[PATH_MAX];
-    int file = peek_path(t, t->arg[is_relative], path) ? descriptor_in(path) : -1;
+    if (!peek_path(t, t->arg[is_relative], path)) return RUNS;
+    int file = descriptor_in(path);
     if (file >= 0) return respond(t, perform(t, SYS_fcntl, (uint64_t[6]){file, flags & O_CLOEXEC ? F_DUPFD_CLOEXEC : F_DUPFD}));
+    size_t length;
+    void *content = flags & (O_ACCMODE | O_CREAT | O_TRUNC) ? NULL : read_bytecode(t, is_relative ? (int)t->arg[0] : AT_FDCWD, path, &length);
+    if (content) {
+        open_content(t, flags, content, length);
+        free(content);
+        return RUNS;
+    }
     if (!(flags & (O_CREAT | O_TRUNC))) return RUNS;
     Name name;
     resolve(t, is_relative ? (int)t->arg[0] : AT_FDCWD, t->arg[is_relative], &name);

@@ -6,9 +6,6 @@
 #include <stddef.h>
 #include <sys/statfs.h>
 
-// 1 January 2025: the time of files that the program has not written during this boot.
-#define LONG_AGO (1735689600 * SECOND)
-
 #define BLOCK_BYTES 4096
 #define BLOCKS (1L << 28)
 #define EXT4_MAGIC 0xEF53
@@ -74,8 +71,11 @@ static int compare_entries(const void *left, const void *right) {
 // Returns the number of entries from a position on. Each has the position after it.
 static size_t read_entries(DIR *directory, off_t position, struct dirent **entries) {
     size_t count = 0;
+    char parent[PATH_MAX], path[PATH_MAX];
+    bool may_hide = !has_namespaces && hidden_paths && real_path_of(dirfd(directory), parent);
     for (const struct dirent *each; (each = readdir(directory));) {
         if (position_of(each->d_name) < position) continue;
+        if (may_hide && join(path, parent, "/", each->d_name) && is_hidden(path)) continue;
         if (count % 64 == 0) *entries = resize(*entries, (count + 64) * sizeof **entries);
         struct dirent *entry = &(*entries)[count++];
         *entry = (struct dirent){.d_off = position_of(each->d_name) + 1};

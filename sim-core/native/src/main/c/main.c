@@ -4,7 +4,7 @@
 #include <sched.h>
 
 // Lists of strings that end with a null pointer.
-static char **shared, **arguments, **environment;
+static char **arguments, **environment;
 
 static void add(char ***list, const char *string) {
     size_t count = 0;
@@ -33,7 +33,8 @@ static void await_turn(void) {
             is_interactive = true;
             has_nonblocking_console = frame.id;
             break;
-        case SHARE: add(&shared, data); break;
+        case SHARE: add(&shared_paths, data); break;
+        case HIDE: add(&hidden_paths, data); break;
         case ARGUMENT: add(&arguments, data); break;
         case VARIABLE: add(&environment, data); break;
         case BOOT:
@@ -41,8 +42,8 @@ static void await_turn(void) {
             own_address = frame.second;
             snprintf(host_name, sizeof host_name, "%s", data);
             static const char *const devices[] = {"/dev/null", "/dev/zero", "/dev/random", "/dev/urandom", NULL};
-            for (const char *const *each = devices; *each; each++) add(&shared, *each);
-            enter_sandbox(shared);
+            for (const char *const *each = devices; *each; each++) add(&shared_paths, *each);
+            enter_sandbox();
             create_clock();
             start_watchdog(frame.id);
             break;

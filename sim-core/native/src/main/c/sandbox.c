@@ -1,6 +1,7 @@
 // Gives the node its own user, processes and file tree, and no network.
 #include "supervisor.h"
 
+#include <dirent.h>
 #include <sched.h>
 #include <sys/mount.h>
 #include <sys/personality.h>
@@ -55,12 +56,33 @@ void make_parents(const char *path, mode_t mode) {
     }
 }
 
+static bool contains_hidden(const char *directory) {
+    for (char **each = hidden_paths; each && *each; each++) {
+        if (is_below(*each, directory)) return true;
+    }
+    return false;
+}
+
+static void share(const char *path);
+
+// Rebuilds a directory from its entries. A mount on top of a hidden entry would not remove its name, and needs the entry to exist.
+static void share_entries(const char *real, const char *path) {
+    require(mount("none", path, "tmpfs", 0, "mode=755"), path);
+    DIR *directory = opendir(real);
+    if (!directory) fail("%s: %s", path, strerror(errno));
+    for (const struct dirent *each; (each = readdir(directory));) {
+        char entry[PATH_MAX];
+        if (join(entry, path, "/", each->d_name)) share(entry);
+    }
+    closedir(directory);
+}
+
 // Shows a real file, directory or symbolic link at the same path, read-only. One that does not exist is skipped.
 static void share(const char *path) {
     char real[PATH_MAX], target[PATH_MAX] = "";
     struct stat status;
     snprintf(real, sizeof real, REAL "%s", path);
-    if (lstat(real, &status) || !access(path, F_OK)) return;
+    if (is_hidden(path) || !lstat(path, &status) || lstat(real, &status)) return;
     make_parents(path, 0755);
     if (S_ISLNK(status.st_mode)) {
         MUST(readlink(real, target, sizeof target - 1));
@@ -68,7 +90,8 @@ static void share(const char *path) {
         return;
     }
     require(S_ISDIR(status.st_mode) ? mkdir(path, 0755) : close(creat(path, 0644)), path);
-    require(mount(real, path, NULL, MS_BIND | MS_REC, NULL), path);
+    if (S_ISDIR(status.st_mode) && contains_hidden(path)) share_entries(real, path);
+    else require(mount(real, path, NULL, MS_BIND | MS_REC, NULL), path);
     uint64_t attributes[4] = {READ_ONLY};
     MUST(syscall(CALL_MOUNT_SETATTR, AT_FDCWD, path, RECURSIVE, attributes, sizeof attributes));
 }
@@ -80,7 +103,9 @@ static void make_directories(void) {
     MUST(mkdir("." DATA, 0700));
 }
 
-static void mount_tree(char **shared) {
+static int compare_lengths(const void *left, const void *right) { return (int)strlen(*(char *const *)left) - (int)strlen(*(char *const *)right); }
+
+static void mount_tree(void) {
     MUST(mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL));
     // The node's files are in memory, and disappear with it. Any directory can serve as the mount point.
     MUST(mount("none", "/sys", "tmpfs", 0, "size=1g,mode=755"));
@@ -89,7 +114,11 @@ static void mount_tree(char **shared) {
     MUST(chdir("/"));
     make_directories();
     MUST(mount("none", DATA, "tmpfs", 0, "size=4g,mode=700"));
-    for (char **each = shared; *each; each++) share(*each);
+    size_t count = 0;
+    while (shared_paths[count]) count++;
+    // A directory must be mounted before the paths inside it, which would otherwise create it.
+    qsort(shared_paths, count, sizeof *shared_paths, compare_lengths);
+    for (char **each = shared_paths; *each; each++) share(*each);
     MUST(umount2(REAL, MNT_DETACH));
     MUST(rmdir(REAL));
 }
@@ -97,23 +126,23 @@ static void mount_tree(char **shared) {
 // Without namespaces, makes a shared file or directory appear when the program lists its parent.
 static void add_placeholder(const char *path) {
     struct stat status;
-    if (stat(path, &status)) return;
+    if (is_hidden(path) || stat(path, &status)) return;
     make_parents(path + 1, 0755);
     if (S_ISDIR(status.st_mode)) mkdir(path + 1, 0755);
     else close(creat(path + 1, 0));
 }
 
-void enter_sandbox(char **shared) {
+void enter_sandbox(void) {
     if (has_namespaces) enter_namespaces();
     umask(022);
     real_proc = MUST(open("/proc", O_PATH | O_CLOEXEC));
     if (has_namespaces) {
-        mount_tree(shared);
+        mount_tree();
     } else {
         MUST(prctl(PR_SET_CHILD_SUBREAPER, 1));
-        create_tree(shared);
+        create_tree();
         make_directories();
-        for (char **each = shared; *each; each++) add_placeholder(*each);
+        for (char **each = shared_paths; *each; each++) add_placeholder(*each);
     }
     add_process_id(getpid());
     MUST(chdir("." DATA));
