@@ -643,6 +643,12 @@ public final class Simulation {
         return world.nodes.ids();
     }
 
+    /** Returns whether a node's process has exited with the restart delay {@link Long#MAX_VALUE}. A heal leaves such a node down. */
+    @API(status = API.Status.INTERNAL)
+    public boolean hasFinished(NodeId id) {
+        return world.lifecycle.hasFinished(node(id));
+    }
+
     /** Returns whether a node was removed permanently. */
     public boolean isRemoved(NodeId id) {
         return node(id).isRemoved();

@@ -110,10 +110,7 @@ final class Deployment {
                 .map(name -> "endpoints has the unknown node '" + name + "': choose from " + nodes);
         Stream<String> files = specified.stream()
                 .flatMap(node -> node.files().keySet().stream())
-                .filter(path -> !path.matches("[^/\\x00]{1,255}(/[^/\\x00]{1,255}){0,20}")
-                        || ("/" + path + "/").matches(".*/\\.\\.?/.*"))
-                .map(path ->
-                        "the file '" + path + "' must be inside the working directory: use a path such as app.conf");
+                .flatMap(path -> Stream.ofNullable(NativeSystem.problemWithFile(path)));
         return Stream.concat(endpoints, files).findFirst().orElse(null);
     }
 

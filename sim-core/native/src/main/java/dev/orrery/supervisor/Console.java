@@ -40,7 +40,7 @@ final class Console {
 
     /** Ends the current line. */
     void finish() {
-        String text = line.toString(StandardCharsets.UTF_8).strip();
+        String text = line.toString(StandardCharsets.UTF_8).stripTrailing().replace("\t", "    ");
         line.reset();
         if (!text.isEmpty()) {
             print(text);
@@ -55,7 +55,8 @@ final class Console {
                 host.role(role);
             }
         });
-        last.add(text.length() > MAX_QUOTED_LENGTH ? text.substring(0, MAX_QUOTED_LENGTH) + "…" : text);
+        String quoted = text.strip();
+        last.add(quoted.length() > MAX_QUOTED_LENGTH ? quoted.substring(0, MAX_QUOTED_LENGTH) + "…" : quoted);
         if (last.size() > MAX_LAST_LINES) {
             last.remove();
         }

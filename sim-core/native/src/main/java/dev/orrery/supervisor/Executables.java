@@ -47,6 +47,9 @@ final class Executables {
                 .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
                 // Debian's wrapper for psql needs /etc, so the program behind it is used.
                 .filter(file -> !real(file).endsWith("pg_wrapper"))
+                // The shims of pyenv and asdf are scripts that need the user's home directory.
+                .filter(file ->
+                        name.contains("/") || !directory(file.toAbsolutePath()).endsWith("shims"))
                 .findFirst()
                 // The file itself may be a link whose name matters, as for redis-server.
                 .map(found -> real(directory(found.toAbsolutePath())).resolve(found.getFileName()));
@@ -89,10 +92,10 @@ final class Executables {
     /** Returns the real files and directories that a program needs to read: the system's, and those of its own installation. */
     static List<String> sharedWith(Path executable) {
         List<String> paths = new ArrayList<>(SYSTEM);
-        for (Path file : List.of(executable, real(executable))) {
+        for (Path file : links(executable)) {
             Path directory = directory(file);
             if (directory.endsWith("bin") || directory.endsWith("sbin")) {
-                Stream.of("bin", "sbin", "lib", "lib64", "libexec", "share")
+                Stream.of("bin", "sbin", "lib", "lib64", "libexec", "share", "pyvenv.cfg")
                         .forEach(
                                 name -> paths.add(directory.resolveSibling(name).toString()));
             } else {
@@ -100,6 +103,21 @@ final class Executables {
             }
         }
         return paths.stream().distinct().toList();
+    }
+
+    /** Returns a path, and each path to which its chain of symbolic links leads. */
+    private static List<Path> links(Path executable) {
+        List<Path> chain = new ArrayList<>(List.of(executable, real(executable)));
+        try {
+            for (Path link = executable; Files.isSymbolicLink(link); chain.add(link)) {
+                link = real(directory(link))
+                        .resolve(Files.readSymbolicLink(link))
+                        .normalize();
+            }
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+        return chain;
     }
 
     /** Returns the version and the hash of an executable. */
@@ -127,7 +145,7 @@ final class Executables {
         return Objects.requireNonNull(file.getParent());
     }
 
-    private static Path real(Path path) {
+    static Path real(Path path) {
         try {
             return path.toRealPath();
         } catch (IOException unreadable) {

@@ -3,19 +3,22 @@ package dev.orrery.supervisor;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.ProcessExit;
 import dev.orrery.sim.node.Reply;
 import dev.orrery.sim.node.Server;
 import dev.orrery.sim.node.Timer;
+import dev.orrery.sim.service.Service;
 import dev.orrery.supervisor.Frame.Kind;
 import dev.orrery.tcp.Tcp;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One boot of a {@link NativeProgram}. Virtual time stands still while the program runs, and the program stands still at all other times. */
@@ -24,7 +27,7 @@ public final class NativeProcess implements Server {
     static final long START_NANOS = 1_767_225_600L * 1_000_000_000;
 
     private static final long RESTART_NANOS = 1_000_000_000;
-    private static final long NEVER_NANOS = Duration.ofDays(10_000).toNanos();
+
     private static final long STOP_NANOS = 30_000_000_000L;
     private static final long MAX_CLOCK_OFFSET_NANOS = 1_000_000;
 
@@ -52,6 +55,9 @@ public final class NativeProcess implements Server {
 
     /** Null unless the program is an {@link InteractiveProgram}. */
     InteractiveProgram.@Nullable Terminal terminal;
+
+    /** The service of each node that is one of several replicas. It is the node's role, and a host name for all replicas. */
+    Map<String, String> replicas = Map.of();
 
     private final ByteArrayOutputStream input = new ByteArrayOutputStream();
 
@@ -120,6 +126,9 @@ public final class NativeProcess implements Server {
     private void boot() {
         supervisor = Supervisor.start();
         String name = host.self().name();
+        if (replicas.containsKey(name)) {
+            host.role(replicas.get(name));
+        }
         if (terminal != null) {
             send(Frame.of(Kind.INTERACTIVE, terminal.isNonBlocking() ? 1 : 0, 0));
         }
@@ -129,6 +138,8 @@ public final class NativeProcess implements Server {
         program.get().variables(host.self()).forEach(variable -> send(Frame.of(Kind.VARIABLE, variable)));
         int loopSeconds = Integer.getInteger(LOOP_SECONDS, DEFAULT_LOOP_SECONDS);
         send(new Frame(Kind.BOOT, loopSeconds, host.random().next(), Streams.number(tcp.localHost()), bytes(name)));
+        // Without this, a name resolves only to its first address.
+        files.put("/etc/host.conf", "multi on\n");
         files.boot(program.get().initialFiles(host.self()), () -> {
             isIdle = true;
             advance(/* isDue= */ true);
@@ -172,7 +183,7 @@ public final class NativeProcess implements Server {
         isIdle = false;
         if (knownNodes < nodes.size() || knownNodes == 0) {
             knownNodes = Math.max(1, nodes.size());
-            files.put("/etc/hosts", tcp.hosts());
+            files.put("/etc/hosts", tcp.hosts() + serviceHosts());
         }
         streams.exchange();
         while (hasNews && supervisor != null) {
@@ -206,6 +217,22 @@ public final class NativeProcess implements Server {
             }
         }
         isIdle = supervisor != null;
+    }
+
+    private String serviceHosts() {
+        return nodes.stream()
+                .filter(node -> replicas.containsKey(node.name()))
+                .map(node -> Tcp.hostAddress(node) + " " + replicas.get(node.name()) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /** Returns whether the program has started, and has not been asked to stop. */
+    boolean isRunning() {
+        return isIdle && !isStopping;
+    }
+
+    List<Tcp.Listener> listeners() {
+        return tcp.listeners();
     }
 
     private long monotonic() {
@@ -257,7 +284,13 @@ public final class NativeProcess implements Server {
         if (!isStopping) {
             exited.accept(console.lastLines(), status);
         }
-        host.exit(status == 0 ? NEVER_NANOS : RESTART_NANOS, "with status " + status + console.lastLines());
+        Service.Restart policy = program.get().restart();
+        boolean isByDesign = program.get().isExitingByDesign();
+        // A stop may outlast its fault, and the program must then restart whatever its status.
+        boolean restarts =
+                isStopping || policy == Service.Restart.ALWAYS || (status != 0 && policy != Service.Restart.NO);
+        host.exit(
+                restarts ? RESTART_NANOS : Long.MAX_VALUE, ProcessExit.reason(status, isByDesign, console.lastLines()));
     }
 
     @Override

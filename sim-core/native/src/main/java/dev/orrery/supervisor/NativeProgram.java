@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Server;
+import dev.orrery.sim.service.Service;
 import dev.orrery.sim.system.Binary;
 import dev.orrery.sim.system.ServerSupplier;
 import dev.orrery.sim.system.SetupException;
@@ -67,6 +68,7 @@ public final class NativeProgram implements ServerSupplier {
 
     private int stopSignal = SIGTERM;
     private boolean isHashingCalls;
+    private Service.Restart restart = Service.Restart.AFTER_FAULTS;
 
     private NativeProgram() {}
 
@@ -84,6 +86,7 @@ public final class NativeProgram implements ServerSupplier {
                 .environment("HOSTNAME", "{self}")
                 .environment("LANG", "C.UTF-8")
                 .environment("TZ", "UTC")
+                .environment("PYTHONUNBUFFERED", "1")
                 .environment("OPENSSL_ia32cap", WITHOUT_RDRAND);
     }
 
@@ -109,7 +112,8 @@ public final class NativeProgram implements ServerSupplier {
         return Supervisor.weaknesses();
     }
 
-    private NativeProgram usingProgramsIn(String script) {
+    /** Returns a copy that can execute the installed programs that a script mentions. */
+    NativeProgram usingProgramsIn(String script) {
         return with(copy -> WORD.matcher(script)
                 .results()
                 .map(MatchResult::group)
@@ -117,6 +121,10 @@ public final class NativeProgram implements ServerSupplier {
                 .filter(word -> word.startsWith("/") || !word.contains("/"))
                 .flatMap(word -> Executables.lookUp(word).stream())
                 .forEach(copy::use));
+    }
+
+    NativeProgram using(Path executable) {
+        return with(copy -> copy.use(executable));
     }
 
     private void use(Path executable) {
@@ -154,6 +162,7 @@ public final class NativeProgram implements ServerSupplier {
         copy.prepared = prepared;
         copy.preparation = preparation;
         copy.stopSignal = stopSignal;
+        copy.restart = restart;
         change.accept(copy);
         return copy;
     }
@@ -194,7 +203,7 @@ public final class NativeProgram implements ServerSupplier {
      */
     public NativeProgram preparedBy(String program, String... arguments) {
         NativeProgram command = running(program, arguments);
-        List<?> key = List.of(preparation, command.words, command.environment, command.files);
+        List<?> key = List.of(preparation, command.words, command.environment, command.files, command.shared);
         SortedMap<String, byte[]> result = Preparation.filesAfter(command, key);
         return with(copy -> {
             copy.prepared = result;
@@ -210,6 +219,26 @@ public final class NativeProgram implements ServerSupplier {
      */
     public NativeProgram role(String role, String printed) {
         return with(copy -> copy.roles.put(printed, role));
+    }
+
+    /** Returns a copy that may exit with an error at any time. Otherwise, a run does not pass after a crash that no fault explains. */
+    @API(status = EXPERIMENTAL, since = "0.4.0")
+    public NativeProgram exitsByDesign() {
+        return restarting(Service.Restart.ON_FAILURE);
+    }
+
+    NativeProgram restarting(Service.Restart policy) {
+        return with(copy -> copy.restart = policy);
+    }
+
+    /** Returns whether the program has declared that it exits. */
+    @API(status = API.Status.INTERNAL)
+    public boolean isExitingByDesign() {
+        return restart == Service.Restart.ON_FAILURE || restart == Service.Restart.ALWAYS;
+    }
+
+    Service.Restart restart() {
+        return restart;
     }
 
     /** Returns a copy that gets another signal than {@code SIGTERM} for a graceful stop, such as 2 for {@code SIGINT}. */

@@ -3,7 +3,10 @@ package dev.orrery.tcp;
 import dev.orrery.sim.trace.PlainValues;
 import dev.orrery.sim.trace.TransportMessage;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A part of a stream between two sockets.
@@ -26,6 +29,9 @@ public record Segment(
     private static final int HEADER_BYTES = 40;
 
     private static final int MAX_CHECKED_BYTES = 64;
+    private static final int MAX_SHOWN_BYTES = 1024;
+    private static final Pattern BINARY = Pattern.compile("[\\p{Cc}\\u2028-\\u202E\\uFFFD]+");
+    private static final Pattern WORD = Pattern.compile("\\p{Alpha}{4}");
 
     /** The purposes of segments. */
     public enum Kind {
@@ -93,6 +99,20 @@ public record Segment(
 
     @Override
     public String payload(PlainValues values) {
-        return kind == Kind.DATA ? values.text(data) : kind.name();
+        String text = text();
+        return kind != Kind.DATA ? kind.name() : text == null ? values.text(data) : '"' + text + '"';
+    }
+
+    @Override
+    public @Nullable String text() {
+        // Protocols such as PostgreSQL's have text between binary headers.
+        String text = new String(data, 0, Math.min(data.length, MAX_SHOWN_BYTES), StandardCharsets.UTF_8)
+                .replaceAll("\\r?\\n|\\t", " ");
+        int readable = BINARY.matcher(text).replaceAll("").length();
+        boolean isText = 2 * readable > text.length()
+                && (readable == text.length() || WORD.matcher(text).find());
+        return isText
+                ? BINARY.matcher(text).replaceAll("·").strip() + (data.length > MAX_SHOWN_BYTES ? "…" : "")
+                : null;
     }
 }

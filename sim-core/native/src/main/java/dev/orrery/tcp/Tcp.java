@@ -139,6 +139,11 @@ public class Tcp {
                 .collect(Collectors.joining());
     }
 
+    /** Returns the open listeners. */
+    public List<Listener> listeners() {
+        return List.copyOf(listeners);
+    }
+
     /** Returns the name of a host by its address; the address as text if it is not in the simulation. */
     public String name(InetAddress address) {
         if (address.isLoopbackAddress()) {

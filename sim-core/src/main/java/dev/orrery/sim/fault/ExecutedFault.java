@@ -27,4 +27,10 @@ public record ExecutedFault(String id, PlannedFault planned, long at, long until
     public ExecutedFault {
         nodes = List.copyOf(nodes);
     }
+
+    /** Returns whether the fault may have corrupted or wiped durable data, which can show at any later time. */
+    @API(status = API.Status.INTERNAL)
+    public boolean corrupts() {
+        return planned.fault().action().behaviour().damage().compareTo(PermanentDamage.Degree.DAMAGED) >= 0;
+    }
 }

@@ -132,21 +132,29 @@ final class Execution {
             }
         }
         for (NodeId node : healed) {
-            if (!context.simulation.isRemoved(node)) {
+            if (!context.simulation.isRemoved(node) && !context.simulation.hasFinished(node)) {
                 context.simulation.restart(node);
             }
         }
     }
 
     List<ExecutedFault> executed() {
-        return occurrences.stream().map(Execution::executed).toList();
+        return occurrences.stream().map(this::executed).toList();
     }
 
-    private static ExecutedFault executed(Occurrence occurrence) {
+    List<ExecutedFault> effective() {
+        return occurrences.stream()
+                .filter(occurrence -> occurrence.whyIneffective() == null)
+                .map(this::executed)
+                .toList();
+    }
+
+    private ExecutedFault executed(Occurrence occurrence) {
         DurationRange length = occurrence.fault.lasts() && occurrence.length != Occurrence.OPEN
                 ? DurationRange.exactly(occurrence.length)
                 : null;
-        PlannedFault planned = new PlannedFault(occurrence.fault, new Timing.At(occurrence.at), length);
+        PlannedFault planned =
+                new PlannedFault(occurrence.fault, new Timing.At(occurrence.at - context.origin), length);
         long until = occurrence.until == Occurrence.OPEN ? ExecutedFault.NEVER : occurrence.until;
         return new ExecutedFault(occurrence.id(), planned, occurrence.at, until, occurrence.nodes, occurrence.what);
     }

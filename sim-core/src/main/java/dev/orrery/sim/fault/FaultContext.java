@@ -21,6 +21,9 @@ final class FaultContext {
     private final Map<NodeId, ActiveFaults> active = new TreeMap<>();
     private boolean healed;
 
+    /** The virtual time from which the times in the plan count, in nanoseconds. */
+    long origin;
+
     FaultContext(Simulation simulation, Newcomers newcomers) {
         this.simulation = simulation;
         this.newcomers = newcomers;

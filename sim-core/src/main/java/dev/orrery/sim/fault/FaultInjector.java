@@ -40,7 +40,7 @@ public final class FaultInjector {
     /** Delay in nanoseconds from a report to the fault that it triggers: the handler that reported finishes first. */
     private static final long TRIGGER_DELAY = 1;
 
-    private final FaultPlan plan;
+    private FaultPlan plan;
     private final Simulation simulation;
     private final FaultContext context;
     private final Execution execution;
@@ -50,6 +50,7 @@ public final class FaultInjector {
     private final List<FaultOutcome> outcomes = new ArrayList<>();
 
     private final List<NodeId> core = new ArrayList<>();
+    private final List<NodeId> companions = new ArrayList<>();
 
     /**
      * Schedules the faults of a plan.
@@ -62,15 +63,27 @@ public final class FaultInjector {
         context = new FaultContext(simulation, newcomers);
         execution = new Execution(context);
         draws = new Draws(simulation.seed());
-        plan.faults().forEach(this::arm);
         simulation.observe(new EventTrigger());
+        schedule();
+    }
+
+    /** Starts a plan whose times count from now. The injector must have been created with {@link FaultPlan#NONE}. */
+    @API(status = INTERNAL)
+    public void start(FaultPlan later) {
+        plan = later;
+        context.origin = simulation.now();
+        schedule();
+    }
+
+    private void schedule() {
+        plan.faults().forEach(this::arm);
         if (plan.nemesis() != null) {
             nextEpisode(
                     new NemesisScript(plan.nemesis(), simulation.seed().key("nemesis")),
                     new BudgetCheck(plan.nemesis().budget(), context));
         }
         if (plan.heal() != null) {
-            context.agenda.heal(plan.heal().at(), this::heal);
+            context.agenda.heal(context.origin + plan.heal().at(), this::heal);
         }
     }
 
@@ -82,6 +95,12 @@ public final class FaultInjector {
     /** Marks a registered server as a lock's protected resource. Random targets never select it, and a healed quorum always includes it. */
     public void resource(NodeId node) {
         context.roster.markResource(node);
+    }
+
+    /** Marks a registered server that is not a replica, such as a proxy. A healed quorum always includes it, and does not count it. */
+    @API(status = INTERNAL)
+    public void companion(NodeId node) {
+        companions.add(node);
     }
 
     /** Registers a client, which is affected only by faults that target it explicitly. */
@@ -127,9 +146,10 @@ public final class FaultInjector {
         outcomes.add(outcome);
         if (planned.timing() instanceof Timing.At at) {
             context.agenda.begin(
-                    at.time(), () -> execution.begin(planned, null, null, Draws.occurrence(key, 0), outcome));
+                    context.origin + at.time(),
+                    () -> execution.begin(planned, null, null, Draws.occurrence(key, 0), outcome));
         } else if (planned.timing() instanceof Timing.Every every) {
-            context.agenda.begin(every.first(), () -> repeat(planned, every, key, 0, outcome));
+            context.agenda.begin(context.origin + every.first(), () -> repeat(planned, every, key, 0, outcome));
         } else if (planned.timing() instanceof Timing.When when) {
             waiting.add(new Waiting(planned, when.trigger(), key, outcome));
         }
@@ -184,7 +204,10 @@ public final class FaultInjector {
         List<NodeId> order = new ArrayList<>(TargetChoice.shuffled(servers, key));
         order.sort(Comparator.comparing(context.damage::isDamaged));
         Set<NodeId> quorum = new TreeSet<>(context.roster.resources());
-        for (List<NodeId> electorate : context.electorates()) {
+        quorum.addAll(companions);
+        for (List<NodeId> group : context.electorates()) {
+            List<NodeId> electorate =
+                    group.stream().filter(node -> !companions.contains(node)).toList();
             order.stream()
                     .filter(electorate::contains)
                     .limit(TargetChoice.majority(electorate.size()))
@@ -250,6 +273,12 @@ public final class FaultInjector {
     /** Returns the faults that have started so far, in order. */
     public List<ExecutedFault> executed() {
         return execution.executed();
+    }
+
+    /** Returns the started faults that have had an effect so far. For example, a partition must have blocked a message. */
+    @API(status = INTERNAL)
+    public List<ExecutedFault> effective() {
+        return execution.effective();
     }
 
     /**

@@ -2,6 +2,8 @@ package dev.orrery.sim.node;
 
 import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 
 /**
@@ -11,4 +13,30 @@ import org.apiguardian.api.API;
  * @param reason the reason that it gave, as a clause such as {@code with status 1}
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
-public record ProcessExit(NodeId node, long at, String reason) {}
+public record ProcessExit(NodeId node, long at, String reason) {
+    private static final Pattern OF_A_PROGRAM = Pattern.compile("with status (-?\\d{1,10})(, by design)?");
+
+    /**
+     * Returns the reason for a hosted program's exit.
+     *
+     * @param lastLines the end of the reason
+     */
+    @API(status = API.Status.INTERNAL)
+    public static String reason(int status, boolean isByDesign, String lastLines) {
+        return "with status " + status + (isByDesign ? ", by design" : "") + lastLines;
+    }
+
+    /** Returns a hosted program's exit status, which is 128 plus the signal if a signal ended it; 0 for other processes. */
+    @API(status = API.Status.INTERNAL)
+    public int status() {
+        Matcher program = OF_A_PROGRAM.matcher(reason);
+        return program.lookingAt() ? (int) Long.parseLong(program.group(1)) : 0;
+    }
+
+    /** Returns whether the program has declared that it exits and restarts. */
+    @API(status = API.Status.INTERNAL)
+    public boolean isByDesign() {
+        Matcher program = OF_A_PROGRAM.matcher(reason);
+        return program.lookingAt() && program.group(2) != null;
+    }
+}

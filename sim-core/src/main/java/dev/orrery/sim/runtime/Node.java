@@ -66,6 +66,9 @@ public final class Node {
     /** The virtual time in nanoseconds at which a supervisor boots the node after an exit of its process; {@link #NEVER} if none does. */
     long restartAt = NEVER;
 
+    /** Whether its process has exited, and asked not to be restarted. */
+    boolean hasFinished;
+
     Node(HostServices services, Seed seed, NodeId id, Function<Host, Process> factory, DriftingClock clock) {
         this.index = id.index();
         this.id = id;

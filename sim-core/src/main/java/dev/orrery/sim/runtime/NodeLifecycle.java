@@ -87,6 +87,7 @@ public final class NodeLifecycle {
 
     private void boot(Node node) {
         int number = nodes.nextIncarnation(node.index);
+        node.hasFinished = false;
         node.remains = null;
         try {
             dispatch.beforeHandler(node);
@@ -164,6 +165,10 @@ public final class NodeLifecycle {
             node.crashDisk(CrashPolicy.KEEP);
             touch("exit", node);
         }
+        if (restartNanos == Node.NEVER) {
+            node.hasFinished = true;
+            return;
+        }
         long restartAt = Durations.plus(loop.now(), restartNanos);
         node.restartAt = restartAt;
         long cause = recorder == null ? 0 : recorder.cause();
@@ -175,6 +180,11 @@ public final class NodeLifecycle {
                 restart(node);
             }
         });
+    }
+
+    /** Returns whether a node's process has exited, and asked not to be restarted. */
+    public boolean hasFinished(Node node) {
+        return node.hasFinished;
     }
 
     /** Returns the processes that ended themselves and gave a reason, in the order of time. */

@@ -21,4 +21,12 @@ public interface NativeSystem extends SystemProvider {
 
     /** Returns this system for the nodes of a scenario, in order. Use the result to validate options and to create clusters. */
     SystemProvider on(List<Node> nodes);
+
+    /** Returns what is wrong with the path of an initial file, or null. */
+    @API(status = API.Status.INTERNAL)
+    static @Nullable String problemWithFile(String path) {
+        return path.matches("[^/\\x00]{1,255}(/[^/\\x00]{1,255}){0,20}") && !("/" + path + "/").matches(".*/\\.\\.?/.*")
+                ? null
+                : "the file '" + path + "' must be inside the working directory: use a path such as app.conf";
+    }
 }

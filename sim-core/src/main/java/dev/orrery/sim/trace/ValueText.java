@@ -84,6 +84,10 @@ final class ValueText {
 
     private void writeRecord(Record record, JsonText out) {
         out.raw('{');
+        String text = record instanceof TransportMessage transport ? transport.text() : null;
+        if (text != null) {
+            out.raw("\"text\":").string(text).raw(',');
+        }
         RecordShapes.Component[] components = shapes.of(record.getClass());
         for (int i = 0; i < components.length; i++) {
             if (i > 0) {

@@ -1,0 +1,54 @@
+package dev.orrery.sim.service;
+
+import dev.orrery.sim.node.Host;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.Process;
+import dev.orrery.sim.system.Binary;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** The means to run services on this machine, which {@link java.util.ServiceLoader} discovers. Directories are absolute paths. */
+public interface ServiceHost {
+    /** A program that is prepared, and can boot any number of times. */
+    interface Launcher {
+        /**
+         * Creates the process for one boot.
+         *
+         * @param nodes the nodes that exist; the list grows during the run
+         * @param replicas the service of each node that is one of several replicas, by the node's name
+         */
+        Boot boot(Host host, List<NodeId> nodes, Map<String, String> replicas);
+
+        /** Returns the installed programs that it executes. */
+        List<Binary> binaries();
+    }
+
+    /**
+     * One boot of a program.
+     *
+     * @param obstacle returns why the running program is not ready, or null if it is ready
+     */
+    record Boot(Process process, Supplier<@Nullable String> obstacle) {}
+
+    /**
+     * Prepares a service.
+     *
+     * @param scripts reads an SQL script from its absolute path
+     * @throws dev.orrery.sim.system.SetupException if a program or a file is missing, or the preparation fails
+     */
+    Launcher service(Service service, String directory, UnaryOperator<String> scripts);
+
+    /** Prepares a test's command, which ends at its first error and never restarts. */
+    Launcher test(String command, Service.Inputs inputs, String directory);
+
+    /** Returns checksums of the files under some paths, by their relative paths. Orrery's own output is omitted. */
+    SortedMap<String, String> checksums(List<String> paths, String directory);
+
+    /** Returns a warning if this machine weakens the confinement or the determinism of programs; otherwise null. */
+    @Nullable
+    String warning();
+}
