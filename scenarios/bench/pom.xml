@@ -42,4 +42,28 @@
       <scope>runtime</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <resources>
+      <!-- A benchmark runs this example. -->
+      <resource>
+        <directory>${root.directory}/examples/services</directory>
+        <targetPath>dev/orrery/scenarios/bench/services</targetPath>
+        <includes>
+          <include>checkout.yaml</include>
+          <include>pytest.ini</include>
+          <include>schema.sql</include>
+          <include>shop.py</include>
+          <include>tests/*.py</include>
+        </includes>
+      </resource>
+      <resource>
+        <directory>${root.directory}</directory>
+        <targetPath>META-INF</targetPath>
+        <includes>
+          <include>LICENSE</include>
+        </includes>
+      </resource>
+    </resources>
+  </build>
 </project>

@@ -52,13 +52,16 @@ public final class Page {
         }
         LockSection.write(page, run.result());
         ChecksSection.write(page, run);
+        LogSection.write(page, run);
         InsightSection.write(page, run);
         if (!passed) {
             BalanceSection.write(page, run.result());
         }
         GoalsSection.write(page, run);
         TimelineSection.write(page, run);
-        LoadSection.write(page, run);
+        if (!run.result().hasServices()) {
+            LoadSection.write(page, run);
+        }
         BreakdownSection.write(page, run.result());
         SystemSection.write(page, run);
         MessagesSection.write(page, run);

@@ -216,11 +216,13 @@ final class VerdictSection {
                 "steps",
                 Format.count(result.extent().events()),
                 result.system().name() + ", " + nodes(result));
-        tile(
-                page,
-                requests.isComplete() ? "requests due" : "requests sent",
-                Format.count(requests.counts().due()),
-                (requests.from() > 0 ? "after the warm-up: " : "") + RequestFigures.describe(requests.counts()));
+        if (!result.hasServices()) {
+            tile(
+                    page,
+                    requests.isComplete() ? "requests due" : "requests sent",
+                    Format.count(requests.counts().due()),
+                    (requests.from() > 0 ? "after the warm-up: " : "") + RequestFigures.describe(requests.counts()));
+        }
         requests.latency(LatencyFigures.ALL)
                 .ifPresent(all -> tile(
                         page,

@@ -13,6 +13,7 @@ import dev.orrery.scenarios.folder.TracedRun;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.scenarios.run.LogExcerpt;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.shrink.RunSize;
@@ -155,14 +156,14 @@ final class FailedRun {
                     : "";
         }
         if (shrunk == null) {
-            FailedScript.ending(script).forEach(line -> add("    " + line));
+            LogExcerpt.of(script.stage().log()).forEach(line -> add("    " + line));
         }
         files.forEach(this::add);
         if (shrunk != null) {
             files = files(shrunk, base, thread);
             add("  shrunk from " + Counted.of(faults, "random fault") + " to "
                     + shrunk.stage().admitted().size() + note + ":");
-            FailedScript.ending(shrunk).forEach(line -> add("    " + line));
+            LogExcerpt.of(shrunk.stage().log()).forEach(line -> add("    " + line));
             files.forEach(this::add);
         }
     }

@@ -2,8 +2,7 @@ package dev.orrery.programs;
 
 import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 
-import dev.orrery.reports.text.TextFile;
-import dev.orrery.scenarios.input.TextDecoder;
+import dev.orrery.scenarios.ServiceCluster;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.supervisor.NativeProgram;
 import dev.orrery.supervisor.RealServers;
@@ -12,13 +11,11 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 
 /** A node that runs the real PostgreSQL. */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public final class PostgresNode extends Node {
-    private static final Pattern SQL_COMMENT = Pattern.compile("(?s)--[^\r\n]*|/\\*.*?\\*/");
 
     private final long addedAt;
 
@@ -52,7 +49,7 @@ public final class PostgresNode extends Node {
                         + "' is neither on the class path nor a file: put it in src/test/resources");
             }
             try (InputStream in = resource == null ? Files.newInputStream(Path.of(script)) : resource) {
-                return TextDecoder.decode(TextFile.bytes(in), SQL_COMMENT);
+                return ServiceCluster.readSql(in);
             }
         } catch (IOException unreadable) {
             throw new UncheckedIOException(

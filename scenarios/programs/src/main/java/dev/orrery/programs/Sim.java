@@ -139,7 +139,7 @@ public final class Sim {
     }
 
     /**
-     * Starts a node that runs an unmodified Linux program. If the program exits with an error before the first fault, the test fails. If this
+     * Starts a node that runs an unmodified Linux program. If the program has a crash that no fault explains, the test fails. If this
      * machine cannot run native programs, the test is skipped.
      *
      * @param program a path, or a name on the {@code PATH}
@@ -192,7 +192,7 @@ public final class Sim {
         return add(
                 node,
                 host -> new NativeProcess(program, host, hosts, (lastLines, status) -> {
-                    if (status != 0 && !faults.hasStarted()) {
+                    if (status != 0 && !faults.hasStarted() && !program.get().isExitingByDesign()) {
                         throw new IllegalStateException("the program exited with status " + status + lastLines);
                     }
                     exited(host, status);

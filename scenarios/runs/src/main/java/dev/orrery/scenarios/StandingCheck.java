@@ -17,13 +17,18 @@ public enum StandingCheck {
                     + " time before the end of the run. Runs in scenarios with a heal, if the system guarantees"
                     + " convergence. Only the healed servers are compared. A violation reports the difference and"
                     + " the time of the last change."),
-    /** Runs for native systems, and is reported only if it is inconclusive. */
+    /** Runs in scenarios with services. */
+    TEST(
+            "test",
+            "The commands under 'test' finish in time, and exit with status 0. Runs in scenarios with 'services'. After a"
+                    + " failure, Orrery runs the same seed without faults, and reports whether it fails too."),
+    /** Runs for hosted programs. Without services, it is reported only if it does not pass. */
     PROGRAMS_RUN(
             "programs-run",
-            "The native programs of a scenario work. It is reported only as inconclusive: if a program exits with an"
-                    + " error although no fault has affected it, if it still keeps exiting at the end, or if no"
-                    + " operation succeeds. The run has then not tested what the scenario describes. nodes.log has"
-                    + " the programs' output."),
+            "Programs crash only when a fault explains it, and recover afterwards. A fault explains an exit if it"
+                    + " affected the node or a node that it communicates with, and ended at most 3s earlier. Only a corrupted disk"
+                    + " explains a segmentation fault. The check is inconclusive if the programs do not start, because the run has then"
+                    + " not tested what the scenario describes. nodes.log has the programs' output."),
     /** Runs always, and is reported only if it fails. */
     NO_EXCEPTION(
             "no-exception",

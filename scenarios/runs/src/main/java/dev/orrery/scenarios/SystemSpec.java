@@ -158,6 +158,18 @@ public record SystemSpec(SystemProvider provider, List<Node> nodes, Options opti
     /** Returns whether the servers are native programs, scripts or WebAssembly, whose runs are slow and have no Java source lines. */
     @API(status = API.Status.INTERNAL)
     public boolean isExternal() {
-        return provider instanceof NativeSystem || program().isPresent();
+        return isNative() || program().isPresent();
+    }
+
+    /** Returns whether the servers are unmodified Linux programs. */
+    @API(status = API.Status.INTERNAL)
+    public boolean isNative() {
+        return provider instanceof NativeSystem || hasServices();
+    }
+
+    /** Returns whether the scenario has services and a test instead of a system and a workload. */
+    @API(status = API.Status.INTERNAL)
+    public boolean hasServices() {
+        return provider instanceof ServiceSystem;
     }
 }

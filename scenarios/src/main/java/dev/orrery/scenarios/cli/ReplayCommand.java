@@ -13,6 +13,7 @@ import dev.orrery.scenarios.cli.output.StatusSymbols;
 import dev.orrery.scenarios.corpus.Corpus;
 import dev.orrery.scenarios.corpus.SimilarRuns;
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.MountChecksums;
 import dev.orrery.scenarios.folder.OutputFile;
 import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.ProgramHash;
@@ -199,7 +200,7 @@ final class ReplayCommand implements Callable<Integer> {
         ProgressDisplay display = output().progress();
         Replay replay = Replay.of(file, subject, interruption.cancelling(display.ofRun()));
         display.end();
-        return replay;
+        return withChangedMounts(replay, subject);
     }
 
     private @Nullable Replay replayResult(Interruption interruption) throws IOException, RunFolderException {
@@ -222,6 +223,12 @@ final class ReplayCommand implements Callable<Integer> {
         ProgressDisplay display = output().progress();
         Replay replay = Replay.of(recorded, subject, interruption.cancelling(display.ofRun()));
         display.end();
+        return withChangedMounts(replay, subject);
+    }
+
+    private Replay withChangedMounts(Replay replay, Subject subject) throws IOException {
+        MountChecksums.change(trace().resolveSibling("."), subject.scenario(), replay instanceof Replay.Different)
+                .ifPresent(notes::add);
         return replay;
     }
 

@@ -220,7 +220,7 @@ final class RunCommand implements Callable<Integer> {
                 Reproduction reproduction = ordered.reproduction(folder.path(), root, run.options());
                 try {
                     FinishedRun finished = run.run(ordered.subject(), root, folder, reproduction, interruption);
-                    output.end(ordered.subject(), finished.result(), folder, reproduction);
+                    output.end(ordered.subject(), finished.result(), finished.log(), folder, reproduction);
                     output.printException(finished.broken());
                     if (open) {
                         output.open(folder);

@@ -151,7 +151,7 @@ final class ShrinkCommand implements Callable<Integer> {
                     new ShrinkSummary(argument.subject().scenario().name(), shrunk.get(), file);
             boolean keepsEarlier = holdsSmallerCase(file, shrunk.get());
             if (!keepsEarlier) {
-                write(file, SavedCase.text(shrunk.get()), summary);
+                write(file, out == null ? SavedCase.text(shrunk.get()) : SavedCase.text(shrunk.get(), file), summary);
             }
             output.print(
                     json ? List.of(summary.json()) : summary.lines(argument.seed(), output.symbols(), output.quiet()));

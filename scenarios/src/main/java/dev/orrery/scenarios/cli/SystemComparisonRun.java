@@ -81,7 +81,7 @@ record SystemComparisonRun(
         try (RunFolder folder = run.begin(argument, seed)) {
             FinishedRun finished = run.run(argument.subject(), seed, folder, reproduction, interruption);
             if (!run.output().json()) {
-                output.end(argument.subject(), finished.result(), folder, reproduction);
+                output.end(argument.subject(), finished.result(), finished.log(), folder, reproduction);
             }
             return finished;
         } catch (NotDeterministicException different) {

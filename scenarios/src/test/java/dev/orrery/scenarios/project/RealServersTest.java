@@ -47,7 +47,8 @@ final class RealServersTest {
     }
 
     static Stream<String> scenarios() {
-        return Library.namesWithReal().stream().filter(name -> name.startsWith("real/"));
+        return Library.namesWithReal().stream()
+                .filter(name -> name.startsWith("real/") && !name.equals("real/services"));
     }
 
     @ParameterizedTest
@@ -108,8 +109,9 @@ final class RealServersTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            redis-server --apendonly yes | exited, without any fault
-            test -e booted && exit 1; touch booted; sleep 9 | has not recovered
+            redis-server --apendonly yes | keeps crashing with status 1
+            test -e booted && exit 1; touch booted; sleep 9 | keeps crashing with status 1
+            test -e ran && exit 0; touch ran; exit 1 | crashed with status 1
             """)
     void failingProgramMakesTheRunInconclusive(String command, String reason) throws Exception {
         write(
@@ -117,6 +119,32 @@ final class RealServersTest {
                 "faults: [{kill: {target: {nodes: [r2]}, disk: keep, restart-after: 1s}, at: 1s}]");
 
         assertContains("r2 " + reason, orrery(3, List.of("run", "own.yaml", "--seed", "1")));
+    }
+
+    @Test
+    void faultOnAnUnrelatedNodeExplainsNoCrash() throws Exception {
+        write("[r1, {name: op, command: 'sleep 5; exit 1'}]", "faults: [{pause: r1, at: 4s, for: 2s}]");
+
+        assertContains("op crashed with status 1", orrery(3, List.of("run", "own.yaml", "--seed", "1")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kill, 1", "pause, 0"})
+    void scriptFailsTheRunIfAFaultBreaksItsAssertion(String fault, int exitCode) throws Exception {
+        write(
+                "[r1, r2, {name: op, command: 'sleep 1; redis-cli -h r2 config set hz 20; sleep 6; redis-cli -h r2 config get hz | grep 20'}]",
+                "faults: [{" + fault + ": r2, at: 2s, for: 1s}]");
+
+        orrery(exitCode, List.of("run", "own.yaml", "--seed", "1"));
+    }
+
+    @Test
+    void healIncludesTheOnlyServerBesideCommands() throws Exception {
+        write(
+                "[r1, {name: a, command: sleep 99}, {name: b, command: sleep 99}]",
+                "faults: [{pause: r1, at: 1s}]\nheal: 2s");
+
+        orrery(0, List.of("sweep", "own.yaml", "--seeds", "6"));
     }
 
     @Test

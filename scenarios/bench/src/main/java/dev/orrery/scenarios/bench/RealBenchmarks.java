@@ -1,17 +1,29 @@
 package dev.orrery.scenarios.bench;
 
+import dev.orrery.scenarios.folder.Draft;
+import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.OutputKind;
+import dev.orrery.scenarios.language.ProjectDirectory;
+import dev.orrery.scenarios.language.form.Flow;
+import dev.orrery.scenarios.run.RunOptions;
+import dev.orrery.scenarios.run.Runs;
+import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.SimulationConfig;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.system.SetupException;
 import dev.orrery.supervisor.NativeProgram;
 import dev.orrery.supervisor.RealServers;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +70,8 @@ final class RealBenchmarks {
                 row(
                         "real: boot of a fresh PostgreSQL",
                         () -> postgres(Duration.ofMillis(1500)),
-                        new Goal("value", 200)));
+                        new Goal("value", 200)),
+                row("real: examples/services, a later seed", RealBenchmarks::services, new Goal("value", 3000)));
     }
 
     private static BenchmarkCase row(String name, Supplier<Work> work, @Nullable Goal goal) {
@@ -68,6 +81,39 @@ final class RealBenchmarks {
                 () -> withChildren(work.get()),
                 () -> SweepBenchmarks.runs(ETCD.replace("real-etcd", "raft-kv")),
                 goal);
+    }
+
+    /** Runs the fixed example from a draft, which is deleted when the program exits. */
+    private static Work services() {
+        try {
+            Draft project = Draft.begin(Path.of(System.getProperty("java.io.tmpdir"), "orrery-bench"), OutputKind.RUN);
+            for (String name :
+                    List.of("shop.py", "schema.sql", "pytest.ini", "tests/place_orders.py", "tests/invariants.py")) {
+                project.write(name, example(name));
+            }
+            String fixed = example("checkout.yaml").replace("DEDUPLICATE_IN: cache", "DEDUPLICATE_IN: database");
+            Subject subject = SweepBenchmarks.subject(
+                    ProjectDirectory.set(fixed, Flow.text(project.path().toString())));
+            // The first seed also prepares the database.
+            if (!Runs.run(subject, new Seed(0), RunOptions.LEAN)
+                    .result()
+                    .outcome()
+                    .expected()) {
+                throw new SetupException(
+                        "examples/services does not pass: install python3-psycopg2, python3-redis and python3-pytest",
+                        /* isUnsupported= */ false);
+            }
+            return SweepBenchmarks.runs(subject.text());
+        } catch (FolderException | IOException failed) {
+            throw new SetupException(
+                    "cannot unpack examples/services: " + failed.getMessage(), /* isUnsupported= */ false);
+        }
+    }
+
+    private static String example(String name) throws IOException {
+        try (InputStream in = Objects.requireNonNull(RealBenchmarks.class.getResourceAsStream("services/" + name))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     private static Work postgres(Duration duration) {

@@ -131,7 +131,7 @@ public record CaseReplay(
             missing.add("the run was interrupted");
         }
         missing.addAll(result.plan().neverFired());
-        if (result.operations().all() == 0) {
+        if (result.operations().all() == 0 && !result.hasServices()) {
             missing.add("no client started an operation");
         }
         return missing;

@@ -63,7 +63,7 @@ public final class Corpus {
     public Path save(ShrinkResult shrunk, String scenario) throws FolderException {
         Path file = folder.resolve(scenario.replace('/', '-') + "-"
                 + shrunk.signature().check() + "-" + shrunk.seed().brief() + "-" + hash(shrunk.signature()) + YAML);
-        OutputFile.write(file, OutputKind.CORPUS, SavedCase.text(shrunk));
+        OutputFile.write(file, OutputKind.CORPUS, SavedCase.text(shrunk, file));
         return file;
     }
 

@@ -46,8 +46,8 @@ record Origin(String text, Seed seed, boolean isCurrent) {
 
     /** Hashes the lines that could contain a fix. */
     private static String hash(String scenario) {
-        return Codec.hexadecimal(
-                Mix.hash(scenario.replaceAll("(?m)^(\\s*#|---|name:|description:|expect:|duration:|seed:).*", "")
+        return Codec.hexadecimal(Mix.hash(
+                scenario.replaceAll("(?m)^(\\s*#|---|name:|description:|expect:|directory:|duration:|seed:).*", "")
                         .replaceAll("\\s", "")));
     }
 }

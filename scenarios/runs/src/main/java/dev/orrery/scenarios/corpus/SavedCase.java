@@ -1,9 +1,14 @@
 package dev.orrery.scenarios.corpus;
 
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.document.ReleasedNames;
+import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.Problem;
+import dev.orrery.scenarios.language.ProjectDirectory;
+import dev.orrery.scenarios.language.form.Flow;
+import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.result.Signature;
@@ -11,9 +16,11 @@ import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.shrink.ShrinkResult;
 import dev.orrery.scenarios.version.Version;
 import dev.orrery.sim.random.Seed;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +89,17 @@ public record SavedCase(
         return text.append(origin.comments(shrunk.subject().text())).toString();
     }
 
+    /** Returns the text for a case that is kept with a project. Its path to the project is relative, so that it works in every checkout. */
+    public static String text(ShrinkResult shrunk, Path file) {
+        Path directory = file.toAbsolutePath().normalize().resolveSibling("");
+        return ServiceSystem.of(shrunk.subject().scenario())
+                .map(system -> directory
+                        .relativize(Path.of(system.directory()).toAbsolutePath())
+                        .toString())
+                .map(path -> ProjectDirectory.set(text(shrunk), Flow.text(path.isEmpty() ? "." : path)))
+                .orElseGet(() -> text(shrunk));
+    }
+
     private static void comment(StringBuilder text, String key, String value) {
         text.append(COMMENT)
                 .append(key)
@@ -93,7 +111,7 @@ public record SavedCase(
     /**
      * Reads a saved case.
      *
-     * @param name the name of the file, for messages
+     * @param name the path of the file
      * @throws InvalidCaseException if the text is not a saved case
      */
     public static SavedCase read(String name, String text) throws InvalidCaseException {
@@ -114,10 +132,15 @@ public record SavedCase(
             throw new InvalidCaseException(
                     name + " is not a saved case: its header comments must contain check, signature and digest");
         }
-        ScenarioReader.Reading reading = ScenarioReader.read(name, text);
+        ScenarioReader.Reading reading = ScenarioReader.read(
+                name, text, Overrides.NONE, Catalog.onClassPath(), Path.of(name).resolveSibling(""));
         Scenario scenario = reading.scenario();
         return new SavedCase(
-                scenario == null ? null : Subject.of(scenario, text),
+                scenario == null
+                        ? null
+                        : Subject.of(
+                                scenario,
+                                scenario.system().hasServices() ? Objects.requireNonNull(reading.resolved()) : text),
                 scenario == null ? problem(reading.errors()) : "",
                 scenario == null ? new Seed(0) : scenario.seed().orElse(new Seed(0)),
                 new Signature(ReleasedNames.CHECKS.current(check), signature),

@@ -20,6 +20,9 @@ public record Ablation(List<Single> faults, List<Pair> pairs, boolean pairsTried
     /** The maximum number of faults for which all pairs are tried. */
     static final int MAX_FOR_PAIRS = 16;
 
+    /** The same for services, whose runs take seconds. */
+    private static final int MAX_FOR_PAIRS_OF_SERVICES = 4;
+
     /** Keeps copies of the lists. */
     public Ablation {
         faults = List.copyOf(faults);
@@ -46,7 +49,7 @@ public record Ablation(List<Single> faults, List<Pair> pairs, boolean pairsTried
             singles.add(new Single(id(fault), !failsWithout(executed, variations, fault, fault)));
         }
         List<Pair> pairs = new ArrayList<>();
-        boolean tryPairs = all.size() <= MAX_FOR_PAIRS;
+        boolean tryPairs = all.size() <= (executed.system().hasServices() ? MAX_FOR_PAIRS_OF_SERVICES : MAX_FOR_PAIRS);
         for (int one = 0; one < all.size() && tryPairs; one++) {
             for (int other = one + 1; other < all.size(); other++) {
                 boolean bothOptional =

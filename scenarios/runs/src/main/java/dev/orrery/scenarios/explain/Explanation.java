@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param runs the number of runs that the explanation took
  * @param timeline the steps that led to the violation; null if no check failed
  * @param skipped the analyses for which the time did not suffice
+ * @param log an excerpt of the merged log if a program failed; otherwise empty
  */
 public record Explanation(
         Signature signature,
@@ -37,7 +38,8 @@ public record Explanation(
         @Nullable FailureProbability probability,
         int runs,
         @Nullable Timeline timeline,
-        List<String> skipped) {
+        List<String> skipped,
+        List<String> log) {
     /** Returns the explanation of a run that did not fail, which consists of the operations that waited or were rejected. */
     static Explanation ofWaiting(String name, String meaning, FinishedRun run, SlowOperations slow) {
         return new Explanation(
@@ -51,6 +53,7 @@ public record Explanation(
                 null,
                 1,
                 null,
+                List.of(),
                 List.of());
     }
 
@@ -68,6 +71,7 @@ public record Explanation(
                 null,
                 0,
                 Timeline.of(way.replay().trace(), scenario, result, signature.check(), null),
+                List.of(),
                 List.of());
     }
 

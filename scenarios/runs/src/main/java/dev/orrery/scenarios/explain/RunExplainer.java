@@ -7,6 +7,7 @@ import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.scenarios.run.LogExcerpt;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
@@ -79,7 +80,8 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
         RunResult result = run.result();
         RunVariations variations =
                 new RunVariations(signature.check(), result.source().seed(), progress);
-        Scenario executed = extended(run.executedScenario(), result);
+        boolean hasProgramFailed = LogExcerpt.explains(result);
+        Scenario executed = hasProgramFailed ? run.executedScenario() : extended(run.executedScenario(), result);
         Ablation ablation = variations.within(FAULTS, () -> Ablation.of(executed, variations));
         SuspectLines suspects = subject.scenario().system().isExternal()
                 ? null
@@ -94,10 +96,11 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
                 CausalPast.ofViolation(run.trace(), verdict.operations()),
                 null,
                 ablation,
-                probability(executed, step, timeline, variations),
+                hasProgramFailed ? null : probability(executed, step, timeline, variations),
                 variations.runs() + 1,
                 timeline,
-                variations.skipped());
+                variations.skipped(),
+                hasProgramFailed ? LogExcerpt.of(run.log()) : List.of());
     }
 
     private @Nullable FailureProbability probability(
@@ -131,7 +134,8 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
                         : null,
                 variations.runs() + 1,
                 null,
-                variations.skipped());
+                variations.skipped(),
+                List.of());
     }
 
     private static SlowOperations slowest(Scenario scenario, FinishedRun run, Signature signature) {

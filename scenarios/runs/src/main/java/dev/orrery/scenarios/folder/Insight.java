@@ -8,6 +8,7 @@ import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.document.InvalidDocumentException;
 import dev.orrery.scenarios.document.JsonReader;
 import dev.orrery.scenarios.explain.FailureProbability;
+import dev.orrery.scenarios.run.NodeLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,13 +20,14 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
 /**
- * The results of {@code orrery shrink} and {@code orrery explain} for a failing run.
+ * What explains a failing run: its log, and the results of {@code orrery shrink} and {@code orrery explain}.
  *
  * @param shrunk the sizes of the run before and after shrinking; null if it was not shrunk
  * @param likelihood the probability of the failure over time; null if the run was not explained
+ * @param log the merged log of faults and native programs; empty if the run has none
  */
 @API(status = INTERNAL)
-public record Insight(@Nullable Shrunk shrunk, @Nullable FailureProbability likelihood) {
+public record Insight(@Nullable Shrunk shrunk, @Nullable FailureProbability likelihood, List<NodeLog.Line> log) {
 
     /** Labels of the measures of a run's size, by their names in the file. */
     private static final Map<String, String> SIZES = Map.ofEntries(
@@ -65,19 +67,23 @@ public record Insight(@Nullable Shrunk shrunk, @Nullable FailureProbability like
     /** A measure of size, before and after shrinking. */
     public record Size(String what, long before, long after) {}
 
-    private static final Codec<Insight> EXPLANATION = Codec.object(
-            keys -> new Insight(null, keys.nullable("likelihood", Insight::likelihood, FailureProbability.CODEC)));
+    private static final Codec<Insight> EXPLANATION = Codec.object(keys ->
+            new Insight(null, keys.nullable("likelihood", Insight::likelihood, FailureProbability.CODEC), List.of()));
 
     /** Reads the files that exist, and adds a notice for each that is damaged. */
     static Insight read(Path folder, List<String> notices) throws IOException {
         Shrunk shrunk = read(folder.resolve(RunFolder.SHRINKING), Shrunk.CODEC, notices);
         Insight explanation = read(folder.resolve(RunFolder.EXPLANATION), EXPLANATION, notices);
-        return new Insight(shrunk, explanation == null ? null : explanation.likelihood());
+        Path log = folder.resolve(RunFolder.LOG);
+        return new Insight(
+                shrunk,
+                explanation == null ? null : explanation.likelihood(),
+                Files.isRegularFile(log) ? NodeLog.parse(TextFile.read(log)) : List.of());
     }
 
     /** Reads only the result of shrinking, which outlives a run. */
-    static Insight readShrunk(Path folder, List<String> notices) throws IOException {
-        return new Insight(read(folder.resolve(RunFolder.SHRINKING), Shrunk.CODEC, notices), null);
+    static Insight readShrunk(Path folder, List<NodeLog.Line> log, List<String> notices) throws IOException {
+        return new Insight(read(folder.resolve(RunFolder.SHRINKING), Shrunk.CODEC, notices), null, log);
     }
 
     private static <V> @Nullable V read(Path file, Codec<V> codec, List<String> notices) throws IOException {

@@ -3,8 +3,8 @@ package dev.orrery.scenarios.folder;
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.sim.system.Binary;
-import dev.orrery.sim.system.NativeSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +21,9 @@ public final class ProgramHash {
 
     /** Writes the hash as {@code sha256sum} does, if the scenario has a program that can be read. */
     static void save(RunFolder folder, Scenario scenario) throws FolderException {
+        if (scenario.system().provider() instanceof ServiceSystem system) {
+            MountChecksums.save(folder, system);
+        }
         Optional<String> line =
                 scenario.system().program().flatMap(program -> of(program).map(hash -> hash + "  " + program + "\n"));
         if (line.isPresent()) {
@@ -30,7 +33,7 @@ public final class ProgramHash {
 
     /** Returns a note for the user if the program is no longer that of the run in a folder. */
     public static Optional<String> change(Path folder, Scenario scenario) throws IOException {
-        if (scenario.system().provider() instanceof NativeSystem) {
+        if (scenario.system().isNative()) {
             try {
                 return changedBinaries(
                         SavedRun.result(folder).versions().binaries(),

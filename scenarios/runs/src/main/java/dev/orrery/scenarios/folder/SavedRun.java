@@ -58,7 +58,7 @@ public record SavedRun(
         if (!run.log().isEmpty()) {
             folder.write(RunFolder.LOG, out -> out.write(NodeLog.text(run.log())));
         }
-        return save(folder, subject, run.result(), run.history(), reproduce);
+        return save(folder, subject, run.result(), run.history(), run.log(), reproduce);
     }
 
     /**
@@ -71,10 +71,16 @@ public record SavedRun(
      */
     public static SavedRun save(RunFolder folder, PathTrace way, RunResult result, String reproduce)
             throws FolderException {
-        return save(folder, way.subject(), result, new History(), reproduce);
+        return save(folder, way.subject(), result, new History(), List.of(), reproduce);
     }
 
-    private static SavedRun save(RunFolder folder, Subject subject, RunResult result, History history, String reproduce)
+    private static SavedRun save(
+            RunFolder folder,
+            Subject subject,
+            RunResult result,
+            History history,
+            List<NodeLog.Line> log,
+            String reproduce)
             throws FolderException {
         folder.write(RunFolder.SCENARIO, out -> out.write(subject.text()));
         ProgramHash.save(folder, subject.scenario());
@@ -82,7 +88,7 @@ public record SavedRun(
         folder.write(RunFolder.RESULT, out -> ResultJson.DOCUMENT.write(new ResultDocument(result, reproduce), out));
         List<String> notices = new ArrayList<>(result.notices());
         try {
-            Insight kept = Insight.readShrunk(folder.shrunkDirectory(), notices);
+            Insight kept = Insight.readShrunk(folder.shrunkDirectory(), log, notices);
             return new SavedRun(result, reproduce, history, subject.text(), kept, notices);
         } catch (IOException failed) {
             throw FolderException.of("read", folder.path(), failed);

@@ -14,6 +14,9 @@ import org.apiguardian.api.API;
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public record FaultWarning(String key, String fault, boolean fired, String reason) {
+    /** The key of the warning that a test of services finished long before the faults did. */
+    @API(status = API.Status.INTERNAL)
+    public static final String SHORT_TEST = "test.run";
 
     /** Returns the warning in one line, without a full stop. */
     public String text() {
@@ -26,6 +29,9 @@ public record FaultWarning(String key, String fault, boolean fired, String reaso
     }
 
     private String text(String scope) {
+        if (key.equals(SHORT_TEST)) {
+            return "faults occurred without any load from the test: " + reason;
+        }
         return fault + " (" + key + ") " + (fired ? "had no effect" : "never fired") + scope + ": " + reason;
     }
 }

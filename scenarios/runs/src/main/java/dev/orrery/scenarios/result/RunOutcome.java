@@ -48,6 +48,12 @@ public record RunOutcome(Verdict verdict, String expect, boolean expected, Strin
         return of(checks, List.of(), /* hasWorked= */ true, PASS, interrupted);
     }
 
+    /** Returns the outcome of a run with services, which needs no operations to pass. */
+    @API(status = INTERNAL)
+    public static RunOutcome ofServices(List<CheckVerdict> checks, String expect, boolean interrupted) {
+        return of(checks, List.of(), /* hasWorked= */ true, expect, interrupted);
+    }
+
     private static RunOutcome of(
             List<CheckVerdict> checks,
             List<Threshold> thresholds,

@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.exhibit.LoadBalance;
 import dev.orrery.sim.exhibit.LockUsage;
@@ -297,5 +298,11 @@ public record RunResult(
         return isUntested
                 ? outcome.reason().replace(RunOutcome.BUT_PASSED, ", but was not exercised")
                 : outcome.reason();
+    }
+
+    /** Returns whether the run had services and a test, and therefore no built-in clients whose requests could be measured. */
+    @API(status = API.Status.INTERNAL)
+    public boolean hasServices() {
+        return system.name().equals(ServiceSystem.NAME) && system.clients().isEmpty();
     }
 }

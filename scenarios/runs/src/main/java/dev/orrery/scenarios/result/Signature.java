@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.result;
 
+import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.result.RunResult.SystemFacts;
 import dev.orrery.scenarios.result.RunResult.Threshold;
 import java.util.ArrayList;
@@ -65,7 +66,19 @@ public record Signature(String check, String shape) implements Comparable<Signat
 
     /** Returns the signature of one check's verdict, which may also be inconclusive. */
     public static Signature of(CheckVerdict check, SystemFacts system) {
-        return new Signature(check.name(), MessageShape.of(check.message(), names(system)));
+        return new Signature(
+                check.name(),
+                system.name().equals(ServiceSystem.NAME)
+                        ? shapeOfOutput(check.message(), system.nodes())
+                        : MessageShape.of(check.message(), names(system)));
+    }
+
+    /** Returns the shape of a message that ends with a program's output. Collections and IDs in it differ between runs, so they are removed. */
+    public static String shapeOfOutput(String message, List<String> nodes) {
+        return MessageShape.of(
+                message.replaceFirst("(?<=[ =(])(\\[(?!Errno|ERR_)|\\{).*", "[]")
+                        .replaceAll("(?=[\\w-]{0,40}\\d)\\b\\p{XDigit}[\\p{XDigit}-]{5,}\\b", "0"),
+                nodes);
     }
 
     private static List<String> names(SystemFacts system) {

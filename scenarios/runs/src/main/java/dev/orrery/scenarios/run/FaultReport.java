@@ -50,7 +50,8 @@ final class FaultReport {
 
     /** Returns the faults and named messages of a scenario that never occurred or had no effect. */
     static List<FaultWarning> warnings(Scenario scenario, FaultInjector faults, Simulation simulation) {
-        boolean isComplete = simulation.now() >= scenario.duration();
+        boolean isComplete =
+                scenario.system().hasServices() ? !faults.core().isEmpty() : simulation.now() >= scenario.duration();
         List<FaultWarning> warnings = new ArrayList<>();
         for (IneffectiveFault fault : faults.ineffective(isComplete)) {
             warnings.add(new FaultWarning(

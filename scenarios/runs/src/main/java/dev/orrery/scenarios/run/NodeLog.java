@@ -2,18 +2,42 @@ package dev.orrery.scenarios.run;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.Observer;
+import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.ProcessExit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /** The merged log of what the nodes of a run print. */
 @API(status = INTERNAL)
 public final class NodeLog implements Observer {
+    /** The source of the lines about faults. */
+    public static final String FAULT = "fault";
+
+    /** The source of the lines about the phases of a run. */
+    static final String ORRERY = "orrery";
+
+    /** The source of the lines with a failure. */
+    static final String FAILED = "FAILED";
+
+    /** The start of what Orrery adds to a program's output. */
+    static final String REMARK = "orrery: ";
+
+    /** The time before an exit in which a program's output may give the reason. */
+    private static final long LAST_WORDS_NANOS = 1_000_000_000;
+
+    private static final Pattern WRITTEN = Pattern.compile(" *(\\d{1,9})\\.(\\d{3})s (\\S+)(.*)");
     private static final String PRINTS = "prints \"";
 
     /**
@@ -43,6 +67,54 @@ public final class NodeLog implements Observer {
         if (event.startsWith(PRINTS)) {
             lines.add(new Line(at, node.name(), event.substring(PRINTS.length(), event.length() - 1)));
         }
+    }
+
+    /** Returns what a program printed shortly before it exited. */
+    List<String> outputBefore(ProcessExit exit) {
+        return lines.stream()
+                .filter(line -> line.source().equals(exit.node().name())
+                        && line.at() <= exit.at()
+                        && line.at() > exit.at() - LAST_WORDS_NANOS)
+                .map(Line::text)
+                .filter(text -> !text.startsWith(REMARK))
+                .toList();
+    }
+
+    /** Returns the programs' output merged with the faults and the failures of a run that has ended. */
+    List<Line> merged(List<ExecutedFault> faults, RunResult result) {
+        List<Line> all = new ArrayList<>();
+        for (ExecutedFault fault : faults) {
+            String name = fault.id() + " " + fault.planned().fault().kind();
+            all.add(new Line(fault.at(), FAULT, name + ": " + fault.what()));
+            if (fault.until() > fault.at()) {
+                all.add(new Line(fault.until(), FAULT, name + " ends"));
+            }
+        }
+        all.addAll(lines);
+        result.checks().stream()
+                .filter(check -> check.verdict() == Verdict.FAIL)
+                .forEach(check -> all.add(new Line(
+                        Objects.requireNonNullElse(check.at(), result.extent().virtualNanos()),
+                        FAILED,
+                        check.brief())));
+        all.sort(Comparator.comparingLong(Line::at));
+        return all;
+    }
+
+    /** Reads the content of a log file, and skips lines in another format. */
+    public static List<Line> parse(String text) {
+        List<Matcher> rows =
+                text.lines().map(WRITTEN::matcher).filter(Matcher::matches).toList();
+        int width = rows.stream().mapToInt(row -> row.group(3).length()).max().orElse(0);
+        return rows.stream()
+                .map(row -> new Line(
+                        Long.parseLong(row.group(1) + row.group(2)) * 1_000_000,
+                        row.group(3),
+                        row.group(4)
+                                .substring(Math.min(
+                                        row.group(4).length(),
+                                        width + 2 - row.group(3).length()))))
+                .toList();
     }
 
     /** Returns the length of the longest source. */

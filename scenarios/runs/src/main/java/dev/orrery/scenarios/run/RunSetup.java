@@ -2,6 +2,7 @@ package dev.orrery.scenarios.run;
 
 import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.ServiceCluster;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.run.RunOptions.Reseeding;
 import dev.orrery.sim.Observer;
@@ -17,6 +18,7 @@ import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.check.Witness;
 import dev.orrery.sim.engine.RunEnd;
 import dev.orrery.sim.fault.FaultInjector;
+import dev.orrery.sim.fault.FaultPlan;
 import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.HistoryRequests;
@@ -30,7 +32,6 @@ import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.system.Cluster;
-import dev.orrery.sim.system.NativeSystem;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.time.DurationRange;
@@ -68,6 +69,11 @@ final class RunSetup {
     private final @Nullable Stage scripted;
     final NodeLog log = new NodeLog();
     final OperationSteps operationSteps;
+
+    /** The phases of a scenario with services, once they have started; otherwise null. */
+    @Nullable
+    ServiceRun services;
+
     private List<NodeId> clients = List.of();
     private Map<Integer, Long> workStarts = Collections.emptyMap();
     private RetryLog retries = new RetryLog();
@@ -99,7 +105,8 @@ final class RunSetup {
         cluster = scenario.system().cluster();
         notes = new NoteCounter(scenario.goals(), scenario.thresholds());
         observe();
-        faults = new FaultInjector(scenario.faults(), simulation, this::addServer);
+        faults = new FaultInjector(
+                scenario.system().hasServices() ? FaultPlan.NONE : scenario.faults(), simulation, this::addServer);
         faults.electorates(cluster::electorates);
         scripted = cluster instanceof Script ? new Stage(simulation, faults, options.progress()) : null;
     }
@@ -148,8 +155,15 @@ final class RunSetup {
         }
         scenario.system().nodes().forEach(server -> simulation.announce(server.name(), server.zone()));
         cluster.services().keySet().forEach(service -> simulation.announce(service, null));
+        boolean hasOwnServers = scenario.system().nodes().stream()
+                .limit(scenario.system().serverCount())
+                .anyMatch(server -> server.command() == null);
         for (SystemSpec.Node server : scenario.system().nodes()) {
-            faults.server(addServer(server.name(), server.zone(), server.cores()));
+            NodeId node = addServer(server.name(), server.zone(), server.cores());
+            faults.server(node);
+            if (hasOwnServers && server.command() != null) {
+                faults.companion(node);
+            }
         }
         scenario.system().resource().ifPresent(faults::resource);
         List<String> fallible = scenario.system()
@@ -188,7 +202,7 @@ final class RunSetup {
         clients.forEach(faults::client);
     }
 
-    private NodeId addServer(String name, @Nullable String zone) {
+    NodeId addServer(String name, @Nullable String zone) {
         return addServer(name, zone, 0);
     }
 
@@ -216,15 +230,21 @@ final class RunSetup {
         if (options.reports()) {
             observers.add(cluster.recorder());
             observers.add(reports);
-            if (scenario.system().provider() instanceof NativeSystem) {
-                observers.add(log);
-            }
+        }
+        if (keepsLog()) {
+            observers.add(log);
         }
         Observer other = options.observer();
         if (other != null) {
             observers.add(other);
         }
         observers.forEach(simulation::observe);
+    }
+
+    /** Returns whether the output of programs is recorded. The verdict on services quotes it. */
+    boolean keepsLog() {
+        return scenario.system().hasServices()
+                || (options.reports() && scenario.system().isNative());
     }
 
     private long skew(String node) {
@@ -253,6 +273,10 @@ final class RunSetup {
     }
 
     private RunEnd playScenario() {
+        if (cluster instanceof ServiceCluster programs) {
+            services = new ServiceRun(scenario, programs, this);
+            return services.play();
+        }
         fill();
         Reseeding reseeding = options.reseeding();
         if (reseeding != null) {
@@ -280,8 +304,8 @@ final class RunSetup {
         }
     }
 
-    private boolean shouldContinue() {
-        options.progress().report(simulation.now(), scenario.duration());
+    boolean shouldContinue() {
+        options.progress().report(Math.min(simulation.now(), scenario.duration()), scenario.duration());
         isCancelled = options.progress().isCancelled();
         return !isCancelled && simulation.digest().events() < options.maxEvents();
     }

@@ -3,6 +3,7 @@ package dev.orrery.scenarios.run;
 import dev.orrery.scenarios.ClientZones;
 import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.WorkloadSpec;
 import dev.orrery.scenarios.hunt.Variation;
@@ -37,7 +38,7 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.schedule.Schedule;
-import dev.orrery.sim.system.NativeSystem;
+import dev.orrery.sim.system.SetupException;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.trace.TraceExecutor;
 import dev.orrery.sim.trace.TraceHeader;
@@ -76,6 +77,13 @@ public final class Runs {
      * @throws java.io.UncheckedIOException if the trace is streamed and cannot be written
      */
     public static FinishedRun run(Subject subject, Seed seed, RunOptions options) {
+        Scenario scenario = subject.scenario();
+        if (scenario.system().hasServices()
+                && (scenario.hunt() || !scenario.schedule().equals(Schedule.TIME))) {
+            throw new SetupException(
+                    "a scenario with services supports neither a hunt nor another scheduler: use 'nemesis' and more seeds",
+                    /* isUnsupported= */ false);
+        }
         return new Runs(subject, seed, options).run();
     }
 
@@ -118,13 +126,18 @@ public final class Runs {
                 stage.faults(),
                 stage.cluster(),
                 scenario,
-                stage.log.lines,
+                stage.keepsLog() ? stage.log.merged(stage.faults().executed(), result) : List.of(),
                 requests);
     }
 
     private TraceHeader header() {
         List<String> nodes = new ArrayList<>(names(scenario.system().servers()));
-        int clients = stage.scripted() == null ? scenario.workload().load().clients() : 0;
+        if (scenario.system().hasServices()) {
+            nodes.add(ServiceSystem.TEST);
+        }
+        int clients = stage.scripted() == null && !scenario.system().hasServices()
+                ? scenario.workload().load().clients()
+                : 0;
         for (int client = 1; client <= clients; client++) {
             nodes.add("c" + client);
         }
@@ -196,7 +209,9 @@ public final class Runs {
                 stage.operationSteps,
                 options.progress());
         tellPlaces(simulation.history(), stage.witness());
-        simulation.history().setProvenance(provenance());
+        if (stage.services == null) {
+            simulation.history().setProvenance(provenance());
+        }
         List<String> notices = new ArrayList<>(stage.reports().notices());
         String severalLeaders = stage.reports().severalLeaders();
         if (severalLeaders != null && isOneGroup()) {
@@ -207,7 +222,7 @@ public final class Runs {
             notices.add(severalHolders);
         }
         String exits = new ExitReasons(simulation.exits()).between(0, simulation.now());
-        if (exits != null) {
+        if (exits != null && stage.services == null) {
             notices.add(exits);
         }
         List<CheckVerdict> checks = checks(verdicts, requests.ledger());
@@ -236,9 +251,11 @@ public final class Runs {
             notices.add(RunResult.THRESHOLDS_SKIPPED);
         }
         // A hunt draws its faults at random, so the scenario's author has nothing to fix.
-        List<FaultWarning> warnings =
-                subject.scenario().hunt() ? List.of() : FaultReport.warnings(scenario, stage.faults(), simulation);
-        String expected = scenario.expectedFailure().orElse(RunOutcome.PASS);
+        List<FaultWarning> warnings = new ArrayList<>(
+                subject.scenario().hunt() ? List.of() : FaultReport.warnings(scenario, stage.faults(), simulation));
+        if (stage.services != null) {
+            warnings.addAll(new ServiceVerdicts(scenario, stage.services, stage).warnings());
+        }
         return new RunResult(
                 new Source(
                         VERSION,
@@ -249,9 +266,7 @@ public final class Runs {
                         seed,
                         options.keepGoing()),
                 new Scheduler(scenario.schedule(), simulation.chains()),
-                stage.scripted() == null
-                        ? RunOutcome.of(checks, thresholds, operations, expected, verdicts.interrupted())
-                        : RunOutcome.ofScript(checks, verdicts.interrupted()),
+                outcome(checks, thresholds, operations, verdicts.interrupted()),
                 extent(began),
                 systemFacts(),
                 checks,
@@ -276,6 +291,17 @@ public final class Runs {
                 figures.breakdown(),
                 lock,
                 options.reports() ? RequestFigures.of(requests.ledger()) : RequestFigures.counting(requests.ledger()));
+    }
+
+    private RunOutcome outcome(
+            List<CheckVerdict> checks, List<Threshold> thresholds, OperationCounts operations, boolean interrupted) {
+        String expected = scenario.expectedFailure().orElse(RunOutcome.PASS);
+        if (stage.services != null) {
+            return RunOutcome.ofServices(checks, expected, interrupted);
+        }
+        return stage.scripted() == null
+                ? RunOutcome.of(checks, thresholds, operations, expected, interrupted)
+                : RunOutcome.ofScript(checks, interrupted);
     }
 
     /** Returns whether all servers that elect a leader elect the same one. */
@@ -303,9 +329,14 @@ public final class Runs {
                 checks.add(verdicts.of(check.name(), onHistory.make().get()));
             }
         }
-        if (scenario.system().provider() instanceof NativeSystem) {
-            new ProgramFailures(stage.simulation(), stage.faults().executed())
-                    .verdict()
+        if (stage.services != null) {
+            checks.addAll(new ServiceVerdicts(scenario, stage.services, stage).checks(control(), verdicts));
+            return checks;
+        }
+        if (scenario.system().isNative() || !stage.simulation().exits().isEmpty()) {
+            new ProgramFailures(
+                            scenario.system(), stage.simulation(), new CrashRule(stage.simulation(), stage.faults()))
+                    .verdict(control(), verdicts)
                     .ifPresent(checks::add);
         }
         Heal heal = scenario.faults().heal();
@@ -316,6 +347,10 @@ public final class Runs {
             }
         }
         return checks;
+    }
+
+    private ControlRun control() {
+        return new ControlRun(scenario, seed, !stage.faults().executed().isEmpty(), options.progress());
     }
 
     private CheckVerdict availability(Heal heal, Verdicts verdicts, RequestLedger ledger) {
@@ -356,7 +391,7 @@ public final class Runs {
         return new SystemFacts(
                 scenario.system().provider().name(),
                 names(
-                        stage.scripted() == null
+                        stage.scripted() == null && stage.services == null
                                 ? scenario.system().servers()
                                 : stage.simulation().nodes()),
                 names(stage.clients()),

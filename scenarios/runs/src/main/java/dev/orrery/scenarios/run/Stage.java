@@ -68,6 +68,9 @@ public final class Stage {
         try {
             script.run(this);
             finalChecks.forEach(Runnable::run);
+            new CrashRule(simulation, faults).breach().ifPresent(breach -> {
+                throw new AssertionError(breach.describeWithOutput());
+            });
         } catch (Throwable own) {
             // After the end of the run, a failure only follows from that end.
             thrown = end == null ? own : null;
@@ -78,7 +81,7 @@ public final class Stage {
         if (broken != null) {
             thrown = Objects.requireNonNullElse(broken.getCause(), broken);
         }
-        failureText().lines().forEach(line -> log("FAILED", line));
+        failureText().lines().forEach(line -> log(NodeLog.FAILED, line));
         if (broken != null) {
             throw broken;
         }
@@ -163,11 +166,11 @@ public final class Stage {
     public Runnable inject(Fault fault, List<List<NodeId>> sides, @Nullable LinkSet links, String what, String ending) {
         Runnable[] undo = new Runnable[1];
         act(() -> {
-            log("fault", what);
+            log(NodeLog.FAULT, what);
             undo[0] = faults.inject(fault, sides, links, what);
         });
         return () -> act(() -> {
-            log("fault", ending);
+            log(NodeLog.FAULT, ending);
             undo[0].run();
         });
     }

@@ -141,6 +141,13 @@ final class Verdicts {
                 .inStep(step);
     }
 
+    /** Returns the failure of a hosted program at a virtual time, in nanoseconds. */
+    CheckVerdict failure(String name, String message, long at) {
+        long events = simulation.digest().events();
+        simulation.traceViolation(name, message, List.of(), events);
+        return new CheckVerdict(name, Verdict.FAIL, message, events, at, List.of());
+    }
+
     static CheckVerdict unknown(String name, String why) {
         return new CheckVerdict(name, Verdict.INCONCLUSIVE, why, null, null, List.of());
     }

@@ -98,6 +98,7 @@ public final class Neighbours {
                 changes.add(() -> withAllOperations(withMovedFaults(from, near(from) - from)));
                 changes.add(() -> withAllOperations(withMovedFaults(0, near(MIN_EXTENSION_NANOS))));
                 if (base.system().serverCount() > 1
+                        && !base.system().hasServices()
                         && faults.stream().noneMatch(planned -> planned.fault().isPermanent())) {
                     changes.add(this::withOtherTargets);
                 }

@@ -45,6 +45,10 @@ public final class Shrinker {
     /** The reductions for a missed threshold. With other servers, options or load, even a fixed system could miss it. */
     private static final List<Reduction> FOR_THRESHOLDS = List.of(new ShorterRun(), new FewerFaults());
 
+    /** The reductions for services, which run once because each run takes seconds. The test decides how long it needs. */
+    private static final List<Reduction> FOR_SERVICES =
+            List.of(new FewerFaults(), new SimplerFaults(), new FewerFaults());
+
     private static final int MAX_EVENTS = 1 << 20;
 
     private final Oracle oracle;
@@ -118,6 +122,12 @@ public final class Shrinker {
 
     private ShrinkResult shrink(FinishedRun first, Seed seed) {
         Scenario least = StartingPoint.of(first, origin, oracle, seed).orElse(origin.withSeed(seed));
+        if (origin.system().hasServices()) {
+            for (Reduction reduction : FOR_SERVICES) {
+                least = apply(reduction, least);
+            }
+            return result(first, least, seed);
+        }
         least = apply(new FewerFaults(), apply(new ShorterRun(), least));
         // A failure that needs more faults probably depends on many random choices.
         if (least.faults().faults().size() > OtherSeeds.WithoutOptionalFaults.FEW_FAULTS

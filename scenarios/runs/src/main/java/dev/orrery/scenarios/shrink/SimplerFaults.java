@@ -58,7 +58,10 @@ final class SimplerFaults implements Reduction {
             return fails;
         };
         fewerNodes(current[0], accepts);
-        acceptFirst(simpler(current[0]), accepts);
+        // A simpler kill is also more severe, so even fixed services could fail their test.
+        if (!scenario.system().hasServices()) {
+            acceptFirst(simpler(current[0]), accepts);
+        }
         acceptFirst(shorter(current[0]), accepts);
         acceptFirst(earlier(current[0]), accepts);
         acceptFirst(rounder(current[0]), accepts);

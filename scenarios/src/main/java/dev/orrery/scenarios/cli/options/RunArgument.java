@@ -2,6 +2,7 @@ package dev.orrery.scenarios.cli.options;
 
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.TextFile;
+import dev.orrery.scenarios.folder.MountChecksums;
 import dev.orrery.scenarios.folder.ProgramHash;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.folder.SavedRun;
@@ -86,6 +87,8 @@ public record RunArgument(
                 return null;
             }
             ProgramHash.change(folder, subject.scenario())
+                    .ifPresent(change -> command.getErr().println("warning: " + change));
+            MountChecksums.change(folder, subject.scenario(), /* withNewFiles= */ false)
                     .ifPresent(change -> command.getErr().println("warning: " + change));
             return new RunArgument(subject, seed, folder, subject.scenario().name());
         } catch (IOException failed) {

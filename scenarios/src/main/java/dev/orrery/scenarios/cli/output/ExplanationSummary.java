@@ -80,8 +80,12 @@ public final class ExplanationSummary {
                 addFaults(ablation);
             }
             Timeline timeline = explanation.timeline();
-            if (timeline != null) {
+            if (timeline != null && (verbose || explanation.log().isEmpty())) {
                 addSteps(timeline);
+            }
+            if (!explanation.log().isEmpty()) {
+                addHeading(verbose ? "Log" : "Log (-v also shows the messages)");
+                explanation.log().forEach(line -> lines.add(INDENT + line));
             }
             FailureProbability probability = explanation.probability();
             if (probability != null) {
@@ -342,6 +346,7 @@ public final class ExplanationSummary {
         SuspectLines suspects = timeline == null ? null : timeline.suspects();
         json.put("suspects", suspects == null ? null : SuspectLines.CODEC.json(suspects));
         json.put("skipped", explanation.skipped());
+        json.put("log", explanation.log());
         return JsonText.line(json);
     }
 

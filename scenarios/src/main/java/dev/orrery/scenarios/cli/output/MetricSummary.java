@@ -60,7 +60,9 @@ final class MetricSummary {
         }
         summary.addOutages();
         summary.lines.addAll(LockSummary.lines(result));
-        summary.addFigures();
+        if (!result.hasServices()) {
+            summary.addFigures();
+        }
         summary.addBalance();
         summary.addCapacity();
         summary.addFaults();
@@ -282,7 +284,9 @@ final class MetricSummary {
                         notice.contains("holder") ? "two holders" : "two leaders",
                         notice.replaceFirst("(both|all) called themselves \\w+", "overlapped")));
         addSome("not fired", plan.skipped());
-        addSome("held back", plan.heldBack());
+        if (!result.hasServices()) {
+            addSome("held back", plan.heldBack());
+        }
     }
 
     private void addSome(String name, List<String> faults) {

@@ -9,6 +9,8 @@ import dev.orrery.scenarios.replay.Replay;
 import dev.orrery.scenarios.result.ResultDocument;
 import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.run.LogExcerpt;
+import dev.orrery.scenarios.run.NodeLog;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.SimulationException;
 import dev.orrery.sim.check.Check;
@@ -37,15 +39,28 @@ public final class RunOutput {
     }
 
     /** Prints the result of a run whose folder is complete. */
-    public void end(Subject subject, RunResult result, RunFolder folder, Reproduction reproduction) {
+    public void end(
+            Subject subject,
+            RunResult result,
+            List<NodeLog.Line> programs,
+            RunFolder folder,
+            Reproduction reproduction) {
         if (output.json()) {
             ResultJson.DOCUMENT.write(new ResultDocument(result, reproduction.anywhere()), output.out());
             output.out().flush();
             return;
         }
         if (!output.quiet()) {
+            if (LogExcerpt.explains(result)) {
+                output.print(LogExcerpt.of(programs).stream()
+                        .map(line -> TextLayout.INDENT + line)
+                        .toList());
+            }
             List<String> named = namedChecks(subject);
-            output.print(RunSummary.body(result, output.symbols(), check -> output.verbose() || named.contains(check)));
+            output.print(RunSummary.body(
+                    result,
+                    output.symbols(),
+                    check -> output.verbose() || result.hasServices() || named.contains(check)));
             output.print(RunSummary.skippedThresholds(subject.scenario(), result));
         }
         // The notices of a program have its messages per operation, and its most common error.

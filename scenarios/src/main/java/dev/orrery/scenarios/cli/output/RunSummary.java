@@ -57,8 +57,10 @@ final class RunSummary {
                 + scenario.system().provider().name()
                 + (profiles.isEmpty() ? "" : " like " + String.join(", ", profiles)) + ", "
                 + scenario.system().describeNodes() + ", "
-                + Numbers.count(scenario.workload().load().clients(), "client")
-                + pairedRate(scenario.workload().load()) + ", "
+                + (scenario.system().hasServices()
+                        ? ""
+                        : Numbers.count(scenario.workload().load().clients(), "client")
+                                + pairedRate(scenario.workload().load()) + ", ")
                 + Durations.format(scenario.duration()) + " virtual, " + seeds;
     }
 

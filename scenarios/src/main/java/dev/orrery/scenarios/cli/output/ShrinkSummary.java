@@ -3,6 +3,7 @@ package dev.orrery.scenarios.cli.output;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.document.ReleasedNames;
+import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.shrink.RunSize;
 import dev.orrery.scenarios.shrink.ShrinkResult;
 import dev.orrery.sim.random.Seed;
@@ -27,9 +28,7 @@ public record ShrinkSummary(String scenario, ShrinkResult shrunk, Path file) {
      * @param seed the seed of the original run
      */
     public List<String> lines(Seed seed, StatusSymbols symbols, boolean quiet) {
-        String verdict = symbols.success("SHRUNK") + "  "
-                + Numbers.count(shrunk.before().decisions(), "decision") + " to "
-                + Numbers.count(shrunk.after().decisions()) + ", in " + Numbers.count(shrunk.runs(), "run")
+        String verdict = symbols.success("SHRUNK") + "  " + reduction() + ", in " + Numbers.count(shrunk.runs(), "run")
                 + (shrunk.atFixedPoint() ? "" : "; the budget was exhausted, so a smaller case may exist");
         if (quiet) {
             return List.of(verdict);
@@ -38,12 +37,26 @@ public record ShrinkSummary(String scenario, ShrinkResult shrunk, Path file) {
         lines.add(symbols.strong(scenario) + "  seed " + seed.brief()
                 + (seed.equals(shrunk.seed()) ? "" : "; the smallest case has a different seed"));
         lines.add("  " + symbols.fail() + " " + shrunk.signature());
-        lines.addAll(table(symbols));
+        lines.addAll(
+                shrunk.run().result().hasServices()
+                        ? ScenarioWriter.faults(shrunk.subject().scenario().faults())
+                                .indent(2)
+                                .lines()
+                                .toList()
+                        : table(symbols));
         lines.add(verdict);
         lines.add(TextLayout.field("scenario", file.toString()));
         lines.add(TextLayout.field("reproduce", Reproduction.typed("replay", file.toString())));
         lines.add(TextLayout.field("explain", Reproduction.typed("explain", file.toString())));
         return lines;
+    }
+
+    private String reduction() {
+        return shrunk.run().result().hasServices()
+                ? Numbers.count(shrunk.before().faults(), "fault") + " to "
+                        + shrunk.after().faults()
+                : Numbers.count(shrunk.before().decisions(), "decision") + " to "
+                        + Numbers.count(shrunk.after().decisions());
     }
 
     private List<String> table(StatusSymbols symbols) {

@@ -48,6 +48,9 @@ final class ForeignWords {
             io-latency io-delay disk-latency                    | disk-slow
             bitflip file-corruption disk-corruption             | disk-bit-rot
             rolling-restart                                     | rolling
+            env                                                 | environment
+            entrypoint cmd                                      | command
+            unless-stopped                                      | always
             downtime down-for recover-after                     | restart-after
             time-offset amount delta time                       | by
             probability chance rate                             | percent
@@ -129,6 +132,14 @@ final class ForeignWords {
     private static final String ADVICE = """
             scenario | api-version kind metadata spec | a scenario is not a Kubernetes resource: write name, system, workload and \
             faults at the top, such as faults: [{delay: {by: 100ms}, at: 5s, for: 10s}]
+            scenario | test | a test needs programs to test: write services instead of system and workload
+            services | system workload checks thresholds goals | with services, your test sends the requests and checks the results: remove this key
+            services | heal | all faults are healed at the end of the duration: remove this key
+            service  | image build | there are no containers: write command with an installed or mounted program, postgres: {} or redis: []
+            service  | ports expose networks links | every node reaches every port of a service by the service's name: remove this key
+            service  | volumes working_dir working-dir | write mount: DIRECTORY for read-only files and the working directory, and keep data in /data
+            service  | healthcheck | write ready: {port: 8080} or ready: {log: listening}
+            service  | deploy | write replicas directly in the service
             scenario | nemesis-interval | random faults have no interval: write nemesis: {intensity: 30%}, or a fault with every: 10s
             scenario | test-count | a scenario is one run: remove the key, and use orrery sweep --seeds N
             nemesis  | [] faults | choose one profile, such as nemesis: all or nemesis: {profile: partitions}

@@ -38,6 +38,9 @@ final class Facts {
     /** The data files that the scenario may refer to. */
     static final Fact<FileForm.Source> FILES = new Fact<>("data files");
 
+    /** The project directory of a scenario with services. */
+    static final Fact<String> DIRECTORY = new Fact<>("project directory");
+
     /** The zones of the clients. */
     static final Fact<Collection<String>> CLIENT_ZONES = new Fact<>("zones of clients");
 

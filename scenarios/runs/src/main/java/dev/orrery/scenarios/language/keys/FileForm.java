@@ -51,6 +51,9 @@ record FileForm<T>(String expected, Form<T> inline, Shape<Values> reference, Loa
         /** Loads the value that a reference stands for, and records it for the stored scenario. */
         <T> T load(FileForm<T> form, YamlNode node, Values reference, Scope scope)
                 throws IOException, MeasurementException;
+
+        /** Returns the absolute path of an existing file or directory, given relative to a directory that is relative to the scenario. */
+        String locate(String base, String path) throws MeasurementException;
     }
 
     /**

@@ -77,15 +77,29 @@ final class InputFiles implements FileForm.Source {
         }
     }
 
-    private Path path(String file) throws MeasurementException {
-        Path path;
+    @Override
+    public String locate(String base, String path) throws MeasurementException {
         try {
-            path = directory.resolve(file);
-        } catch (InvalidPathException invalid) {
-            throw new MeasurementException("this is not a valid path");
+            return existing(base, path).toRealPath().toString();
+        } catch (IOException failed) {
+            throw new MeasurementException(String.valueOf(failed.getMessage()));
         }
+    }
+
+    private Path path(String file) throws MeasurementException {
+        Path path = existing("", file);
         if (Files.isDirectory(path)) {
             throw new MeasurementException("this is a directory, not a file");
+        }
+        return path;
+    }
+
+    private Path existing(String base, String file) throws MeasurementException {
+        Path path;
+        try {
+            path = directory.resolve(base).resolve(file);
+        } catch (InvalidPathException invalid) {
+            throw new MeasurementException("this is not a valid path");
         }
         if (!Files.exists(path)) {
             throw new MeasurementException(

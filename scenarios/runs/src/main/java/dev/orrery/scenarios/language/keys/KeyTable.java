@@ -18,6 +18,14 @@ final class KeyTable {
         return new ArrayList<>(shapes.values());
     }
 
+    /** Returns the mappings that only scenarios with services have. */
+    static List<Shape<?>> serviceShapes() {
+        Map<String, Shape<?>> shapes = new LinkedHashMap<>();
+        collect(ServiceScenarioKeys.SHAPE, shapes);
+        shapes().forEach(shared -> shapes.remove(shared.name()));
+        return new ArrayList<>(shapes.values());
+    }
+
     /** Returns all keys of a mapping, including the one that stands for all others. */
     static List<Key<?, ?>> keys(Shape<?> shape) {
         List<Key<?, ?>> keys = new ArrayList<>(shape.keys());

@@ -47,7 +47,7 @@ public final class ScenarioKeys {
     /** The value of {@code expect} for a run without a failure. */
     private static final String PASS = "pass";
 
-    private static final Key<Scenario, String> NAME = Key.<Scenario, String>of(
+    static final Key<Scenario, String> NAME = Key.<Scenario, String>of(
                     "name",
                     Scalars.NAME,
                     Scenario::name,
@@ -55,7 +55,7 @@ public final class ScenarioKeys {
             .required()
             .examples("raft-leader-isolated", "my-first-scenario");
 
-    private static final Key<Scenario, String> DESCRIPTION = Key.<Scenario, String>of(
+    static final Key<Scenario, String> DESCRIPTION = Key.<Scenario, String>of(
                     "description",
                     Scalars.TEXT,
                     scenario -> scenario.description().isEmpty() ? null : scenario.description(),
@@ -86,7 +86,7 @@ public final class ScenarioKeys {
             .defaultDescription("none: times are useful only for comparisons")
             .examples("lan", "aws-three-zones", "{name: lan, disk: hdd}");
 
-    private static final Key<Scenario, Seed> SEED = Key.<Scenario, Seed>of(
+    static final Key<Scenario, Seed> SEED = Key.<Scenario, Seed>of(
                     "seed",
                     Scalars.SEED,
                     scenario -> scenario.seed().orElse(null),
@@ -123,7 +123,7 @@ public final class ScenarioKeys {
             .defaultValue("time")
             .examples("time", "{name: pct, window: 20ms}", "pct");
 
-    private static final Key<Scenario, NetworkConfig> NETWORK = Key.<Scenario, NetworkConfig>of(
+    static final Key<Scenario, NetworkConfig> NETWORK = Key.<Scenario, NetworkConfig>of(
                     "network",
                     WorldKeys.network(),
                     Scenario::network,
@@ -134,13 +134,13 @@ public final class ScenarioKeys {
             // Deliveries may name servers that faults add.
             .readLast();
 
-    private static final Key<Scenario, ClockSpec> CLOCK = Key.<Scenario, ClockSpec>of(
+    static final Key<Scenario, ClockSpec> CLOCK = Key.<Scenario, ClockSpec>of(
                     "clock", WorldKeys.clock(), Scenario::clock, "The initial clock skew and drift.")
             .defaultValue("{}")
             .allowEmpty()
             .examples("{drift: 200ppm}", "{skew: 20ms, drift: 50000ppm}");
 
-    private static final Key<Scenario, DiskConfig> DISK = Key.<Scenario, DiskConfig>of(
+    static final Key<Scenario, DiskConfig> DISK = Key.<Scenario, DiskConfig>of(
                     "disk", WorldKeys.disk(), Scenario::disk, "The latency and capacity of all disks.")
             .defaultValue("{}")
             .allowEmpty()
@@ -167,7 +167,7 @@ public final class ScenarioKeys {
             .readFirst()
             .provides(ScenarioKeys::provideChecks);
 
-    private static final Key<Scenario, List<PlannedFault>> FAULTS = Key.<Scenario, List<PlannedFault>>of(
+    static final Key<Scenario, List<PlannedFault>> FAULTS = Key.<Scenario, List<PlannedFault>>of(
                     "faults",
                     FaultKeys.LIST,
                     scenario -> scenario.faults().faults().isEmpty()
@@ -180,7 +180,7 @@ public final class ScenarioKeys {
                     "[{partition: {target: {nodes: [n1]}}, at: 1s, for: 1s}]",
                     "[{pause: {target: {role: leader}}, every: 900ms, for: 300ms}]");
 
-    private static final Key<Scenario, Optional<Nemesis>> NEMESIS = Key.<Scenario, Optional<Nemesis>>of(
+    static final Key<Scenario, Optional<Nemesis>> NEMESIS = Key.<Scenario, Optional<Nemesis>>of(
                     "nemesis",
                     NemesisKeys.FORM,
                     scenario -> Optional.ofNullable(scenario.faults().nemesis()),
@@ -421,7 +421,7 @@ public final class ScenarioKeys {
         }
     }
 
-    private static void checkDescription(Values values, Scope scope) {
+    static void checkDescription(Values values, Scope scope) {
         if (values.at(DESCRIPTION) instanceof YamlNode.Scalar text && text.cut()) {
             scope.problem(
                     ProblemCode.CUT_TEXT,

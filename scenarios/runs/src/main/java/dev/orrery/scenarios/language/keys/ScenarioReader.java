@@ -1,14 +1,17 @@
 package dev.orrery.scenarios.language.keys;
 
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.StudySpec;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.Problem;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.Problems;
+import dev.orrery.scenarios.language.ProjectDirectory;
 import dev.orrery.scenarios.language.SourceText;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlReader;
+import dev.orrery.scenarios.language.form.Flow;
 import dev.orrery.scenarios.language.form.Scope;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -129,10 +132,21 @@ public final class ScenarioReader {
             }
             if (isStudy(file.root())) {
                 study = StudyKeys.SHAPE.read(file.root(), scope);
+            } else if (file.root() instanceof YamlNode.Mapping root && root.find("services") != null) {
+                scenario = ServiceScenarioKeys.read(root, scope);
             } else {
                 scenario = ScenarioKeys.SHAPE.read(new ProfileMerge(scope).applyTo(file.root()), scope);
             }
             resolved = files == null ? null : files.resolvedText(file.root(), file.source(), overrides);
+            if (files != null && scenario != null && scenario.system().provider() instanceof ServiceSystem system) {
+                resolved = anchored(
+                        resolved == null
+                                ? String.join("\n", file.source().lines()).stripTrailing() + "\n"
+                                : resolved,
+                        system,
+                        scenario,
+                        overrides);
+            }
             if (resolved != null && resolved.getBytes(StandardCharsets.UTF_8).length > YamlReader.MAX_BYTES) {
                 scope.problem(
                         ProblemCode.TOO_LARGE,
@@ -146,6 +160,16 @@ public final class ScenarioReader {
         problems.sort(Problem.BY_PLACE);
         boolean good = file.problems().isEmpty();
         return new Reading(file.source(), overrides, good ? scenario : null, good ? study : null, problems, resolved);
+    }
+
+    /** Returns a text with the absolute project directory, so that it means the same wherever it is stored. */
+    private static String anchored(String text, ServiceSystem system, Scenario scenario, Overrides overrides) {
+        String edited = ProjectDirectory.set(text, Flow.text(system.directory()));
+        // A line cannot be added to every style of YAML, such as JSON.
+        return scenario.equals(read("anchored", edited, overrides, Catalog.onClassPath())
+                        .scenario())
+                ? edited
+                : ScenarioWriter.write(scenario);
     }
 
     private static boolean isStudy(YamlNode root) {

@@ -35,13 +35,22 @@ public final class ScenarioReference {
 
     /** The labels in the list of contents, by the name of the first mapping of each group of sections. */
     private static final Map<String, String> GROUPS = Map.of(
-            "fault", "Faults",
-            "every", "Fault timing",
-            "nemesis", "Random faults and healing",
-            "system", "System",
-            "profile", "Environment",
-            "workload", "Workload and clients",
-            "threshold", "Thresholds");
+            "fault",
+            "Faults",
+            "every",
+            "Fault timing",
+            "nemesis",
+            "Random faults and healing",
+            "system",
+            "System",
+            "profile",
+            "Environment",
+            "workload",
+            "Workload and clients",
+            "threshold",
+            "Thresholds",
+            "services",
+            "Your own services");
 
     /** The maximum number of alternative keys that a row lists by name. */
     private static final int MAX_ALTERNATIVES = 6;
@@ -80,7 +89,9 @@ public final class ScenarioReference {
                         shapes().stream()
                                 .flatMap(shape -> KeyTable.keys(shape).stream()
                                         .filter(key -> ("." + path).endsWith("." + shape.name() + "." + key.name())
-                                                || (path.equals(key.name()) && !isShape(path)))
+                                                || (path.equals(key.name())
+                                                        && !isShape(path)
+                                                        && !isRepeated(shape, key)))
                                         .map(key -> explained(shape, key))))
                 .toList();
     }
@@ -97,6 +108,7 @@ public final class ScenarioReference {
     /** Returns the mappings of a scenario, and that of a study. */
     private static List<Shape<?>> shapes() {
         List<Shape<?>> shapes = KeyTable.shapes();
+        shapes.addAll(KeyTable.serviceShapes());
         shapes.add(StudyKeys.SHAPE);
         return shapes;
     }
@@ -128,6 +140,10 @@ public final class ScenarioReference {
         return contents.append('\n').toString();
     }
 
+    private static boolean isRepeated(Shape<?> shape, Key<?, ?> key) {
+        return shape == ServiceScenarioKeys.SHAPE && ScenarioKeys.SHAPE.keys().contains(key);
+    }
+
     private static boolean isShape(String name) {
         return KeyTable.shapes().stream().anyMatch(shape -> shape.name().equals(name));
     }
@@ -135,6 +151,9 @@ public final class ScenarioReference {
     private static String title(Shape<?> shape) {
         if (shape == StudyKeys.SHAPE) {
             return "Study files";
+        }
+        if (shape == ServiceScenarioKeys.SHAPE) {
+            return "Scenarios with services";
         }
         return shape.frame().equals("…") ? "Top-level keys" : "`" + shape.name() + "`";
     }

@@ -25,7 +25,15 @@ public final class ScenarioSchema {
                 "$schema", "http://json-schema.org/draft-07/schema#", "title", "An Orrery scenario or study");
         schema.put("if", Definitions.object("type", "object", "required", List.of(StudyKeys.STUDY)));
         schema.put("then", StudyKeys.SHAPE.object(definitions));
-        schema.put("else", ScenarioKeys.SHAPE.object(definitions));
+        schema.put(
+                "else",
+                Definitions.object(
+                        "if",
+                        Definitions.object("type", "object", "required", List.of(ServiceScenarioKeys.SERVICES.name())),
+                        "else",
+                        ScenarioKeys.SHAPE.object(definitions),
+                        "then",
+                        ServiceScenarioKeys.SHAPE.object(definitions)));
         schema.put("definitions", definitions.all());
         return schema;
     }

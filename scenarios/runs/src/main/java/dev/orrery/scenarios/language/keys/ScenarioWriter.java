@@ -1,6 +1,8 @@
 package dev.orrery.scenarios.language.keys;
 
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.ServiceSystem;
+import dev.orrery.scenarios.language.form.Shape;
 import dev.orrery.sim.fault.FaultPlan;
 import dev.orrery.sim.fault.PlannedFault;
 import java.util.List;
@@ -25,9 +27,17 @@ public final class ScenarioWriter {
     /** Writes a scenario, which reads back as an equal one. */
     public static String write(Scenario scenario) {
         StringBuilder yaml = new StringBuilder();
-        ScenarioKeys.SHAPE.entries(scenario).forEach((key, value) -> {
+        Shape<Scenario> shape = scenario.system().hasServices() ? ServiceScenarioKeys.SHAPE : ScenarioKeys.SHAPE;
+        shape.entries(scenario).forEach((key, value) -> {
             if (key.equals(FAULTS)) {
                 append(yaml, scenario.faults().faults());
+            } else if (key.equals("services")) {
+                yaml.append("services:\n");
+                ServiceSystem.of(scenario)
+                        .orElseThrow()
+                        .services()
+                        .forEach((name, service) ->
+                                yaml.append("  " + name + ": " + ServiceKeys.SHAPE.write(service) + "\n"));
             } else {
                 yaml.append(key).append(": ").append(value).append('\n');
             }

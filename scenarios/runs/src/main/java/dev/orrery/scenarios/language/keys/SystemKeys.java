@@ -6,7 +6,6 @@ import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.form.ByKind;
 import dev.orrery.scenarios.language.form.Definitions;
-import dev.orrery.scenarios.language.form.Entries;
 import dev.orrery.scenarios.language.form.Form;
 import dev.orrery.scenarios.language.form.Key;
 import dev.orrery.scenarios.language.form.ListForm;
@@ -14,7 +13,6 @@ import dev.orrery.scenarios.language.form.Scope;
 import dev.orrery.scenarios.language.form.Shape;
 import dev.orrery.scenarios.language.form.TextForm;
 import dev.orrery.scenarios.language.form.Values;
-import dev.orrery.scenarios.language.form.Vocabulary;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.cpu.CpuConfig;
 import dev.orrery.sim.system.NativeSystem;
@@ -78,12 +76,7 @@ final class SystemKeys {
 
     private static final Key<Node, String> NODE_COMMAND = Key.<Node, String>of(
                     "command",
-                    new TextForm<>(
-                            "a shell command",
-                            ProblemCode.WRONG_KIND,
-                            SystemKeys::command,
-                            text -> text,
-                            Definitions.object("type", "string")),
+                    ProgramKeys.SCRIPT,
                     Node::command,
                     "A shell command that this node runs instead of the system's server, for systems such as real-redis."
                             + " {self} stands for the node's name and {address} for its IP address.")
@@ -94,10 +87,7 @@ final class SystemKeys {
 
     private static final Key<Node, Map<String, String>> NODE_FILES = Key.<Node, Map<String, String>>of(
                     "files",
-                    new Entries<>(
-                            "a mapping from relative paths to strings",
-                            new Vocabulary("file", ProblemCode.NOT_A_NAME, scope -> Optional.empty()),
-                            Scalars.TEXT),
+                    ProgramKeys.FILES,
                     Node::files,
                     "Files in the node's working directory before its first boot, for systems such as real-redis.")
             .allowEmpty()
@@ -356,13 +346,6 @@ final class SystemKeys {
                                 + " it, or use a store on a hash ring, such as dynamo-kv");
             }
         });
-    }
-
-    private static String command(String text) {
-        if (text.isBlank() || text.indexOf(0) >= 0) {
-            throw new IllegalArgumentException("a command must not be empty or contain a zero byte");
-        }
-        return text;
     }
 
     private static void checkNative(Values values, Scope scope) {

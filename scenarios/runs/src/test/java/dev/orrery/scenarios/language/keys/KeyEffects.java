@@ -95,6 +95,11 @@ public final class KeyEffects {
             keys.put(line.substring(0, colon), line.substring(colon + 2));
         }
         String where = shape.name() + "." + key.name();
+        if (KeyTable.serviceShapes().contains(shape)) {
+            keys.keySet().removeAll(List.of("system", "workload"));
+            keys.putIfAbsent("services", "{cache: {redis: []}}");
+            keys.putIfAbsent("test", "./test.sh");
+        }
         if (UNSEEN_BY_RAFT.matcher(where).matches()) {
             keys.computeIfPresent("system", (name, system) -> system.replace("raft-kv", "witness"));
         }

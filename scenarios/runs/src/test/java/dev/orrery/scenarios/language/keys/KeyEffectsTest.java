@@ -37,6 +37,22 @@ final class KeyEffectsTest {
     }
 
     @Test
+    void keysOfServicesHaveAnEffectAndReadBack() {
+        for (Shape<?> shape : KeyTable.serviceShapes()) {
+            for (Key<?, ?> key : KeyTable.keys(shape)) {
+                if (!ScenarioKeys.SHAPE.keys().contains(key)) {
+                    List<Scenario> scenarios = key.examples().stream()
+                            .distinct()
+                            .map(example -> meaning(KeyEffects.scenario(shape, key, example)))
+                            .toList();
+                    assertEquals(scenarios.size(), scenarios.stream().distinct().count(), key.name());
+                    scenarios.forEach(scenario -> assertEquals(scenario, meaning(ScenarioWriter.write(scenario))));
+                }
+            }
+        }
+    }
+
+    @Test
     void keysHaveDescriptionsAndExamples() {
         for (Shape<?> shape : KeyTable.shapes()) {
             for (Key<?, ?> key : KeyTable.keys(shape)) {

@@ -1,0 +1,120 @@
+package dev.orrery.scenarios;
+
+import dev.orrery.reports.text.TextFile;
+import dev.orrery.scenarios.input.TextDecoder;
+import dev.orrery.sim.node.Host;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.Process;
+import dev.orrery.sim.service.ServiceHost;
+import dev.orrery.sim.system.Binary;
+import dev.orrery.sim.system.Client;
+import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.SetupException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The programs of one run of a {@link ServiceSystem}. */
+public final class ServiceCluster implements Cluster {
+    private static final Pattern SQL_COMMENT = Pattern.compile("(?s)--[^\r\n]*|/\\*.*?\\*/");
+
+    private final Map<String, ServiceHost.Launcher> launchers = new LinkedHashMap<>();
+    private final Map<String, String> replicas = new TreeMap<>();
+
+    /** The test's commands. Each boot of its node runs the next command. */
+    private final List<ServiceHost.Launcher> commands = new ArrayList<>();
+
+    private final List<NodeId> nodes = new ArrayList<>();
+    private final Map<NodeId, ServiceHost.Boot> boots = new TreeMap<>();
+    private int nextCommand;
+
+    ServiceCluster(ServiceSystem system) {
+        ServiceHost host = ServiceSystem.host();
+        system.services().forEach((name, service) -> {
+            ServiceHost.Launcher launcher =
+                    prepare("services." + name, () -> host.service(service, system.directory(), ServiceCluster::sql));
+            for (String node : service.nodes(name)) {
+                launchers.put(node, launcher);
+                if (service.replicas() > 1) {
+                    replicas.put(node, name);
+                }
+            }
+        });
+        ServiceSystem.TestSpec test = system.test();
+        Stream.of(test.run(), test.verify())
+                .filter(Objects::nonNull)
+                .forEach(command ->
+                        commands.add(prepare("test", () -> host.test(command, test.inputs(), system.directory()))));
+    }
+
+    private static ServiceHost.Launcher prepare(String key, Supplier<ServiceHost.Launcher> preparation) {
+        try {
+            return preparation.get();
+        } catch (SetupException failed) {
+            throw new SetupException(key + ": " + failed.getMessage(), failed.isUnsupported());
+        }
+    }
+
+    private static String sql(String file) {
+        try (InputStream in = Files.newInputStream(Path.of(file))) {
+            return readSql(in);
+        } catch (IOException unreadable) {
+            throw new SetupException(
+                    "cannot read " + file + ": " + unreadable.getMessage(), /* isUnsupported= */ false);
+        }
+    }
+
+    /** Reads an SQL script in any supported encoding. */
+    public static String readSql(InputStream in) throws IOException {
+        return TextDecoder.decode(TextFile.bytes(in), SQL_COMMENT);
+    }
+
+    @Override
+    public Process server(Host host) {
+        if (!nodes.contains(host.self())) {
+            nodes.add(host.self());
+        }
+        ServiceHost.Launcher service = launchers.get(host.self().name());
+        ServiceHost.Boot boot = (service == null ? commands.get(nextCommand++) : service).boot(host, nodes, replicas);
+        boots.put(host.self(), boot);
+        return boot.process();
+    }
+
+    /** Returns why a running node is not ready, or null if it is ready. */
+    public @Nullable String obstacle(NodeId node) {
+        return Objects.requireNonNull(boots.get(node)).obstacle().get();
+    }
+
+    @Override
+    public Client client(Host host) {
+        throw new IllegalStateException("services have no built-in clients");
+    }
+
+    /** Returns each node as its own group. No node is known to be redundant, so by default a nemesis corrupts no disk. */
+    @Override
+    public List<List<NodeId>> electorates() {
+        return nodes.stream()
+                .filter(node -> launchers.containsKey(node.name()))
+                .map(node -> List.of(node))
+                .toList();
+    }
+
+    @Override
+    public List<Binary> binaries() {
+        return Stream.concat(launchers.values().stream(), commands.stream())
+                .flatMap(launcher -> launcher.binaries().stream())
+                .distinct()
+                .toList();
+    }
+}

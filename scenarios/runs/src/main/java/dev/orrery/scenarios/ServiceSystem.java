@@ -1,0 +1,136 @@
+package dev.orrery.scenarios;
+
+import dev.orrery.sim.check.Check;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.service.Service;
+import dev.orrery.sim.service.ServiceHost;
+import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Options;
+import dev.orrery.sim.system.SetupException;
+import dev.orrery.sim.system.SystemProvider;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The system of a scenario with {@code services} and a {@code test}. It has no built-in clients, so the scenario's workload is not used.
+ *
+ * @param directory the project directory, against which mounts and scripts are resolved
+ * @param services the services by name, each after those that it depends on
+ */
+public record ServiceSystem(String directory, Map<String, Service> services, TestSpec test) implements SystemProvider {
+    /** The name of this system in results. */
+    public static final String NAME = "services";
+
+    /** The name of the test's node. */
+    public static final String TEST = "test";
+
+    /**
+     * The commands whose exit status is the verdict.
+     *
+     * @param run runs during the faults
+     * @param verify runs after the faults
+     * @param timeout the virtual nanoseconds for each wait: for the services, for {@code run} after the faults, and for {@code verify}
+     */
+    public record TestSpec(@Nullable String run, @Nullable String verify, Service.Inputs inputs, long timeout) {}
+
+    /** Returns a scenario's services; empty if it has another kind of system. */
+    public static Optional<ServiceSystem> of(Scenario scenario) {
+        return scenario.system().provider() instanceof ServiceSystem system ? Optional.of(system) : Optional.empty();
+    }
+
+    /** Returns the host for native programs; empty if it is not on the class path. */
+    public static Optional<ServiceHost> findHost() {
+        Iterator<ServiceHost> hosts = ServiceLoader.load(ServiceHost.class).iterator();
+        return hosts.hasNext() ? Optional.of(hosts.next()) : Optional.empty();
+    }
+
+    /** Returns the host for native programs, or throws a {@link SetupException}. */
+    public static ServiceHost host() {
+        return findHost()
+                .orElseThrow(() -> new SetupException(
+                        "services cannot run here: use the command line, or add orrery-programs to the test's dependencies",
+                        /* isUnsupported= */ false));
+    }
+
+    /** Returns the services that must be ready before a service starts. By default, a command waits for PostgreSQL and Redis. */
+    public static List<String> dependencies(Service service, Map<String, Service> all) {
+        if (service.dependsOn() != null) {
+            return service.dependsOn();
+        }
+        return all.entrySet().stream()
+                .filter(other -> service.command() != null && other.getValue().command() == null)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Returns the host names of all replicas of all services. */
+    public List<String> nodes() {
+        return services.entrySet().stream()
+                .flatMap(each -> each.getValue().nodes(each.getKey()).stream())
+                .toList();
+    }
+
+    /** Returns the checksums of the mounted files and the SQL scripts, by their paths. */
+    public SortedMap<String, String> checksums() {
+        Set<String> paths = new TreeSet<>(test.inputs().mounts());
+        for (Service service : services.values()) {
+            paths.addAll(service.inputs().mounts());
+            if (service.postgres() != null) {
+                paths.addAll(service.postgres().sql());
+            }
+        }
+        return host().checksums(List.copyOf(paths), directory);
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public String description() {
+        return "Your own services, which your own test judges.";
+    }
+
+    @Override
+    public List<Option<?>> options() {
+        return List.of();
+    }
+
+    @Override
+    public List<String> operations() {
+        return List.of();
+    }
+
+    /** Returns the services that have several replicas, so that a fault can target any of them. */
+    @Override
+    public List<String> roles() {
+        return services.entrySet().stream()
+                .filter(each -> each.getValue().replicas() > 1)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    @Override
+    public List<EventType> events() {
+        return List.of();
+    }
+
+    @Override
+    public List<Check> checks() {
+        return List.of();
+    }
+
+    @Override
+    public Cluster cluster(List<NodeId> servers, Options options) {
+        return new ServiceCluster(this);
+    }
+}

@@ -1,0 +1,58 @@
+package dev.orrery.scenarios.run;
+
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.sim.Progress;
+import dev.orrery.sim.fault.FaultPlan;
+import dev.orrery.sim.random.Seed;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The same scenario and seed without faults, which shows whether the failure of a program needs them.
+ *
+ * @param isDifferent whether the run had any fault, so that its control run is another run
+ */
+record ControlRun(Scenario scenario, Seed seed, boolean isDifferent, Progress progress) {
+    /** The start of the message about a failure that needs no fault. */
+    static final String WITHOUT_FAULTS = "even without faults, ";
+
+    /** Shrinking and explaining vary only the faults, so they ask for the same control run many times. */
+    private static volatile @Nullable Known latest;
+
+    private record Known(Scenario scenario, List<CheckVerdict> checks) {}
+
+    /** Returns the control run's first failed check, or else its first inconclusive check; empty if it passes. */
+    Optional<CheckVerdict> objection() {
+        List<CheckVerdict> checks = checks();
+        return Stream.of(Verdict.FAIL, Verdict.INCONCLUSIVE)
+                .flatMap(verdict -> checks.stream().filter(check -> check.verdict() == verdict))
+                .findFirst();
+    }
+
+    // An equal system that was read again may have other mounted files.
+    @SuppressWarnings("ReferenceEquality")
+    private List<CheckVerdict> checks() {
+        Scenario control =
+                scenario.withFaults(FaultPlan.NONE).withName("control").withSeed(seed);
+        Known known = latest;
+        if (known != null
+                && known.scenario().system() == control.system()
+                && known.scenario().equals(control)) {
+            return known.checks();
+        }
+        RunResult result = Runs.run(
+                        Subject.of(control, ""),
+                        seed,
+                        RunOptions.LEAN.progress(Progress.NONE.cancelledWhen(progress::isCancelled)))
+                .result();
+        if (!result.outcome().interrupted()) {
+            latest = new Known(control, result.checks());
+        }
+        return result.checks();
+    }
+}

@@ -1,0 +1,45 @@
+package dev.orrery.scenarios.run;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The choice of the line that says why a program failed. It labels and groups failures, and never decides a verdict. */
+final class FailureLine {
+    private static final int MAX_LENGTH = 300;
+    private static final int MAX_LINES = 400;
+
+    /** What interpreters and test runners print after the reason: stack frames, details and totals. */
+    private static final Pattern TRAILER = Pattern.compile(
+            "\\s.*|[}\\])]+|=+ .* =+|\\d+ (failed|errors?).* in .*|FAILED \\(.*|FAIL(\\s.*)?|exit status \\d+|Node\\.js v.*|# .*|(DETAIL|HINT|CONTEXT): .*|npm (ERR!|error).*|Ran all test.*");
+
+    /** Lines with the reason, from the most to the least specific. */
+    private static final List<Pattern> REASONS = List.of(
+            Pattern.compile("E +[\\w.]*[A-Z]\\w*: .*"),
+            Pattern.compile("E +assert .*"),
+            Pattern.compile("(panic|fatal error): .*|\\s+\\w+_test\\.go:\\d+: .+|\\s*not ok \\d.*"),
+            Pattern.compile("\\s*([\\w.]*(Error|Exception)|[\\w.]+\\.errors\\.\\w+)( \\[\\w+])?(: .*)?"));
+
+    private FailureLine() {}
+
+    /** Returns the line as the end of a message, after a colon; empty if the program printed nothing. */
+    static String suffix(List<String> output) {
+        if (output.isEmpty()) {
+            return "";
+        }
+        List<String> latestFirst =
+                new ArrayList<>(output.subList(Math.max(0, output.size() - MAX_LINES), output.size()));
+        Collections.reverse(latestFirst);
+        String line = latestFirst.get(0);
+        if (TRAILER.matcher(line).matches()) {
+            line = REASONS.stream()
+                    .flatMap(reason -> latestFirst.stream()
+                            .filter(each -> reason.matcher(each).matches()))
+                    .findFirst()
+                    .orElse(line);
+        }
+        line = line.replaceFirst("^E +", "").strip();
+        return ": " + (line.length() > MAX_LENGTH ? line.substring(0, MAX_LENGTH) + "…" : line);
+    }
+}

@@ -1,0 +1,263 @@
+package dev.orrery.scenarios.run;
+
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.ServiceCluster;
+import dev.orrery.scenarios.ServiceSystem;
+import dev.orrery.scenarios.StandingCheck;
+import dev.orrery.sim.Simulation;
+import dev.orrery.sim.engine.RunEnd;
+import dev.orrery.sim.fault.ClockFault;
+import dev.orrery.sim.fault.ExecutedFault;
+import dev.orrery.sim.fault.FaultInjector;
+import dev.orrery.sim.fault.FaultPlan;
+import dev.orrery.sim.fault.Heal;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.ProcessExit;
+import dev.orrery.sim.service.Service;
+import dev.orrery.sim.time.Durations;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The phases of a run with services: start them, run the test during the faults, heal, wait for the recovery, and verify. Times are in nanoseconds. */
+final class ServiceRun {
+    /** The interval at which the run looks at its programs. */
+    private static final long POLL_NANOS = 100_000_000;
+
+    /** The reason why the run ended early. */
+    record Failure(StandingCheck check, String message, long at) {}
+
+    private final Scenario scenario;
+    private final ServiceSystem system;
+    private final ServiceCluster cluster;
+    private final RunSetup setup;
+    private final Simulation simulation;
+    private final FaultInjector faults;
+    private final CrashRule rule;
+    private final long timeout;
+    private final Map<NodeId, Service> services = new LinkedHashMap<>();
+    private @Nullable NodeId test;
+    private String command = "";
+    private int judgedExits;
+    private boolean isInterrupted;
+
+    @Nullable
+    Failure failure;
+
+    /** When the services were first ready; -1 if they never were. */
+    long readyAt = -1;
+
+    /** When the command {@code run} finished; -1 if it did not. */
+    long ranUntil = -1;
+
+    /** Whether all commands of the test have succeeded. */
+    boolean hasTestPassed;
+
+    /** Whether all phases have succeeded. */
+    boolean isComplete;
+
+    ServiceRun(Scenario scenario, ServiceCluster cluster, RunSetup setup) {
+        this.scenario = scenario;
+        this.cluster = cluster;
+        this.setup = setup;
+        system = ServiceSystem.of(scenario).orElseThrow();
+        simulation = setup.simulation();
+        faults = setup.faults();
+        rule = new CrashRule(simulation, faults);
+        timeout = system.test().timeout();
+    }
+
+    /** Runs the phases. Each returns whether the run continues. */
+    RunEnd play() {
+        hasTestPassed = startServices() && runDuringFaults() && recover() && verify();
+        isComplete = hasTestPassed && staysUp();
+        return isInterrupted ? RunEnd.INTERRUPTED : isComplete ? RunEnd.REACHED : RunEnd.STOPPED;
+    }
+
+    private boolean startServices() {
+        Map<String, List<NodeId>> started = new TreeMap<>();
+        for (Map.Entry<String, Service> each : system.services().entrySet()) {
+            Service service = each.getValue();
+            List<NodeId> needed = ServiceSystem.dependencies(service, system.services()).stream()
+                    .flatMap(name -> started.getOrDefault(name, List.of()).stream())
+                    .toList();
+            if (!awaitReady(needed, "did not become ready")) {
+                return false;
+            }
+            List<NodeId> nodes = service.nodes(each.getKey()).stream()
+                    .map(name -> setup.addServer(name, null))
+                    .toList();
+            nodes.forEach(faults::server);
+            nodes.forEach(node -> services.put(node, service));
+            started.put(each.getKey(), nodes);
+        }
+        return awaitReady(services.keySet(), "did not become ready");
+    }
+
+    private boolean runDuringFaults() {
+        readyAt = simulation.now();
+        log("the services are ready" + (system.test().run() == null ? "" : ", and the test starts"));
+        if (system.test().run() != null) {
+            start("run");
+        }
+        FaultPlan plan = scenario.faults();
+        faults.start(new FaultPlan(plan.faults(), plan.nemesis(), new Heal(scenario.duration(), Heal.ALL, timeout)));
+        if (!pass(scenario.duration())) {
+            return false;
+        }
+        // A jump has no duration, so the heal does not undo it.
+        for (ExecutedFault fault : faults.executed()) {
+            if (fault.planned().fault().action() instanceof ClockFault.Jump jump) {
+                fault.nodes().forEach(node -> simulation.jumpClock(node, -jump.by()));
+            }
+        }
+        if (!faults.executed().isEmpty()) {
+            log("all faults are healed");
+        }
+        return awaitTest(" after the faults");
+    }
+
+    private boolean recover() {
+        return pass(CrashRule.GRACE_NANOS) && awaitReady(services.keySet(), "did not recover");
+    }
+
+    private boolean verify() {
+        if (system.test().verify() != null) {
+            log("the verification starts");
+            start("verify");
+        }
+        return awaitTest("");
+    }
+
+    private boolean staysUp() {
+        if (!rule.crashes().isEmpty() && !pass(CrashRule.WATCH_NANOS)) {
+            return false;
+        }
+        rule.loop().ifPresent(loop -> fail(StandingCheck.PROGRAMS_RUN, loop.describe(), loop.exit()));
+        return awaitReady(services.keySet(), "did not recover");
+    }
+
+    private void start(String name) {
+        command = name;
+        if (test == null) {
+            test = setup.addServer(ServiceSystem.TEST, null);
+            faults.fallibleService(test);
+        } else {
+            simulation.restart(test);
+        }
+    }
+
+    private boolean awaitTest(String since) {
+        if (!await(timeout, () -> test == null || simulation.hasFinished(test))) {
+            fail(
+                    StandingCheck.TEST,
+                    "the " + command + " command did not finish within " + Durations.format(timeout) + since
+                            + "; if it needs more time, raise test.timeout",
+                    simulation.now());
+        }
+        return continues();
+    }
+
+    private boolean awaitReady(Collection<NodeId> nodes, String otherwise) {
+        if (!await(timeout, () -> nodes.stream().allMatch(node -> obstacle(node) == null))) {
+            rule.loop().ifPresent(loop -> fail(StandingCheck.PROGRAMS_RUN, loop.describe(), loop.exit()));
+            nodes.stream()
+                    .filter(node -> obstacle(node) != null)
+                    .findFirst()
+                    .ifPresent(node -> fail(
+                            StandingCheck.PROGRAMS_RUN,
+                            node + " " + otherwise + " within " + Durations.format(timeout) + ": " + obstacle(node),
+                            simulation.now()));
+        }
+        return continues();
+    }
+
+    private @Nullable String obstacle(NodeId node) {
+        Service service = Objects.requireNonNull(services.get(node));
+        boolean isPeriodic =
+                service.restart() == Service.Restart.ALWAYS && service.ready() == null && service.command() != null;
+        if (simulation.hasFinished(node) || isPeriodic) {
+            return null;
+        }
+        return simulation.process(node) == null ? "it is not running" : cluster.obstacle(node);
+    }
+
+    private boolean pass(long nanos) {
+        await(nanos, () -> false);
+        return continues();
+    }
+
+    /** Runs until a condition holds, the time is up or the run ends, and returns whether the condition holds. */
+    private boolean await(long nanos, BooleanSupplier condition) {
+        long deadline = simulation.now() + nanos;
+        while (continues() && simulation.now() < deadline && !condition.getAsBoolean()) {
+            long next = Math.min(deadline, simulation.now() + POLL_NANOS);
+            isInterrupted = simulation.runUntil(next, setup::shouldContinue) != RunEnd.REACHED;
+            List<ProcessExit> exits = simulation.exits();
+            exits.subList(judgedExits, exits.size()).forEach(this::judge);
+            judgedExits = exits.size();
+        }
+        return condition.getAsBoolean();
+    }
+
+    private boolean continues() {
+        return failure == null && !isInterrupted;
+    }
+
+    private void judge(ProcessExit exit) {
+        Service service = services.get(exit.node());
+        if (service != null) {
+            judgeService(service, exit);
+        } else if (exit.status() != 0) {
+            fail(StandingCheck.TEST, "the " + command + " command exited with " + CrashRule.status(exit), exit);
+        } else if (command.equals("run")) {
+            ranUntil = exit.at();
+        }
+    }
+
+    private void judgeService(Service service, ProcessExit exit) {
+        if (exit.status() == 0) {
+            // A command without 'ready' may be a client that finishes its work, but not before the test has started.
+            boolean mayFinish =
+                    service.isJob() || (service.command() != null && service.ready() == null && readyAt >= 0);
+            if (!mayFinish && service.restart() != Service.Restart.ALWAYS) {
+                fail(
+                        StandingCheck.PROGRAMS_RUN,
+                        exit.node()
+                                + " exited with status 0, and stays down; run a server in the foreground, give a job 'ready: {exit: 0}', or set 'restart: always'",
+                        exit.at());
+            }
+        } else if (readyAt < 0 && !exit.isByDesign()) {
+            fail(
+                    StandingCheck.PROGRAMS_RUN,
+                    exit.node() + " exited with " + CrashRule.status(exit) + " before the test started",
+                    exit);
+        } else if (service.restart() == Service.Restart.NO) {
+            fail(
+                    StandingCheck.PROGRAMS_RUN,
+                    exit.node() + " crashed with " + CrashRule.status(exit) + ", and must not restart",
+                    exit);
+        } else if (rule.isUnexplained(exit)) {
+            fail(StandingCheck.PROGRAMS_RUN, new CrashRule.Breach(exit, false).describe(), exit);
+        }
+    }
+
+    private void fail(StandingCheck check, String message, ProcessExit exit) {
+        fail(check, message + FailureLine.suffix(setup.log.outputBefore(exit)), exit.at());
+    }
+
+    private void fail(StandingCheck check, String message, long at) {
+        if (continues()) {
+            failure = new Failure(check, message, at);
+        }
+    }
+
+    private void log(String text) {
+        setup.log.lines.add(new NodeLog.Line(simulation.now(), NodeLog.ORRERY, text));
+    }
+}

@@ -1,0 +1,136 @@
+package dev.orrery.scenarios.run;
+
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.ServiceSystem;
+import dev.orrery.scenarios.StandingCheck;
+import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.FaultWarning;
+import dev.orrery.scenarios.result.Signature;
+import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.node.ProcessExit;
+import dev.orrery.sim.time.Durations;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The checks {@link StandingCheck#TEST} and {@link StandingCheck#PROGRAMS_RUN} of a run with services that has ended. */
+record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
+    private static final String TEST = StandingCheck.TEST.text();
+    private static final String PROGRAMS = StandingCheck.PROGRAMS_RUN.text();
+
+    List<CheckVerdict> checks(ControlRun control, Verdicts verdicts) {
+        ServiceRun.Failure failure = run.failure;
+        if (failure == null) {
+            return run.isComplete
+                    ? List.of(passedTest(), survival(control, verdicts))
+                    : List.of(Verdicts.unknown(TEST, "the run ended early"));
+        } else if (run.readyAt < 0) {
+            return List.of(Verdicts.unknown(PROGRAMS, failure.message()), Verdicts.unknown(TEST, "it did not start"));
+        }
+        CheckVerdict failed = verdicts.failure(failure.check().text(), compared(failure, control), failure.at());
+        return failure.check() == StandingCheck.TEST
+                ? List.of(failed)
+                : List.of(
+                        failed,
+                        run.hasTestPassed
+                                ? passedTest()
+                                : Verdicts.unknown(TEST, "the run ended before it could finish"));
+    }
+
+    /** Returns a failure's message, with the result of the same seed without faults. */
+    private static String compared(ServiceRun.Failure failure, ControlRun control) {
+        String regardless = ControlRun.WITHOUT_FAULTS + failure.message();
+        if (!control.isDifferent()) {
+            return regardless;
+        }
+        CheckVerdict other = control.objection().orElse(null);
+        if (other == null) {
+            return failure.message() + "\nthe same seed passes without faults";
+        }
+        if (other.verdict() != Verdict.FAIL) {
+            return failure.message();
+        }
+        List<String> nodes = ServiceSystem.of(control.scenario()).orElseThrow().nodes();
+        return Signature.shapeOfOutput(other.message(), nodes).equals(Signature.shapeOfOutput(regardless, nodes))
+                ? regardless
+                : failure.message() + "\n" + other.message();
+    }
+
+    private CheckVerdict passedTest() {
+        ServiceSystem.TestSpec test = ServiceSystem.of(scenario).orElseThrow().test();
+        long seen = setup.faults().executed().stream()
+                .filter(fault -> test.verify() != null || fault.at() < run.ranUntil)
+                .count();
+        if (seen == 0 && test.verify() == null && endedEarly()) {
+            return Verdicts.unknown(TEST, "no fault occurred during the test, because " + earlyEnd());
+        }
+        String commands = test.run() == null ? "verify" : test.verify() == null ? "run" : "run and verify";
+        return new CheckVerdict(
+                TEST,
+                Verdict.PASS,
+                commands + " exited with status 0, "
+                        + (seen == 0 ? "without faults" : "after " + Counted.of(seen, "fault")),
+                null,
+                null,
+                List.of(),
+                null,
+                seen == 0 && hasFaults() ? "no fault occurred before the test finished" : null);
+    }
+
+    /** Returns the verdict on services whose crashes, if any, all had an explanation. */
+    private CheckVerdict survival(ControlRun control, Verdicts verdicts) {
+        List<ProcessExit> exits = setup.simulation().exits().stream()
+                .filter(exit -> !exit.node().name().equals(ServiceSystem.TEST))
+                .toList();
+        List<ProcessExit> excused = exits.stream()
+                .filter(exit -> exit.status() != 0 && !exit.isByDesign())
+                .toList();
+        if (!excused.isEmpty()) {
+            // The crash may only have coincided with a fault.
+            Optional<CheckVerdict> without =
+                    control.objection().filter(check -> check.name().equals(PROGRAMS));
+            if (without.isPresent()) {
+                return verdicts.failure(
+                        PROGRAMS, without.get().message(), excused.get(0).at());
+            }
+        }
+        Map<String, Long> counts = new LinkedHashMap<>();
+        exits.forEach(exit -> counts.merge(
+                exit.node()
+                        + (exit.isByDesign()
+                                ? " exited by design"
+                                : exit.status() == 0 ? " finished" : " crashed after a fault"),
+                1L,
+                Long::sum));
+        String message = counts.entrySet().stream()
+                .map(each -> each.getKey() + (each.getValue() > 1 ? " " + Counted.times(each.getValue()) : ""))
+                .collect(Collectors.joining(", "));
+        return new CheckVerdict(
+                PROGRAMS, Verdict.PASS, message.isEmpty() ? "no service crashed" : message, null, null, List.of());
+    }
+
+    /** Returns a warning if the test had finished during most of the faults. Computing takes no virtual time, so this happens easily. */
+    List<FaultWarning> warnings() {
+        boolean missesFaults = scenario.faults().nemesis() != null
+                || setup.faults().executed().stream().anyMatch(fault -> fault.at() >= run.ranUntil);
+        return run.isComplete && endedEarly() && missesFaults
+                ? List.of(new FaultWarning(FaultWarning.SHORT_TEST, "the test", true, earlyEnd()))
+                : List.of();
+    }
+
+    private boolean hasFaults() {
+        return !scenario.faults().faults().isEmpty() || scenario.faults().nemesis() != null;
+    }
+
+    private boolean endedEarly() {
+        return hasFaults() && run.ranUntil >= 0 && run.ranUntil - run.readyAt < scenario.duration() / 2;
+    }
+
+    private String earlyEnd() {
+        return "the run command finished after " + Durations.brief(run.ranUntil - run.readyAt) + " of "
+                + Durations.format(scenario.duration()) + ". Let it send requests for the whole duration";
+    }
+}

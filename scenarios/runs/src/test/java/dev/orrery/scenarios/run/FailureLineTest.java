@@ -1,0 +1,25 @@
+package dev.orrery.scenarios.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The reason in the output of common interpreters and test runners. A bar separates lines. */
+final class FailureLineTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', textBlock = """
+            ConnectionError: retrying|lost order 7 # lost order 7
+            Traceback (most recent call last):|  File "t.py", line 1|AssertionError: twice # AssertionError: twice
+            E   AssertionError: twice|E   assert not [21]|FAILED t.py::test_a|1 failed, 2 passed in 0.05s # AssertionError: twice
+            E   assert 1 == 2|t.py:2: AssertionError|=== 1 failed in 0.01s === # assert 1 == 2
+            AssertionError: 1 != 2|Ran 1 test in 0.000s|FAILED (failures=1) # AssertionError: 1 != 2
+            AssertionError [ERR_ASSERTION]: twice|    at main (t.js:1:1) {|}|Node.js v20.20.2 # AssertionError [ERR_ASSERTION]: twice
+            --- FAIL: TestLock (0.00s)|    lock_test.go:9: two holders|FAIL # lock_test.go:9: two holders
+            panic: two holders|goroutine 1 [running]:|main.main()|    main.go:4 +0x25 # panic: two holders
+            """)
+    void findsTheReason(String output, String reason) {
+        assertEquals(": " + reason, FailureLine.suffix(List.of(output.split("\\|", -1))));
+    }
+}

@@ -1,0 +1,260 @@
+package dev.orrery.scenarios.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.orrery.scenarios.corpus.Corpus;
+import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.Signature;
+import dev.orrery.sim.system.SetupException;
+import dev.orrery.supervisor.NativeProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The commands on scenarios with services, which are shell scripts here. Each run has the seed 1. */
+final class ServicesTest {
+    private static final String FORGETFUL = """
+            name: own
+            services:
+              worker: {command: sh worker.sh}
+            test: {verify: 'true'}
+            duration: 10s
+            faults:
+              - {pause: worker, at: 1s, for: 1s}
+              - {kill: worker, at: 3s, for: 1s}
+            """;
+
+    @TempDir
+    private Path directory;
+
+    @BeforeAll
+    static void requireNativePrograms() {
+        assumeTrue(Files.isExecutable(Path.of("/bin/bash")), "this test needs /bin/bash");
+        try {
+            NativeProgram.command("/bin/bash");
+        } catch (SetupException unavailable) {
+            assumeTrue(!unavailable.isUnsupported(), unavailable.getMessage());
+        }
+    }
+
+    private String orrery(int exitCode, String... words) {
+        CommandLineRun.Outcome outcome = CommandLineRun.orrery(words);
+        assertEquals(exitCode, outcome.exitCode(), outcome::toString);
+        return outcome.out();
+    }
+
+    private String file(String name) {
+        return directory.resolve(name).toString();
+    }
+
+    private String run(int exitCode, String scenario) throws IOException {
+        Files.writeString(directory.resolve("own.yaml"), scenario);
+        return orrery(exitCode, "run", file("own.yaml"), "--seed", "1", "--out", file("out"));
+    }
+
+    private String run(int exitCode, String services, String test, String faults) throws IOException {
+        return run(
+                exitCode,
+                "{name: own, duration: 10s, services: {" + services + "}, test: {timeout: 20s, " + test + "}, faults: ["
+                        + faults + "]}");
+    }
+
+    private RunResult result() throws Exception {
+        return SavedRun.result(directory.resolve("out/own/0x1"));
+    }
+
+    private String failedCheck() throws Exception {
+        return Signature.of(result()).map(Signature::check).orElse("");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+            0 # run: 'true'
+            1 # run: 'false'
+            1 # run: 'true', verify: 'false'
+            1 # run: 'false', verify: 'true'
+            1 # run: 'false; true'
+            1 # run: 'false | cat'
+            1 # run: 'kill -SEGV $$'
+            1 # run: 'test -e /data/ran && exit 0; touch /data/ran; exit 1'
+            0 # run: sleep 29
+            1 # run: sleep 31
+            1 # verify: sleep 21
+            0 # run: echo once >> /data/ran, verify: 'test "$(cat /data/ran)" = once'
+            0 # run: [test, a b, '=', a b]
+            0 # run: 'A="x y" printenv A B', environment: [B=1]
+            0 # run: test -f own.yaml
+            1 # run: test -f own.yaml, mount: []
+            1 # run: touch own.yaml.new
+            0 # run: sh own.sh, files: {own.sh: exit 0}
+            """)
+    void exitStatusOfTheTestIsTheVerdict(int exitCode, String test) throws Exception {
+        run(exitCode, "idle: {command: sleep 999}", test, "");
+
+        assertEquals(exitCode == 0 ? "" : "test", failedCheck());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+            3 # command: exit 1 # ``
+            3 # command: exit 0 # ``
+            3 # command: sleep 999, ready: {port: 80} # ``
+            0 # command: exit 0, ready: {exit: 0} # ``
+            1 # command: 'echo up; sleep 5', ready: {log: up} # ``
+            0 # command: 'echo up; sleep 5', ready: {log: up}, restart: always # ``
+            1 # command: 'sleep 5; exit 1' # ``
+            0 # command: 'sleep 5; exit 1', restart: on-failure # ``
+            1 # command: 'sleep 1.5; exit 1', restart: on-failure # ``
+            1 # command: 'sleep 5; kill -SEGV $$', restart: on-failure # ``
+            1 # command: 'sleep 5; exit 1' # {kill: idle, at: 1s, for: 8s}
+            0 # command: ON_SECOND_BOOT exit 1; sleep 999 # {kill: {node: own, disk: keep}, at: 1s, for: 1s}
+            1 # command: ON_SECOND_BOOT exit 1; sleep 999, restart: no # {kill: {node: own, disk: keep}, at: 1s, for: 1s}
+            1 # command: ON_SECOND_BOOT kill -SEGV $$; sleep 999 # {kill: {node: own, disk: keep}, at: 1s, for: 1s}
+            1 # command: ON_SECOND_BOOT sleep 999; echo up; sleep 999, ready: {log: up} # {kill: {node: own, disk: keep}, at: 1s}
+            1 # command: ON_SECOND_BOOT sleep 999; sleep 5; exit 1 # {pause: own, at: 3s, for: 2s}
+            1 # command: 'mkdir /data/lock; sleep 999' # {stop: own, at: 9s}
+            0 # command: 'trap "sleep 3; exit 0" TERM; echo up; sleep 999 & wait', ready: {log: up} # {stop: own, at: 1s, for: 1s}
+            """)
+    void crashNeedsAnExplanationAndARecovery(int exitCode, String service, String faults) throws Exception {
+        String own = service.replace("ON_SECOND_BOOT", "echo >> /data/boots; test $(wc -l < /data/boots) = 2 &&");
+        run(exitCode, "idle: {command: sleep 999}, own: {" + own + "}", "verify: 'true'", faults);
+
+        assertEquals(exitCode == 1 ? "programs-run" : "", failedCheck());
+    }
+
+    @Test
+    void faultTimesCountFromTheLastReadyService() throws Exception {
+        run(
+                0,
+                "api: {command: 'sleep 1.95; echo up; sleep 999', ready: {log: up}, depends_on: job, replicas: 2}, job: {command: sleep 4.95, ready: {exit: 0}}",
+                "verify: 'getent hosts api | grep -c api | grep 2'",
+                "{pause: {role: api}, at: 1s}");
+
+        assertEquals(
+                List.of(List.of(8_000_000_000L, 17_000_000_000L)),
+                result().plan().steps().stream()
+                        .map(step -> List.of(step.at(), step.until()))
+                        .toList());
+    }
+
+    @Test
+    void testThatEndsBeforeAnyFaultIsInconclusive() throws Exception {
+        run(3, "idle: {command: sleep 999}", "run: 'true'", "{kill: idle, at: 5s}");
+    }
+
+    @Test
+    void failureWithoutFaultsHasTheSameSignatureWithThem() throws Exception {
+        run(1, "idle: {command: sleep 999}", "verify: 'echo broken; false'", "");
+        Optional<Signature> without = Signature.of(result());
+        run(1, "idle: {command: sleep 999}", "verify: 'echo broken; false'", "{kill: idle, at: 5s}");
+
+        assertEquals(without, Signature.of(result()));
+    }
+
+    @Test
+    void preparationCreatesTheInitialFiles() throws Exception {
+        run(
+                0,
+                "own: {prepare: cp own.yaml /data/copy, command: cmp own.yaml /data/copy, ready: {exit: 0}}",
+                "run: 'true'",
+                "");
+    }
+
+    @Test
+    void replayNamesChangedMountsButNotItsOwnOutput() throws Exception {
+        Files.writeString(directory.resolve("input.txt"), "one");
+        run(0, "idle: {command: sleep 999}", "run: ls -aR; cat input.txt", "");
+        assertFalse(orrery(0, "replay", file("out/latest")).contains("note"));
+
+        Files.writeString(directory.resolve("input.txt"), "two");
+        assertTrue(orrery(4, "replay", file("out/latest")).strip().endsWith(": input.txt"));
+    }
+
+    private void writeForgetfulWorker(String project) throws IOException {
+        Files.createDirectories(directory.resolve(project));
+        Files.writeString(
+                directory.resolve(project).resolve("worker.sh"),
+                "mkdir /data/lock || { echo '<stale> lock'; exit 1; }; sync; while sleep 1; do :; done");
+    }
+
+    @Test
+    void runExplanationAndReportShowTheFaultsAndTheFailure() throws Exception {
+        writeForgetfulWorker(".");
+        for (String story : List.of(
+                run(1, FORGETFUL),
+                orrery(0, "explain", file("out/latest")),
+                Files.readString(directory.resolve("out/own/0x1/report.html"))
+                        .replace("<stale>", "")
+                        .replace("&lt;", "<")
+                        .replace("&gt;", ">"))) {
+            assertTrue(story.matches("(?s).* 4\\.000s fault +f2 kill.*FAILED +worker [^\\n]*<stale> lock.*"), story);
+        }
+    }
+
+    @Test
+    void shrunkCaseMovesWithItsProjectAndDetectsTheFix() throws Exception {
+        writeForgetfulWorker("first");
+        Files.writeString(directory.resolve("first/own.yaml"), FORGETFUL);
+        orrery(
+                0,
+                "shrink",
+                file("first/own.yaml"),
+                "--seed",
+                "1",
+                "--out",
+                file("first/cases/lock.yaml"),
+                "--budget",
+                "8");
+        Files.move(directory.resolve("first"), directory.resolve("second"));
+        assertEquals(
+                1,
+                Corpus.read(directory.resolve("second/cases/lock.yaml"))
+                        .subject()
+                        .scenario()
+                        .faults()
+                        .faults()
+                        .size());
+        orrery(1, "replay", file("second/cases"));
+
+        Files.writeString(directory.resolve("second/worker.sh"), "sleep 999");
+        orrery(0, "replay", file("second/cases"), "--similar", "2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "own: {command: ./missing}",
+                "own: {command: orrery-missing}",
+                "own: {command: sleep 9, mount: missing}",
+                "own: {command: sleep 9, mount: /}",
+                "own: {command: sleep 9, depends_on: own}",
+                "own: {command: sleep 9, depends_on: missing}",
+                "own: {image: redis}",
+                "test: {command: sleep 9}",
+                "",
+                "own: {command: sleep 9, prepare: 'false'}",
+                "own: {command: sleep 9, environment: [HOME]}",
+                "own: {command: sleep 9, files: {../up: x}}"
+            })
+    void mistakeInAServiceIsAUsageError(String services) throws Exception {
+        run(2, services, "run: 'true'", "");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kill, 2", "pause, 2", "partition, 0"})
+    void onlyNetworkFaultsCanTargetTheTest(String fault, int exitCode) throws Exception {
+        run(exitCode, "idle: {command: sleep 999}", "run: sleep 10", "{" + fault + ": {node: test}, at: 1s, for: 1s}");
+    }
+}
