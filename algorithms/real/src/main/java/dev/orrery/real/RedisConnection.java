@@ -95,8 +95,14 @@ final class RedisConnection {
         new Call(slot, command, isWrite, host.clock().monotonic() + timeoutNanos, done).route();
     }
 
-    private static boolean isPrimary(Resp role) {
-        return !role.items().isEmpty() && role.items().get(0).string().equals("master");
+    /** Returns a failure unless a response to {@code ROLE} comes from a primary. */
+    static Result<Resp> requirePrimary(Resp role) {
+        if (role.isError()) {
+            return Result.failed(role.string());
+        }
+        boolean isPrimary =
+                !role.items().isEmpty() && role.items().get(0).string().equals("master");
+        return isPrimary ? Result.of(role) : Result.failed("the server is not the primary");
     }
 
     private void learnSlots(Resp ranges, Sockets.Endpoint asked) {
@@ -138,6 +144,10 @@ final class RedisConnection {
                 probe();
             } else if (primaries[slot] == null) {
                 discover();
+            } else if (discovery == Discovery.SENTINEL && !sockets.isOpen(primaries[slot])) {
+                // A Sentinel closes the connections of a server that it demotes, so that clients ask again.
+                primaries[slot] = null;
+                discover();
             } else {
                 send(primaries[slot], /* isAsking= */ false);
             }
@@ -163,16 +173,34 @@ final class RedisConnection {
                 if (response != null && isCluster) {
                     learnSlots(response, asked);
                 } else if (response != null && response.items().size() == 2) {
-                    primaries[0] = new Sockets.Endpoint(
+                    checkRole(new Sockets.Endpoint(
                             response.items().get(0).string(),
-                            Integer.parseInt(response.items().get(1).string()));
+                            Integer.parseInt(response.items().get(1).string())));
+                    return;
                 }
-                Sockets.Endpoint primary = primaries[slot];
-                if (primary == null) {
+                if (primaries[slot] == null) {
                     String reason = response == null ? result.error() : response.string();
                     done.accept(Result.failed("no primary is known" + (reason.isEmpty() ? "" : ": " + reason)));
                 } else {
-                    send(primary, /* isAsking= */ false);
+                    route();
+                }
+            });
+        }
+
+        /**
+         * Confirms a Sentinel's response, which may be outdated. Client libraries do this only when they connect, so a check with each
+         * command would hide their stale reads.
+         */
+        void checkRole(Sockets.Endpoint server) {
+            primaries[slot] = null;
+            sockets.request(server, Resp.command("ROLE"), 1, deadline, result -> {
+                Result<Resp> role = result.then(all -> requirePrimary(all.get(0)));
+                if (role.value() == null) {
+                    // The command has not been sent, so even a timeout is a definite failure.
+                    done.accept(Result.failed(role.error()));
+                } else {
+                    primaries[slot] = server;
+                    route();
                 }
             });
         }
@@ -189,9 +217,10 @@ final class RedisConnection {
                 if (result.value() != null && redirects(result.value().get(first))) {
                     return;
                 }
-                Result<Resp> meant = result.then(all -> checksRole && !isPrimary(all.get(0))
-                        ? Result.failed("the server is not the primary")
-                        : meaning(all.get(first), all.get(all.size() - 1)));
+                Result<Resp> meant = result.then(all -> {
+                    Result<Resp> response = meaning(all.get(first), all.get(all.size() - 1));
+                    return checksRole ? requirePrimary(all.get(0)).then(role -> response) : response;
+                });
                 if (meant.value() == null) {
                     // The primary may have changed.
                     primaries[slot] = null;

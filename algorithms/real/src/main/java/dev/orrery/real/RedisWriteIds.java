@@ -57,7 +57,7 @@ final class RedisWriteIds implements Auditor.StoredIds {
                                     .flatMap(RedisWriteIds::claim)
                                     .max(Comparator.comparingLong(Claim::epoch))
                                     .ifPresentOrElse(
-                                            claim -> readFrom(claim.primary(), done),
+                                            claim -> readIfPrimary(claim.primary(), done),
                                             () -> done.accept(Result.failed("no primary is known")));
                         }
                     });
@@ -78,6 +78,15 @@ final class RedisWriteIds implements Auditor.StoredIds {
                 .skip(1)
                 .limit(1)
                 .map(epoch -> new Claim(primary, Long.parseLong(epoch)));
+    }
+
+    /** Rejects a server that has become a replica, because writes that it has not received yet would count as lost. */
+    private void readIfPrimary(Sockets.Endpoint server, Consumer<Result<BitSet>> done) {
+        String request = Resp.command("ROLE") + Resp.command("GET", KEY);
+        sockets.request(server, request, 2, deadline(), result -> {
+            done.accept(result.then(
+                    all -> RedisConnection.requirePrimary(all.get(0)).then(role -> ids(all.get(1)))));
+        });
     }
 
     private void readFrom(Sockets.Endpoint primary, Consumer<Result<BitSet>> done) {

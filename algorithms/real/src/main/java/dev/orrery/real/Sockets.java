@@ -69,6 +69,11 @@ final class Sockets<T> {
                 .orElse(null);
     }
 
+    /** Returns whether the next request to a server would use an existing connection. */
+    boolean isOpen(Endpoint server) {
+        return links.containsKey(server);
+    }
+
     /**
      * Sends a request, and calls back once in a later event.
      *
