@@ -44,8 +44,7 @@ final class SeedSearch {
     private SeedSearch(List<Seed> seeds, SeedTest test) {
         this.seeds = seeds;
         this.test = test;
-        runs = new ParallelRuns(
-                0, seeds.size(), this::run, (done, total) -> threads.forEach(SimulationThread::checkProgress));
+        runs = new ParallelRuns(0, seeds.size(), this::run, (done, total) -> SimulationThread.checkProgress(threads));
     }
 
     /**
@@ -84,7 +83,8 @@ final class SeedSearch {
     }
 
     private void fail(int index, Throwable thrown) {
-        failures.put(index, thrown);
+        // An abandoned handler may still throw because it was interrupted.
+        failures.putIfAbsent(index, thrown);
         runs.stopAfter(index - 1L);
     }
 }

@@ -4,6 +4,7 @@ import dev.orrery.scenarios.seeds.ParallelRuns;
 import dev.orrery.sim.Progress;
 import java.lang.management.ClassLoadingMXBean;
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -16,18 +17,33 @@ import java.util.function.Consumer;
  */
 final class SimulationThread extends Thread implements Progress {
     private static final List<String> FRAMEWORK = List.of(
-            "java.", "javax.", "jdk.", "sun.", "dev.orrery.sim.", "dev.orrery.scenarios.", "dev.orrery.programs.");
+            "java.",
+            "javax.",
+            "jdk.",
+            "sun.",
+            "dev.orrery.sim.",
+            "dev.orrery.scenarios.",
+            "dev.orrery.programs.",
+            "dev.orrery.supervisor.",
+            "dev.orrery.tcp.");
+
+    /** The hosts of programs that run outside this thread. They detect infinite loops themselves, by the program's CPU time. */
+    private static final List<String> HOSTS = List.of("dev.orrery.supervisor.", "dev.orrery.maelstrom.");
 
     private static final ClassLoadingMXBean CLASSES = ManagementFactory.getClassLoadingMXBean();
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
-    /** Measured in calls of {@link #checkProgress}, of which there are none while a debugger stops all threads. */
-    private final long maxQuietChecks = Math.max(1, Settings.handlerNanos() / 1_000_000 / ParallelRuns.REPORT_MILLIS);
-
+    private final long maxQuietNanos = Settings.handlerNanos();
+    private final ThreadActivity activity = new ThreadActivity();
     private final AtomicLong reports = new AtomicLong();
     private volatile Progress cancellation = Progress.NONE;
     private volatile Consumer<BrokenRuleError> onEndless = endless -> {};
     private long seenReports;
-    private long quietChecks;
+    private long quietNanos;
+    private boolean isAbandoned;
+
+    /** The stack at the last sample; empty if the run had made progress. */
+    private StackTraceElement[] quietStack = {};
 
     SimulationThread(String name, Runnable work) {
         super(new ThreadGroup(name), work, name);
@@ -45,19 +61,40 @@ final class SimulationThread extends Thread implements Progress {
         onEndless = receiver;
     }
 
-    /** Abandons the run if it has made no progress for too long. */
-    void checkProgress() {
-        if (!isAlive() || quietChecks >= maxQuietChecks) {
-            return;
-        }
+    /** Abandons each run that has made no progress for too long. Call it every {@link ParallelRuns#REPORT_MILLIS}. */
+    static void checkProgress(List<SimulationThread> threads) {
+        List<SimulationThread> watched = threads.stream()
+                .filter(thread -> thread.isAlive() && !thread.isAbandoned)
+                .toList();
+        watched.forEach(SimulationThread::sample);
+        List<ThreadActivity> all =
+                watched.stream().map(thread -> thread.activity).toList();
+        watched.forEach(thread -> thread.charge(thread.activity.elapsedNanos(all)));
+    }
+
+    private void sample() {
         // A large program loads thousands of classes before it first waits.
         long now = reports.get() + CLASSES.getTotalLoadedClassCount();
-        StackTraceElement[] stack = now == seenReports ? getStackTrace() : new StackTraceElement[0];
-        Optional<StackTraceElement> handler = handler(stack);
-        quietChecks = handler.isPresent() ? quietChecks + 1 : 0;
+        quietStack = now == seenReports ? getStackTrace() : new StackTraceElement[0];
         seenReports = now;
-        if (quietChecks >= maxQuietChecks) {
-            onEndless.accept(new BrokenRuleError(describe(handler.get(), stack), stack));
+        // The JVM also calls a thread runnable while it waits for a real socket.
+        boolean isPolling = quietStack.length > 0
+                && quietStack[0].isNativeMethod()
+                && quietStack[0].getClassName().startsWith("sun.nio.ch.");
+        activity.sample(getState() == State.RUNNABLE && !isPolling, cpuNanos());
+    }
+
+    @SuppressWarnings("deprecation") // JDK 17 has no threadId.
+    private long cpuNanos() {
+        return THREADS.isThreadCpuTimeSupported() ? THREADS.getThreadCpuTime(getId()) : 0;
+    }
+
+    private void charge(long nanos) {
+        Optional<StackTraceElement> handler = handler(quietStack);
+        quietNanos = handler.isPresent() ? quietNanos + nanos : 0;
+        if (handler.isPresent() && quietNanos >= maxQuietNanos) {
+            isAbandoned = true;
+            onEndless.accept(new BrokenRuleError(describe(handler.get(), quietStack), quietStack));
             interrupt();
         }
     }
@@ -76,11 +113,12 @@ final class SimulationThread extends Thread implements Progress {
     }
 
     /** Returns the innermost frame of the user's code that a simulation is calling; empty if it is not calling any. */
-    private static Optional<StackTraceElement> handler(StackTraceElement[] stack) {
+    static Optional<StackTraceElement> handler(StackTraceElement[] stack) {
         List<StackTraceElement> called = Arrays.stream(stack)
                 .takeWhile(frame -> !frame.getClassName().equals("dev.orrery.sim.engine.EventLoop"))
                 .toList();
-        return called.size() == stack.length
+        boolean isHosted = called.stream().anyMatch(frame -> HOSTS.stream().anyMatch(frame.getClassName()::startsWith));
+        return called.size() == stack.length || isHosted
                 ? Optional.empty()
                 : called.stream().filter(SimulationThread::isOfUser).findFirst();
     }

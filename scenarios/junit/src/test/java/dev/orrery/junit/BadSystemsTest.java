@@ -16,6 +16,14 @@ final class BadSystemsTest {
                 "", Launched.run(BadSystems.class, "readingTheWallClockForALog").failure());
     }
 
+    @Test
+    void blockedHandlerIsReported() {
+        String failure = Launched.run(BadSystems.class, "blocking", "orrery.handler", "1s")
+                .failure();
+
+        assertTrue(failure.matches(".*Blocker.receive\\(.*\\) does not return: .*"), failure);
+    }
+
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
                     throwing                            | the disk is on fire, at dev.orrery.junit.example.BadSystems$Thrower.receive

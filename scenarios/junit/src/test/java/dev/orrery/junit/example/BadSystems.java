@@ -74,6 +74,22 @@ public final class BadSystems {
         run(trial, (host, servers) -> new Looper());
     }
 
+    static final class Blocker extends Silent {
+        @Override
+        public void receive(NodeId from, Message request, Reply reply) {
+            try {
+                new CountDownLatch(1).await();
+            } catch (InterruptedException abandoned) {
+                throw new IllegalStateException(abandoned);
+            }
+        }
+    }
+
+    @SimulationTest(seeds = 2)
+    void blocking(Trial trial) {
+        run(trial, (host, servers) -> new Blocker());
+    }
+
     static final class Leaker extends Silent {
         static final CountDownLatch NEVER = new CountDownLatch(1);
 
