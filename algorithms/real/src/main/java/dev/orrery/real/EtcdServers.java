@@ -15,8 +15,8 @@ final class EtcdServers {
 
     private static final Option<String> SERVER =
             Option.text("server", "etcd", "Name or path of the server's executable.");
-    private static final Option<String> FLAGS = Option.text(
-            "flags", "", "Further arguments for each server, separated by spaces, such as --election-timeout=500.");
+    private static final Option<String> FLAGS = Option.lines(
+            "flags", "Further arguments for each server, separated by spaces, such as --election-timeout=500.");
 
     static final List<Option<?>> OPTIONS = List.of(SERVER, FLAGS, Deployment.ENDPOINTS, Deployment.HASH_CALLS);
 
@@ -42,6 +42,7 @@ final class EtcdServers {
                 deployment.members.stream()
                         .map(member -> member + "=http://" + Tcp.hostAddress(member) + ":2380")
                         .collect(Collectors.joining(",", "--initial-cluster=", ""))));
+        // Scenarios that 0.3.0 wrote have a comma and a space between the items of a list.
         Stream.of(deployment.get(FLAGS).split(",?\\s+", -1))
                 .filter(word -> !word.isEmpty())
                 .forEach(arguments::add);

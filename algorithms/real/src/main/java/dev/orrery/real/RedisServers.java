@@ -25,14 +25,13 @@ final class RedisServers {
     private static final Option<String> SERVER =
             Option.text("server", "redis-server", "Name or path of the server's executable, such as valkey-server.");
     private static final Option<String> CONFIG =
-            Option.text("config", "", "Lines that are added to redis.conf, such as appendonly yes.");
+            Option.lines("config", "Lines that are added to redis.conf, such as appendonly yes.");
     private static final Option<Long> SENTINELS = Option.count(
             "sentinels", 3, 1, 99, "Number of Sentinels. In the sentinel topology, they run on the last nodes.");
     private static final Option<Long> QUORUM = Option.count(
             "quorum", 0, 0, 99, "Number of Sentinels that must agree that the primary is down. 0 means a majority.");
-    private static final Option<String> SENTINEL_CONFIG = Option.text(
+    private static final Option<String> SENTINEL_CONFIG = Option.lines(
             "sentinel-config",
-            "",
             "Lines that are added to the Sentinels' configuration, such as sentinel down-after-milliseconds main 2000.");
     private static final Option<Boolean> PROBE = Option.flag(
             "probe",

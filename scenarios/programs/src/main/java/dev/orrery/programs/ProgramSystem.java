@@ -23,9 +23,8 @@ public final class ProgramSystem implements SystemProvider {
     private static final Option<String> MAIN =
             Option.text("main", "", "Main class of the server, such as com.example.KvServer.");
 
-    private static final Option<String> ARGUMENTS = Option.text(
+    private static final Option<String> ARGUMENTS = Option.lines(
             "arguments",
-            "",
             "Arguments for the main method, separated by spaces. {self} expands to the server's host"
                     + " name, and {servers} to a comma-separated list of all servers' host names.");
 
@@ -145,7 +144,7 @@ public final class ProgramSystem implements SystemProvider {
     }
 
     private static void runMain(String main, String arguments, String self, List<String> servers) throws Exception {
-        String[] words = arguments.isEmpty() ? new String[0] : arguments.split(" +", -1);
+        String[] words = arguments.isEmpty() ? new String[0] : arguments.split("[ \n]+", -1);
         for (int i = 0; i < words.length; i++) {
             words[i] = words[i].replace("{self}", self).replace("{servers}", String.join(",", servers));
         }

@@ -65,6 +65,10 @@ public final class Option<T> {
         @API(status = EXPERIMENTAL, since = "0.3.0")
         record Text() implements Form {}
 
+        /** A string, or a list of its lines: {@code [appendonly yes, appendfsync always]}. */
+        @API(status = EXPERIMENTAL, since = "0.4.0")
+        record Lines() implements Form {}
+
         /** At least one value of another form, as a list: {@code [3, 5, 7]}. */
         @API(status = EXPERIMENTAL, since = "0.3.0")
         record Several(Form of) implements Form {}
@@ -191,6 +195,12 @@ public final class Option<T> {
             }
             return text;
         });
+    }
+
+    /** Creates an option for lines of text, which is empty by default. Each item of a list in a scenario becomes one line. */
+    @API(status = EXPERIMENTAL, since = "0.4.0")
+    public static Option<String> lines(String name, String description) {
+        return new Option<>(name, new Form.Lines(), "", description, text(name, "", description).parser);
     }
 
     /**

@@ -37,7 +37,8 @@ record OptionsForm(String of, Function<Scope, Optional<List<Option<?>>>> known) 
     @Override
     public @Nullable Map<String, String> read(YamlNode node, Scope scope) {
         Optional<List<Option<?>>> table = known.apply(scope);
-        Map<String, String> texts = entries(table).read(node, scope);
+        Map<String, String> texts =
+                entries(table, valuesOfLines(table.orElse(List.of()), node)).read(node, scope);
         if (texts == null || table.isEmpty() || !(node instanceof YamlNode.Mapping mapping)) {
             return texts;
         }
@@ -73,12 +74,27 @@ record OptionsForm(String of, Function<Scope, Optional<List<Option<?>>>> known) 
         }
     }
 
-    private Entries<String> entries(Optional<List<Option<?>>> table) {
+    /** Returns the values in a mapping that belong to options of lines. */
+    private static List<YamlNode> valuesOfLines(List<Option<?>> table, YamlNode node) {
+        if (!(node instanceof YamlNode.Mapping mapping)) {
+            return List.of();
+        }
+        List<String> names = table.stream()
+                .filter(option -> option.form() instanceof Option.Form.Lines)
+                .map(Option::name)
+                .toList();
+        return mapping.entries().stream()
+                .filter(entry -> names.contains(entry.key().text()))
+                .map(YamlNode.Entry::value)
+                .toList();
+    }
+
+    private Entries<String> entries(Optional<List<Option<?>>> table, List<YamlNode> valuesOfLines) {
         Vocabulary names = new Vocabulary(
                 of + " option",
                 ProblemCode.UNKNOWN_OPTION,
                 scope -> table.map(options -> options.stream().map(Option::name).toList()));
-        return new Entries<>(expected(), names, new OptionValue());
+        return new Entries<>(expected(), names, new OptionValue(valuesOfLines));
     }
 
     private static boolean parses(Option<?> option, @Nullable String text, YamlNode at, Scope scope) {
@@ -112,7 +128,7 @@ record OptionsForm(String of, Function<Scope, Optional<List<Option<?>>>> known) 
 
     @Override
     public String write(Map<String, String> value) {
-        return entries(Optional.empty()).write(value);
+        return entries(Optional.empty(), List.of()).write(value);
     }
 
     @Override
@@ -170,6 +186,9 @@ record OptionsForm(String of, Function<Scope, Optional<List<Option<?>>>> known) 
         if (form instanceof Option.Form.Text) {
             return Definitions.object("type", "string", "minLength", 1);
         }
+        if (form instanceof Option.Form.Lines) {
+            return Definitions.object("type", List.of("string", "array"), "items", Scalars.TEXT.schema(none));
+        }
         if (form instanceof Option.Form.Several several) {
             Map<String, Object> one = schema(several.of());
             return Definitions.object(
@@ -181,10 +200,11 @@ record OptionsForm(String of, Function<Scope, Optional<List<Option<?>>>> known) 
         return Scalars.FLAG.schema(none);
     }
 
-    /** The value of an option: a word, or a list of words, which is joined with commas. */
-    private static final class OptionValue implements Form<String> {
+    /** The value of an option: a string or a list. A list is joined with commas, or with line breaks for an option of lines. */
+    private record OptionValue(List<YamlNode> valuesOfLines) implements Form<String> {
         private static final String SEPARATOR = ", ";
         private static final Form<List<String>> SEVERAL = new ListForm<>("a list of values", Scalars.TEXT, 1, true);
+        private static final Form<List<String>> LINES = new ListForm<>("a list of lines", Scalars.TEXT, 0, false);
 
         @Override
         public String expected() {
@@ -193,6 +213,9 @@ record OptionsForm(String of, Function<Scope, Optional<List<Option<?>>>> known) 
 
         @Override
         public @Nullable String read(YamlNode node, Scope scope) {
+            if (valuesOfLines.contains(node)) {
+                return readLines(node, scope);
+            }
             if (node instanceof YamlNode.Sequence) {
                 List<String> texts = SEVERAL.read(node, scope);
                 return texts == null ? null : String.join(SEPARATOR, texts);
@@ -200,13 +223,33 @@ record OptionsForm(String of, Function<Scope, Optional<List<Option<?>>>> known) 
             return Scalars.TEXT.read(node, scope);
         }
 
+        private static @Nullable String readLines(YamlNode node, Scope scope) {
+            if (node instanceof YamlNode.Sequence) {
+                List<String> lines = LINES.read(node, scope);
+                return lines == null ? null : keptAsText(String.join("\n", lines));
+            }
+            String text = Scalars.TEXT.read(node, scope);
+            return text == null ? null : keptAsText(text);
+        }
+
+        /** Ends a line such as {@code a, b} with a line break. Otherwise it would be written as a list, and read back as two lines. */
+        private static String keptAsText(String lines) {
+            return isListOfWords(lines) ? lines + "\n" : lines;
+        }
+
         /** Writes different words as a list, and any other text as it is: the text of an option may contain commas. */
         @Override
         public String write(String value) {
+            return isListOfWords(value)
+                    ? SEVERAL.write(List.of(value.split(SEPARATOR, -1)))
+                    : Scalars.TEXT.write(value);
+        }
+
+        private static boolean isListOfWords(String value) {
             List<String> parts = List.of(value.split(SEPARATOR, -1));
-            boolean words = parts.stream().allMatch(part -> part.matches("[\\w.-]+"))
+            return parts.size() > 1
+                    && parts.stream().allMatch(part -> part.matches("[\\w.-]+"))
                     && parts.stream().distinct().count() == parts.size();
-            return parts.size() > 1 && words ? SEVERAL.write(parts) : Scalars.TEXT.write(value);
         }
 
         @Override
