@@ -73,6 +73,13 @@
       <version>${jedis.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- A multi-release jar that reads its resources through its module. -->
+    <dependency>
+      <groupId>org.jetbrains.kotlin</groupId>
+      <artifactId>kotlin-reflect</artifactId>
+      <version>2.2.20</version>
+      <scope>test</scope>
+    </dependency>
     <!-- The client for the real PostgreSQL. -->
     <dependency>
       <groupId>org.postgresql</groupId>

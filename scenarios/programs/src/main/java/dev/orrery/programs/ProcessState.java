@@ -96,6 +96,8 @@ final class ProcessState {
                         "sun/security/jca/Providers.providerList" -> usual;
                 case "java/sql/DriverManager.driversInitialized",
                         "java/nio/file/spi/FileSystemProvider.loadingProviders" -> false;
+                // The JDK fills this list on first use, which may already have happened outside the simulation.
+                case "java/nio/file/spi/FileSystemProvider.installedProviders" -> null;
                 case "java/io/File$TempDirectory.TMPDIR" -> new File("/tmp");
                 case "java/nio/file/TempFileHelper.tmpdir" -> Path.of("/tmp");
                 case "java/lang/ProcessHandleImpl.current" -> create(type(usual), machine.pid(), machine.startMillis());

@@ -1,5 +1,6 @@
 package dev.orrery.programs;
 
+import com.example.ClassPathTrials;
 import com.example.JdkTrials;
 import com.example.ReuseTrials;
 import java.util.List;
@@ -7,7 +8,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** Runs {@link JdkTrials} and {@link ReuseTrials} on a later JDK with the agent. */
+/** Runs {@link JdkTrials}, {@link ClassPathTrials} and {@link ReuseTrials} on a later JDK with the agent. */
 @Tag("long")
 @Tag("programs")
 @Tag("sample")
@@ -15,6 +16,11 @@ final class JdkTest {
     @TestFactory
     List<DynamicTest> nativeCallsAndInitializersOnALaterJdk() throws Exception {
         return ProgramsTest.run(JdkTrials.class, /* minutes= */ 5);
+    }
+
+    @TestFactory
+    List<DynamicTest> classPathResourcesOnALaterJdk() throws Exception {
+        return ProgramsTest.run(ClassPathTrials.class, /* minutes= */ 5);
     }
 
     @TestFactory

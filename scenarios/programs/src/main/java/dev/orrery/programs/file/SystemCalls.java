@@ -225,6 +225,9 @@ public final class SystemCalls {
             return false;
         }
         try {
+            if (isUsual && name.equals("UnixNativeDispatcher.access0")) {
+                return new File(path).exists() ? Errno.READ_ONLY : Errno.NO_SUCH_FILE;
+            }
             if (isUsual) {
                 throw new Errno(Errno.READ_ONLY);
             }

@@ -13,6 +13,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -205,6 +206,12 @@ public final class ProgramLoader extends ClassLoader {
             classes.add(type, statics);
         }
         return type;
+    }
+
+    /** Finds a resource for {@link Module#getResourceAsStream}, which asks only the loader that has defined a class, and not its parent. */
+    @Override
+    protected @Nullable URL findResource(@Nullable String module, String name) {
+        return module == null ? getParent().getResource(name) : null;
     }
 
     @Override

@@ -67,7 +67,9 @@ final class RewrittenClasses {
             throw new ClassNotFoundException(name);
         }
         try (InputStream in = url.openStream()) {
-            String folder = url.toString().replace(path, "").replaceFirst("^jar:(.*)!/$", "$1");
+            // A multi-release jar has some of its classes in a directory for the JDK's version.
+            String folder =
+                    url.toString().replace(path, "").replaceFirst("^jar:(.*)!/(META-INF/versions/\\d+/)?$", "$1");
             ProtectionDomain source =
                     new ProtectionDomain(new CodeSource(URI.create(folder).toURL(), (Certificate[]) null), null);
             byte[] original = in.readAllBytes();
