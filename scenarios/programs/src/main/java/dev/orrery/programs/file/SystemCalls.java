@@ -225,7 +225,8 @@ public final class SystemCalls {
             return false;
         }
         try {
-            if (isUsual && name.equals("UnixNativeDispatcher.access0")) {
+            // Unlike the other changes, this method returns its error number.
+            if (isUsual && path != null && name.equals("UnixNativeDispatcher.access0")) {
                 return new File(path).exists() ? Errno.READ_ONLY : Errno.NO_SUCH_FILE;
             }
             if (isUsual) {
