@@ -182,4 +182,34 @@ public final class RealServerTrials {
                 }));
         assertTrue(failure.getMessage().contains("Bad directive"), failure::toString);
     }
+
+    @Test
+    void faultOnAnotherNodeExplainsNoCrash() {
+        AssertionError crash = assertThrows(
+                AssertionError.class,
+                () -> run(sim -> {
+                    Node other = sim.redis("r");
+                    sim.sleep(ofSeconds(1));
+                    sim.pause(other).close();
+                    sim.command("t", "sh", "-c", "sleep 1; kill -SEGV $$");
+                    sim.sleep(ofSeconds(9));
+                }));
+
+        assertTrue(crash.getMessage().contains("139"), crash.getMessage());
+    }
+
+    @Test
+    void clientMayCrashWhileItsServerIsDown() {
+        FinishedRun run = run(sim -> {
+            Node server = sim.redis("r");
+            sim.command("t", "sh", "-ec", "while sleep 1; do redis-cli -h r ping; done");
+            sim.sleep(ofSeconds(2));
+            sim.kill(server);
+            sim.sleep(ofSeconds(5));
+            sim.restart(server);
+            sim.sleep(ofSeconds(5));
+        });
+
+        assertTrue(run.result().outcome().expected());
+    }
 }

@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
@@ -385,5 +386,25 @@ public final class SimVerdictTrials {
     @Test
     void sometimesFailsIfNoSeedMakesItTrue() {
         assertContains("sometimes \"rare\" was never true in 5 seeds", launch("tooRare"));
+    }
+
+    private static Sim.Test exiting(UnaryOperator<Program> declaration) {
+        return sim -> {
+            sim.start("a", declaration.apply(Program.of(() -> {
+                Thread.sleep(4000);
+                System.exit(7);
+            })));
+            sim.sleep(ofSeconds(20));
+        };
+    }
+
+    @Test
+    void exitWithoutAFaultFails() {
+        assertFails("status 7", exiting(program -> program));
+    }
+
+    @Test
+    void exitByDesignPasses() {
+        assertPasses(exiting(Program::exitsByDesign));
     }
 }

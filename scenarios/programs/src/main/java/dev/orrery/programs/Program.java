@@ -32,17 +32,24 @@ public final class Program implements ServerSupplier {
 
     final ProgramCode code;
     final boolean isFine;
+    final boolean isExitingByDesign;
     /** The roles that printed lines report, by a part of the line. */
     final Map<String, String> roles;
 
     private final MachineSettings machine;
 
     Program(ProgramCode code) {
-        this(code, false, MachineSettings.DEFAULT, Map.of());
+        this(code, false, MachineSettings.DEFAULT, Map.of(), false);
         ProgramAgent.load();
     }
 
-    private Program(ProgramCode code, boolean isFine, MachineSettings machine, Map<String, String> roles) {
+    private Program(
+            ProgramCode code,
+            boolean isFine,
+            MachineSettings machine,
+            Map<String, String> roles,
+            boolean isExitingByDesign) {
+        this.isExitingByDesign = isExitingByDesign;
         this.code = code;
         this.isFine = isFine;
         this.machine = machine;
@@ -91,12 +98,12 @@ public final class Program implements ServerSupplier {
      * slower. By default, a thread runs until it blocks.
      */
     public Program interleaved() {
-        return new Program(code, true, machine, roles);
+        return new Program(code, true, machine, roles, isExitingByDesign);
     }
 
     /** Returns a copy that runs with the given machine settings instead of the defaults. */
     public Program on(MachineSettings other) {
-        return new Program(code, isFine, other, roles);
+        return new Program(code, isFine, other, roles, isExitingByDesign);
     }
 
     /**
@@ -109,7 +116,13 @@ public final class Program implements ServerSupplier {
     public Program role(String role, String printed) {
         Map<String, String> more = new TreeMap<>(roles);
         more.put(printed, role);
-        return new Program(code, isFine, machine, more);
+        return new Program(code, isFine, machine, more, isExitingByDesign);
+    }
+
+    /** Returns a copy that may exit with an error at any time. Otherwise, a run does not pass after a crash that no fault explains. */
+    @API(status = API.Status.EXPERIMENTAL, since = "0.4.0")
+    public Program exitsByDesign() {
+        return new Program(code, isFine, machine, roles, true);
     }
 
     /** Returns clients that run ordinary blocking code. */

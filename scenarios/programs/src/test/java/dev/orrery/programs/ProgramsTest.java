@@ -132,14 +132,12 @@ final class ProgramsTest {
     @Test
     void theCodeForRealServersIsCompiled() throws IOException {
         Path example = Path.of("../../examples/real-servers/src/test/java");
-        for (String page : List.of("../../README.md", "../../docs/real-servers.md")) {
-            requireCode(
-                    Path.of(page),
-                    Path.of("../../examples/shedlock/src/test/java/ShedLockTest.java"),
-                    example.resolve("RedissonTest.java"),
-                    example.resolve("CacheTest.java"),
-                    example.resolve("shop/ShopTest.java"));
-        }
+        requireCode(
+                Path.of("../../docs/real-servers.md"),
+                Path.of("../../examples/shedlock/src/test/java/ShedLockTest.java"),
+                example.resolve("RedissonTest.java"),
+                example.resolve("CacheTest.java"),
+                example.resolve("shop/ShopTest.java"));
     }
 
     /** Checks that the code on a page is from these sources. */

@@ -33,7 +33,7 @@ abstract class ProgramSystem implements SystemProvider {
                     + " directory.");
 
     private static final Option<String> ARGUMENTS =
-            Option.text("arguments", "", "Program arguments, separated by spaces.");
+            Option.lines("arguments", "Program arguments, separated by spaces.");
 
     private static final Option<String> TOPOLOGY = Option.choice(
             "topology",
@@ -148,7 +148,7 @@ abstract class ProgramSystem implements SystemProvider {
         if (objection != null) {
             throw new ProgramException(objection);
         }
-        List<String> arguments = Arrays.stream(options.get(ARGUMENTS).split(" ", -1))
+        List<String> arguments = Arrays.stream(options.get(ARGUMENTS).split("[ \\n]", -1))
                 .filter(argument -> !argument.isEmpty())
                 .toList();
         ServerFactory program = servers(Path.of(options.get(PROGRAM)), arguments, options);

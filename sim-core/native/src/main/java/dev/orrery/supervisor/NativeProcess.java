@@ -258,7 +258,7 @@ public final class NativeProcess implements Server {
                 }
             }
             case REFUSED -> {
-                String line = "orrery: " + frame.text() + " is not simulated, so the call fails";
+                String line = frame.refusal();
                 if (!refusals.add(frame.text())) {
                     return;
                 } else if (terminal == null) {

@@ -118,6 +118,13 @@ public final class FaultInjector {
         context.roster.addFallibleService(node);
     }
 
+    /** Registers the node of a test. It is a fallible service that also appears in the sides of a partition. */
+    @API(status = INTERNAL)
+    public void tester(NodeId node) {
+        fallibleService(node);
+        context.roster.testers.add(node);
+    }
+
     /**
      * Sets the source of the current electorates, for systems whose membership changes. An electorate is a group of servers that decide by
      * majority. A nemesis spares a majority of each electorate, and the healed core contains such a majority. If there are no groups, all

@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -123,9 +124,12 @@ public sealed interface NetworkFault extends Fault {
             if (connected.isEmpty()) {
                 return null;
             }
-            List<List<NodeId>> sides = new ArrayList<>(connected);
-            List<NodeId> rest = roster.servers().stream()
-                    .filter(server -> connected.stream().noneMatch(group -> group.contains(server)))
+            List<List<NodeId>> sides = new ArrayList<>(
+                    shape == Shape.ISOLATE || roster.testers.isEmpty()
+                            ? connected
+                            : PartitionShapes.withServices(connected, roster));
+            List<NodeId> rest = Stream.concat(roster.servers().stream(), roster.testers.stream())
+                    .filter(node -> sides.stream().noneMatch(group -> group.contains(node)))
                     .toList();
             if (!rest.isEmpty()) {
                 sides.add(rest);

@@ -14,6 +14,9 @@ final class Roster {
     private final List<NodeId> fallibleServices = new ArrayList<>();
     private final List<NodeId> resources = new ArrayList<>();
 
+    /** The fallible services that run a test. */
+    final List<NodeId> testers = new ArrayList<>();
+
     /** The clients and the services. */
     private final BitSet notServers = new BitSet();
 

@@ -65,14 +65,13 @@ public final class Option<T> {
         @API(status = EXPERIMENTAL, since = "0.3.0")
         record Text() implements Form {}
 
-        /** A string, or a list of its lines: {@code [appendonly yes, appendfsync always]}. */
-        @API(status = EXPERIMENTAL, since = "0.4.0")
-        record Lines() implements Form {}
-
         /** At least one value of another form, as a list: {@code [3, 5, 7]}. */
         @API(status = EXPERIMENTAL, since = "0.3.0")
         record Several(Form of) implements Form {}
     }
+
+    /** The form of lines. It is recognized by its identity, because the sealed type must not get another case. */
+    private static final Form LINES = new Form.Text();
 
     private Option(String name, Form form, String initial, String description, Function<String, T> parser) {
         this(name, form, initial, description, parser, List.of(), Collections.emptyMap());
@@ -200,7 +199,14 @@ public final class Option<T> {
     /** Creates an option for lines of text, which is empty by default. Each item of a list in a scenario becomes one line. */
     @API(status = EXPERIMENTAL, since = "0.4.0")
     public static Option<String> lines(String name, String description) {
-        return new Option<>(name, new Form.Lines(), "", description, text(name, "", description).parser);
+        return new Option<>(name, LINES, "", description, text(name, "", description).parser);
+    }
+
+    /** Returns whether {@link #lines} created this option. */
+    @API(status = API.Status.INTERNAL)
+    @SuppressWarnings("ReferenceEquality")
+    public boolean hasLines() {
+        return form == LINES;
     }
 
     /**

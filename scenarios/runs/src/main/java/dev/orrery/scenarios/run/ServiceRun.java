@@ -146,7 +146,7 @@ final class ServiceRun {
         command = name;
         if (test == null) {
             test = setup.addServer(ServiceSystem.TEST, null);
-            faults.fallibleService(test);
+            faults.tester(test);
         } else {
             simulation.restart(test);
         }

@@ -79,10 +79,8 @@ record OptionsForm(String of, Function<Scope, Optional<List<Option<?>>>> known) 
         if (!(node instanceof YamlNode.Mapping mapping)) {
             return List.of();
         }
-        List<String> names = table.stream()
-                .filter(option -> option.form() instanceof Option.Form.Lines)
-                .map(Option::name)
-                .toList();
+        List<String> names =
+                table.stream().filter(Option::hasLines).map(Option::name).toList();
         return mapping.entries().stream()
                 .filter(entry -> names.contains(entry.key().text()))
                 .map(YamlNode.Entry::value)
@@ -149,7 +147,10 @@ record OptionsForm(String of, Function<Scope, Optional<List<Option<?>>>> known) 
             for (Option<?> option : table) {
                 Map<String, Object> property =
                         Definitions.object("description", option.description() + " Default: " + option.initial() + ".");
-                property.putAll(schema(option.form()));
+                property.putAll(
+                        option.hasLines()
+                                ? Definitions.object("type", List.of("string", "array"))
+                                : schema(option.form()));
                 properties.put(option.name(), property);
             }
             ShortForms.optionAliases(owner)
@@ -186,9 +187,7 @@ record OptionsForm(String of, Function<Scope, Optional<List<Option<?>>>> known) 
         if (form instanceof Option.Form.Text) {
             return Definitions.object("type", "string", "minLength", 1);
         }
-        if (form instanceof Option.Form.Lines) {
-            return Definitions.object("type", List.of("string", "array"), "items", Scalars.TEXT.schema(none));
-        }
+
         if (form instanceof Option.Form.Several several) {
             Map<String, Object> one = schema(several.of());
             return Definitions.object(

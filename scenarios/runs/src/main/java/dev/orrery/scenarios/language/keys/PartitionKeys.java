@@ -2,6 +2,7 @@ package dev.orrery.scenarios.language.keys;
 
 import static dev.orrery.scenarios.language.keys.FaultForm.parameter;
 
+import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.form.Choice;
 import dev.orrery.scenarios.language.form.Key;
@@ -248,8 +249,11 @@ final class PartitionKeys {
 
     private static void checkSides(Values values, Scope scope) {
         int servers = scope.known(Facts.SERVERS).map(names -> names.size()).orElse(Integer.MAX_VALUE);
+        boolean hasTest = scope.known(Facts.SYSTEM)
+                .filter(ServiceSystem.class::isInstance)
+                .isPresent();
         List<List<String>> groups = values.find(GROUPS);
-        if (servers == 1 && !namesClients(values)) {
+        if (servers == 1 && !namesClients(values) && !hasTest) {
             scope.problem(ProblemCode.CUTS_OFF_NO_NODE, values.mapping(), "a partition needs at least two servers");
         } else if (groups != null && groups.size() == 1) {
             Set<String> rest = new LinkedHashSet<>();
