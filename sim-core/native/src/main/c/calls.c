@@ -5,6 +5,7 @@
 #include <linux/filter.h>
 #include <linux/seccomp.h>
 #include <sched.h>
+#include <stdarg.h>
 #include <stddef.h>
 #include <sys/ioctl.h>
 #include <sys/mman.h>
@@ -26,7 +27,7 @@ static const unsigned HARMLESS[] = {
     // Memory.
     SYS_brk, SYS_madvise, SYS_mprotect, SYS_mremap, SYS_munmap, SYS_memfd_create, SYS_shmdt,
     // File descriptors.
-    SYS_close, SYS_close_range, SYS_dup, SYS_dup2, SYS_dup3, SYS_pipe, SYS_pipe2, SYS_shutdown, SYS_eventfd, SYS_eventfd2,
+    SYS_close, SYS_close_range, SYS_dup, SYS_dup2, SYS_dup3, SYS_pipe, SYS_pipe2, SYS_eventfd, SYS_eventfd2,
     SYS_epoll_create, SYS_epoll_create1, SYS_epoll_ctl, SYS_lseek, SYS_fchdir, SYS_umask,
     // Signal handlers and threads.
     SYS_rt_sigprocmask, SYS_rt_sigpending, SYS_rt_sigreturn, SYS_sigaltstack, SYS_arch_prctl, SYS_set_robust_list,
@@ -111,12 +112,20 @@ Outcome refuse(Thread *t, const char *what, int error) {
     return respond(t, -error);
 }
 
+void report_ignored(const char *what) { send_frame((Frame){.type = REFUSED, .id = 1, .length = strlen(what)}, what); }
+
+const char *describe(const char *format, ...) {
+    static char text[128];
+    va_list values;
+    va_start(values, format);
+    vsnprintf(text, sizeof text, format, values);
+    va_end(values);
+    return text;
+}
+
 Outcome refuse_by_name(Thread *t) {
-    char what[64];
     bool has_name = t->number >= 0 && t->number < (long)(sizeof NAMES / sizeof *NAMES) && NAMES[t->number];
-    if (has_name) snprintf(what, sizeof what, "the system call %s", NAMES[t->number]);
-    else snprintf(what, sizeof what, "the system call %ld", t->number);
-    return refuse(t, what, ENOSYS);
+    return refuse(t, has_name ? describe("the system call %s", NAMES[t->number]) : describe("the system call %ld", t->number), ENOSYS);
 }
 
 static bool has_other_threads(const Thread *t) {
@@ -136,7 +145,8 @@ static Outcome control_process(Thread *t) {
 
 static Outcome control_file(Thread *t) {
     switch ((unsigned)t->arg[1]) {
-    case FIONBIO: case FIONREAD: case FIOCLEX: case FIONCLEX: return RUNS;
+    case FIONREAD: return control_socket(t);
+    case FIONBIO: case FIOASYNC: case FIOCLEX: case FIONCLEX: return RUNS;
     default: return respond(t, -ENOTTY);
     }
 }
@@ -162,7 +172,8 @@ Outcome dispatch(Thread *t) {
     case SYS_flock: case SYS_fcntl: return await_lock(t);
     case SYS_read: case SYS_readv: case SYS_pread64: case SYS_preadv: case SYS_recvfrom: case SYS_recvmsg:
     case SYS_accept: case SYS_accept4: return transfer(t, POLLIN);
-    case SYS_write: case SYS_writev: case SYS_pwrite64: case SYS_pwritev: case SYS_sendto: case SYS_sendmsg: return transfer(t, POLLOUT);
+    case SYS_write: case SYS_writev: case SYS_pwrite64: case SYS_pwritev: case SYS_sendto: case SYS_sendmsg:
+    case SYS_sendfile: return transfer(t, POLLOUT);
     case SYS_sched_yield:
         now += MICROSECOND;
         respond(t, 0);
@@ -171,12 +182,8 @@ Outcome dispatch(Thread *t) {
     case SYS_ioctl: return control_file(t);
 
     case SYS_socket: return open_socket(t);
-    case SYS_bind: return bind_socket(t);
-    case SYS_listen: return listen_socket(t);
-    case SYS_connect: return connect_socket(t);
-    case SYS_getsockname: case SYS_getpeername: return socket_address(t);
-    case SYS_setsockopt: return set_socket_option(t);
-    case SYS_getsockopt: return get_socket_option(t);
+    case SYS_bind: case SYS_listen: case SYS_connect: case SYS_shutdown: case SYS_getsockname: case SYS_getpeername:
+    case SYS_setsockopt: case SYS_getsockopt: return control_socket(t);
 
     case SYS_kill: case SYS_tkill: case SYS_tgkill: return send_signal(t);
     case SYS_rt_sigaction: return set_signal_action(t);

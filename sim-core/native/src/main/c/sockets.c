@@ -1,240 +1,327 @@
-// TCP sockets. Each is really a Unix socket, which delivers immediately and has no timers. Its abstract name holds the address that the program
-// sees, and the supervisor has its other end.
-#include "supervisor.h"
-
-#include <arpa/inet.h>
-#include <netinet/tcp.h>
-#include <sys/socket.h>
-
-// The kernel's default depends on the real machine.
-#define BUFFER_BYTES 65536
+// The calls that create, name, connect and shut down sockets.
+#include "sockets.h"
 
 #define FIRST_EPHEMERAL_PORT 32768
 #define EPHEMERAL_PORTS 28232
-#define MARK '!'
+
+// The default of net.core.somaxconn.
+#define MAX_BACKLOG 4096
+
+#define SOCKET_FLAGS (SOCK_NONBLOCK | SOCK_CLOEXEC)
 
 uint32_t own_address;
 
-typedef struct {
-    sa_family_t family;
-    char zero, mark;
-    // The connection, in the name of the supervisor's end.
-    int32_t stream;
-    // Without a network namespace, all supervisors share the abstract names.
-    pid_t supervisor;
-    struct sockaddr_in address;
-} Name;
-
-static Name name_of(uint32_t address, int port, int stream) {
-    return (Name){AF_UNIX, 0, MARK, stream, getpid(), {.sin_family = AF_INET, .sin_port = htons(port), .sin_addr = {htonl(address)}}};
-}
-
-static uint32_t address_in(const Name *name) { return ntohl(name->address.sin_addr.s_addr); }
-
 static bool is_loopback(uint32_t address) { return address >> 24 == 127; }
 
-static int bind_to(int file, Name name) { return bind(file, (struct sockaddr *)&name, sizeof name) ? -errno : 0; }
+static bool is_same(Endpoint a, Endpoint b) { return a.address == b.address && a.port == b.port; }
 
-static int connect_to(int file, Name name) { return connect(file, (struct sockaddr *)&name, sizeof name) ? -errno : 0; }
+bool is_finished(const Socket *s) { return s->is_output_shut && s->has_peer_ended; }
 
-// Gets the name of one end of a socket, and returns whether it stands for a TCP address.
-static bool get_name(int file, bool is_peer, Name *name) {
-    *name = (Name){0};
-    (is_peer ? getpeername : getsockname)(file, (struct sockaddr *)name, &(socklen_t){sizeof *name});
-    return !name->zero && name->mark == MARK;
-}
-
-static int with_fixed_buffer(int file) {
-    setsockopt(file, SOL_SOCKET, SO_SNDBUF, &(int){BUFFER_BYTES}, sizeof(int));
-    return file;
-}
-
-static int bind_any_port(int file, uint32_t address) {
-    // A random first port, so that late segments for an earlier boot do not reach new connections.
-    static unsigned next;
-    if (!next) next = next_random() % EPHEMERAL_PORTS;
-    int result = -EADDRINUSE;
-    for (int i = 0; i < EPHEMERAL_PORTS && result == -EADDRINUSE; i++) {
-        result = bind_to(file, name_of(address, FIRST_EPHEMERAL_PORT + ++next % EPHEMERAL_PORTS, 0));
-    }
-    return result;
+int take_error(Socket *s, int copy) {
+    int error = s->error;
+    s->error = 0;
+    // This clears POLLERR.
+    if (error) getsockopt(copy, SOL_SOCKET, SO_ERROR, &(int){0}, &(socklen_t){sizeof(int)});
+    return error;
 }
 
 Outcome open_socket(Thread *t) {
-    int domain = t->arg[0];
+    int domain = t->arg[0], type = t->arg[1] & 0xF, protocol = t->arg[2];
     if (domain == AF_UNIX) return RUNS;
     // The node has neither IPv6 nor netlink. Programs try both and do without.
-    if (domain != AF_INET) return respond(t, -EAFNOSUPPORT);
-    if ((t->arg[1] & 0xF) != SOCK_STREAM) return refuse(t, "UDP", EPROTONOSUPPORT);
+    if (domain == AF_INET6 || domain == AF_NETLINK) return respond(t, -EAFNOSUPPORT);
+    if (domain != AF_INET) return refuse(t, describe("the address family %d", domain), EAFNOSUPPORT);
+    if (type != SOCK_STREAM) return refuse(t, type == SOCK_DGRAM ? "UDP" : describe("the socket type %d", type), EPROTONOSUPPORT);
+    // As in a kernel without SCTP and Multipath TCP.
+    if (protocol && protocol != IPPROTO_TCP) return respond(t, -EPROTONOSUPPORT);
     long file = perform(t, SYS_socket, (uint64_t[6]){AF_UNIX, t->arg[1]});
-    if (file >= 0) close(with_fixed_buffer(borrow(t, file)));
+    if (file >= 0) {
+        int copy = MUST(borrow(t, file));
+        label_socket(add_socket(), copy);
+        close(copy);
+    }
     return respond(t, file);
 }
 
-static bool peek_address(Thread *t, uint32_t *address, int *port) {
+// Puts a new Unix socket behind a file descriptor, and behind its copy, because only a TCP socket can connect or listen a second time.
+// Returns NULL if the program has too many open files.
+static Socket *renew(Thread *t, Socket *old, int copy) {
+    Detour detour = start_detour(t);
+    long file = inject(t, SYS_socket, (uint64_t[6]){AF_UNIX, SOCK_STREAM | (fcntl(copy, F_GETFL) & O_NONBLOCK)});
+    if (file >= 0) {
+        bool closes_on_exec = inject(t, SYS_fcntl, (uint64_t[6]){t->arg[0], F_GETFD});
+        inject(t, SYS_dup3, (uint64_t[6]){file, t->arg[0], closes_on_exec ? O_CLOEXEC : 0});
+        inject(t, SYS_close, (uint64_t[6]){file});
+    }
+    finish_detour(t, detour);
+    if (file < 0) return NULL;
+    Socket *s = add_socket();
+    s->options = old->options;
+    s->bound = old->bound;
+    s->local = old->local;
+    s->holds_port = old->holds_port;
+    old->holds_port = false;
+    int renewed = MUST(borrow(t, t->arg[0]));
+    MUST(dup2(renewed, copy));
+    close(renewed);
+    label_socket(s, copy);
+    if (is_open(old)) report_ignored("reconnecting the duplicates of a socket");
+    return use_socket(t, copy);
+}
+
+// --- Addresses
+
+// Reads the address in the second and third arguments, and returns 0 or a negated error number.
+static int peek_endpoint(Thread *t, Endpoint *endpoint) {
     struct sockaddr_in given;
-    if (!peek(t, t->arg[1], &given, sizeof given) || given.sin_family != AF_INET) return false;
-    *address = ntohl(given.sin_addr.s_addr);
-    *port = ntohs(given.sin_port);
-    return true;
+    if ((socklen_t)t->arg[2] < sizeof given) return -EINVAL;
+    if (!peek(t, t->arg[1], &given, sizeof given)) return -EFAULT;
+    *endpoint = (Endpoint){ntohl(given.sin_addr.s_addr), ntohs(given.sin_port)};
+    return given.sin_family == AF_INET ? 0 : -EAFNOSUPPORT;
 }
 
-Outcome bind_socket(Thread *t) {
-    uint32_t address;
-    int port;
-    if (!peek_address(t, &address, &port)) return has_namespaces ? RUNS : use_unix_socket(t);
-    if (address && address != own_address && !is_loopback(address)) return respond(t, -EADDRNOTAVAIL);
-    int copy = borrow(t, t->arg[0]);
-    int result = port ? bind_to(copy, name_of(address, port, 0)) : bind_any_port(copy, address);
-    close(copy);
-    return respond(t, result);
-}
-
-Outcome listen_socket(Thread *t) {
-    Name name;
-    int copy = borrow(t, t->arg[0]);
-    if (get_name(copy, false, &name)) send_frame((Frame){.type = LISTEN, .first = address_in(&name), .second = ntohs(name.address.sin_port)}, NULL);
-    close(copy);
-    return RUNS;
-}
-
-static int32_t *keep_alive_of(int copy) {
-    struct stat status;
-    MUST(fstat(copy, &status));
-    return inode_of(&status)->keep_alive;
-}
-
-static void send_keep_alive(int copy) {
-    Name peer;
-    if (get_name(copy, true, &peer)) send_frame((Frame){.type = KEEP_ALIVE, .id = peer.stream, .length = 4 * sizeof(int32_t)}, keep_alive_of(copy));
-}
-
-static Outcome connect_copy(Thread *t, int copy, uint32_t address, int port) {
-    static int last_stream;
-    Name own, peer;
-    if (get_name(copy, true, &peer)) {
-        int error = take_connect_error(peer.stream);
-        return respond(t, error ? -error : -EISCONN);
-    }
-    if (!get_name(copy, false, &own)) bind_any_port(copy, 0);
-    get_name(copy, false, &own);
-    peer = name_of(address, port, ++last_stream);
-    int meeting = MUST(socket(AF_UNIX, SOCK_STREAM, 0));
-    MUST(bind_to(meeting, peer));
-    MUST(listen(meeting, 1));
-    int result = connect_to(copy, peer), end = result ? -1 : with_fixed_buffer(MUST(accept4(meeting, NULL, NULL, SOCK_NONBLOCK)));
-    close(meeting);
-    if (result) return respond(t, result);
-    int32_t own_port = ntohs(own.address.sin_port);
-    send_frame((Frame){.type = CONNECT, .id = peer.stream, .first = address, .second = port, .length = sizeof own_port}, &own_port);
-    if (*keep_alive_of(copy)) send_keep_alive(copy);
-    if (fcntl(copy, F_GETFL) & O_NONBLOCK) {
-        // A full buffer keeps the socket from being writable until the simulated connection is established.
-        static const char filler[BUFFER_BYTES];
-        add_stream(peer.stream, end, false, MUST(write(copy, filler, sizeof filler)), 0);
-        return respond(t, -EINPROGRESS);
-    }
-    add_stream(peer.stream, end, false, 0, t->id);
-    t->state = HELD;
-    return YIELDS;
-}
-
-Outcome connect_socket(Thread *t) {
-    uint32_t address;
-    int port;
-    if (!peek_address(t, &address, &port)) return has_namespaces ? RUNS : use_unix_socket(t);
-    int copy = borrow(t, t->arg[0]);
-    Outcome outcome = copy < 0 ? respond(t, -EBADF) : connect_copy(t, copy, address, port);
-    close(copy);
-    return outcome;
-}
-
-// Passes a connection that the simulated network has accepted to the listening socket.
-void deliver_connection(Frame frame, const char *data) {
-    struct {
-        uint32_t address, port;
-    } peer;
-    memcpy(&peer, data, sizeof peer);
-    int end = with_fixed_buffer(MUST(socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0)));
-    MUST(bind_to(end, name_of(peer.address, peer.port, frame.id)));
-    int result = connect_to(end, name_of(frame.first, frame.second, 0));
-    if (!result) {
-        add_stream(frame.id, end, true, 0, 0);
-        return;
-    }
-    close(end);
-    send_frame((Frame){.type = CLOSE, .id = frame.id}, NULL);
-    if (result == -ECONNREFUSED) send_frame((Frame){.type = UNLISTEN, .first = frame.first, .second = frame.second}, NULL);
-}
-
-// Writes the address of one end of a socket where the second and third arguments point. Returns false for a real Unix socket.
-static bool poke_address(Thread *t, int copy, bool is_peer) {
-    Name name, peer;
-    socklen_t room = 0;
-    if (!get_name(copy, is_peer, &name)) return false;
-    if (!is_peer && !address_in(&name) && get_name(copy, true, &peer)) {
-        name.address.sin_addr.s_addr = htonl(is_loopback(address_in(&peer)) ? INADDR_LOOPBACK : own_address);
-    }
-    peek(t, t->arg[2], &room, sizeof room);
-    socklen_t length = sizeof name.address;
-    poke(t, t->arg[1], &name.address, room < length ? room : length);
+static void poke_endpoint(Thread *t, Endpoint endpoint) {
+    struct sockaddr_in name = {.sin_family = AF_INET, .sin_port = htons(endpoint.port), .sin_addr = {htonl(endpoint.address)}};
+    socklen_t room, length = sizeof name;
+    if (!t->arg[1] || !peek(t, t->arg[2], &room, sizeof room)) return;
+    poke(t, t->arg[1], &name, room < length ? room : length);
     poke(t, t->arg[2], &length, sizeof length);
-    return true;
 }
 
-void finish_accept(Thread *t, int file) {
-    int copy = with_fixed_buffer(borrow(t, file));
-    if (!poke_address(t, copy, true) && t->arg[1]) {
-        poke(t, t->arg[1], &(sa_family_t){AF_UNIX}, sizeof(sa_family_t));
-        poke(t, t->arg[2], &(socklen_t){sizeof(sa_family_t)}, sizeof(socklen_t));
+static bool may_share_port(const Socket *s, const Socket *other) {
+    const int32_t *own = s->options.values, *others = other->options.values;
+    return (own[REUSES_PORT] && others[REUSES_PORT]) || (own[REUSES_ADDRESS] && others[REUSES_ADDRESS] && other->phase != LISTENING);
+}
+
+// Returns whether another socket keeps this one from using an address. Without a socket, any other use counts.
+static bool is_in_use(const Socket *s, Endpoint wanted) {
+    for (int i = 0; i < socket_count; i++) {
+        const Socket *other = sockets[i];
+        if (other == s || !other->holds_port || other->local.port != wanted.port) continue;
+        bool overlaps = !wanted.address || !other->local.address || wanted.address == other->local.address;
+        if (overlaps && !(s && may_share_port(s, other)) && is_open(other->listener ? other->listener : other)) return true;
     }
-    close(copy);
+    return false;
 }
 
-Outcome socket_address(Thread *t) {
-    int copy = borrow(t, t->arg[0]);
-    bool is_tcp = poke_address(t, copy, t->number == SYS_getpeername);
-    close(copy);
-    return is_tcp ? respond(t, 0) : RUNS;
-}
-
-// Returns the index of an option in Inode.keep_alive; -1 for other options.
-static int keep_alive_index(int level, int option) {
-    if (level == SOL_SOCKET) return option == SO_KEEPALIVE ? 0 : -1;
-    if (level != IPPROTO_TCP) return -1;
-    return option == TCP_KEEPIDLE ? 1 : option == TCP_KEEPINTVL ? 2 : option == TCP_KEEPCNT ? 3 : -1;
-}
-
-Outcome set_socket_option(Thread *t) {
-    int level = t->arg[1], option = t->arg[2], index = keep_alive_index(level, option), copy;
-    if (index >= 0 && (copy = borrow(t, t->arg[0])) >= 0) {
-        peek(t, t->arg[3], &keep_alive_of(copy)[index], sizeof(int32_t));
-        if (!index || *keep_alive_of(copy)) send_keep_alive(copy);
-        close(copy);
+// Gives a socket a free port unless it has one, and returns false if there is none.
+static bool ensure_port(Socket *s) {
+    // A random first port, so that late segments for an earlier boot do not reach new connections.
+    static unsigned next;
+    for (int i = 0; i < EPHEMERAL_PORTS && !s->holds_port; i++) {
+        if (!next) next = next_random() % EPHEMERAL_PORTS;
+        s->local.port = FIRST_EPHEMERAL_PORT + ++next % EPHEMERAL_PORTS;
+        s->holds_port = !is_in_use(NULL, (Endpoint){0, s->local.port});
     }
-    bool is_kept = level == SOL_SOCKET && (option == SO_RCVTIMEO || option == SO_SNDTIMEO || option == SO_REUSEADDR);
-    return is_kept ? RUNS : respond(t, 0);
+    return s->holds_port;
 }
 
-Outcome get_socket_option(Thread *t) {
-    int level = t->arg[1], option = t->arg[2], index = keep_alive_index(level, option), value = 0;
+static int bind_socket(Thread *t, Socket *s) {
+    Endpoint wanted;
+    int result = peek_endpoint(t, &wanted);
+    if (result) return result;
+    if (wanted.address && wanted.address != own_address && !is_loopback(wanted.address)) return -EADDRNOTAVAIL;
+    if (s->holds_port) return -EINVAL;
+    if (wanted.port && is_in_use(s, wanted)) return -EADDRINUSE;
+    s->bound = s->local = wanted;
+    s->holds_port = wanted.port;
+    return ensure_port(s) ? 0 : -EADDRINUSE;
+}
+
+// --- Listeners
+
+// Reports to the simulator how many further connections an address takes.
+static void announce_listeners(Endpoint local) {
+    Frame frame = {.type = UNLISTEN, .first = local.address, .second = local.port};
+    for (int i = 0; i < socket_count; i++) {
+        const Socket *each = sockets[i];
+        if (each->phase != LISTENING || !is_same(each->local, local)) continue;
+        frame.type = LISTEN;
+        // Linux queues one connection more than the backlog.
+        frame.id += each->backlog + 1 - each->queued;
+    }
+    send_frame(frame, NULL);
+}
+
+static int listen_socket(Thread *t, Socket *s, int copy) {
+    if (s->phase == UNCONNECTED) {
+        if (!ensure_port(s) || is_in_use(s, s->local)) return -EADDRINUSE;
+        if (s->was_joined && !(s = renew(t, s, copy))) return -ENOBUFS;
+        s->phase = LISTENING;
+        join_socket(s, copy);
+    }
+    if (s->phase != LISTENING) return -EINVAL;
+    s->backlog = (unsigned)t->arg[1] < MAX_BACKLOG ? (int)t->arg[1] : MAX_BACKLOG;
+    announce_listeners(s->local);
+    return 0;
+}
+
+// Returns a socket to the state before connect or listen.
+static void disconnect(Socket *s) {
+    close_stream(s, true);
+    s->phase = UNCONNECTED;
+    s->local.address = s->bound.address;
+    s->holds_port = s->bound.port;
+    s->owes_result = s->has_peer_ended = s->is_input_shut = s->is_output_shut = false;
+}
+
+void stop_listening(Socket *s) {
+    for (int i = 0; i < socket_count; i++) {
+        if (sockets[i]->listener != s) continue;
+        sockets[i]->listener = NULL;
+        disconnect(sockets[i]);
+    }
+    disconnect(s);
+    announce_listeners(s->local);
+}
+
+// Returns a listener with exactly this address, or NULL. The seed chooses among those that share it through SO_REUSEPORT.
+static Socket *choose_listener(Endpoint local) {
+    Socket *chosen = NULL;
+    for (int i = 0, count = 0; i < socket_count; i++) {
+        if (sockets[i]->phase != LISTENING || !is_same(sockets[i]->local, local)) continue;
+        if (++count == 1 || next_random() % count == 0) chosen = sockets[i];
+    }
+    return chosen;
+}
+
+// Queues a connection that the simulated network has accepted.
+void deliver_connection(Frame frame, const char *data) {
+    Endpoint local = {frame.first, frame.second};
+    Socket *listener = choose_listener(local);
+    if (!listener) listener = choose_listener((Endpoint){INADDR_ANY, local.port});
+    if (!listener) fail("a connection has arrived at port %u, which has no listener", local.port);
+    Socket *s = add_socket();
+    s->phase = ESTABLISHED;
+    s->listener = listener;
+    s->options = listener->options;
+    s->local = local;
+    s->holds_port = true;
+    memcpy(&s->peer, data, sizeof s->peer);
+    start_stream(s, frame.id);
+    listener->queued++;
+    // A byte makes the listener readable. If there is no room for it, the listener is readable already.
+    send(listener->end, "", 1, 0);
+}
+
+static void drain(int copy) {
+    char bytes[256];
+    while (recv(copy, bytes, sizeof bytes, MSG_DONTWAIT) == sizeof bytes) {}
+}
+
+Outcome accept_connection(Thread *t, Socket *s, int copy) {
+    int flags = t->number == SYS_accept4 ? t->arg[3] : 0;
+    if (s->phase != LISTENING || (flags & ~SOCKET_FLAGS)) return respond(t, -EINVAL);
+    Socket *oldest = NULL;
+    for (int i = 0; s->queued && i < socket_count; i++) {
+        // The IDs of accepted streams count downwards.
+        if (sockets[i]->listener == s && (!oldest || sockets[i]->stream > oldest->stream)) oldest = sockets[i];
+    }
+    if (!oldest) return await_ready(t, s, copy, POLLIN, -EAGAIN);
+    long file = perform(t, SYS_socket, (uint64_t[6]){AF_UNIX, SOCK_STREAM | flags});
+    if (file < 0) return respond(t, file);
+    oldest->listener = NULL;
+    oldest->user = t->process;
+    oldest->file = file;
+    int accepted = MUST(borrow(t, file));
+    label_socket(oldest, accepted);
+    join_socket(oldest, accepted);
+    close(accepted);
+    if (!--s->queued) drain(copy);
+    announce_listeners(s->local);
+    poke_endpoint(t, oldest->peer);
+    return respond(t, file);
+}
+
+// --- Connections
+
+static bool is_connection_in_use(const Socket *s, Endpoint peer) {
+    for (int i = 0; s->bound.port && i < socket_count; i++) {
+        const Socket *other = sockets[i];
+        if (other->end >= 0 && other->local.port == s->local.port && is_same(other->peer, peer) && is_open(other)) return true;
+    }
+    return false;
+}
+
+static Outcome start_connecting(Thread *t, Socket *s, int copy) {
+    static int last_stream;
+    Endpoint peer;
+    int result = peek_endpoint(t, &peer);
+    if (result) return respond(t, result);
+    if (!peer.address) peer.address = s->local.address ? s->local.address : INADDR_LOOPBACK;
+    if (is_loopback(s->local.address) && !is_loopback(peer.address) && peer.address != own_address) return respond(t, -EINVAL);
+    if (!ensure_port(s) || is_connection_in_use(s, peer)) return respond(t, -EADDRNOTAVAIL);
+    if (s->was_joined && !(s = renew(t, s, copy))) return respond(t, -ENOBUFS);
+    if (!s->local.address) s->local.address = is_loopback(peer.address) ? INADDR_LOOPBACK : own_address;
+    s->peer = peer;
+    s->phase = CONNECTING;
+    s->owes_result = true;
+    send_frame((Frame){.type = CONNECT, .id = ++last_stream, .first = peer.address, .second = peer.port, .length = sizeof s->local}, &s->local);
+    start_stream(s, last_stream);
+    join_socket(s, copy);
+    return await_ready(t, s, copy, POLLOUT, -EINPROGRESS);
+}
+
+static Outcome connect_socket(Thread *t, Socket *s, int copy) {
+    sa_family_t family;
+    if (peek(t, t->arg[1], &family, sizeof family) && family == AF_UNSPEC) return refuse(t, "disconnecting with AF_UNSPEC", EAFNOSUPPORT);
+    // After a retry, another thread has ended the attempt.
+    if (s->phase == UNCONNECTED && !t->is_retry) return start_connecting(t, s, copy);
+    if (s->phase == CONNECTING) return await_ready(t, s, copy, POLLOUT, t->is_retry ? -EINPROGRESS : -EALREADY);
+    if (!s->owes_result && !t->is_retry) return respond(t, -EISCONN);
+    s->owes_result = false;
+    if (s->phase == ESTABLISHED && !is_finished(s)) return respond(t, 0);
+    int error = take_error(s, copy);
+    disconnect(s);
+    return respond(t, error ? -error : -ECONNABORTED);
+}
+
+static int shut_socket(Socket *s, int how) {
+    if (how != SHUT_RD && how != SHUT_WR && how != SHUT_RDWR) return -EINVAL;
+    if (s->phase == LISTENING) {
+        if (how != SHUT_WR) stop_listening(s);
+    } else if (s->phase == CONNECTING) {
+        disconnect(s);
+        s->error = ECONNRESET;
+    } else {
+        s->owes_result = false;
+        if (s->phase != ESTABLISHED || is_finished(s)) return -ENOTCONN;
+        shut_stream(s, how);
+    }
+    return 0;
+}
+
+// Nothing reports that a full listen queue has room again, so a blocking call keeps trying.
+static Outcome connect_unix_socket(Thread *t, int copy) {
+    if (has_namespaces) respond(t, perform_without_waiting(t, copy, t->number, t->arg));
+    else use_unix_socket(t);
+    if ((long)t->changed_registers.RESULT != -EAGAIN || (fcntl(copy, F_GETFL) & O_NONBLOCK)) return RUNS;
+    return has_timed_out(t, socket_timeout(NULL, copy, POLLOUT)) ? RUNS : park_briefly(t);
+}
+
+static Outcome control_copy(Thread *t, int copy) {
+    Socket *s = use_socket(t, copy);
+    switch (t->number) {
+    case SYS_setsockopt: return set_socket_option(t, s);
+    case SYS_getsockopt: return get_socket_option(t, s, copy);
+    case SYS_connect: return s ? connect_socket(t, s, copy) : connect_unix_socket(t, copy);
+    case SYS_bind: return s ? respond(t, bind_socket(t, s)) : has_namespaces ? RUNS : use_unix_socket(t);
+    case SYS_listen: return s ? respond(t, listen_socket(t, s, copy)) : RUNS;
+    case SYS_shutdown: return s ? respond(t, shut_socket(s, t->arg[1])) : RUNS;
+    // FIONREAD would count the bytes that make a listener readable.
+    case SYS_ioctl: return s && s->phase == LISTENING ? respond(t, -EINVAL) : RUNS;
+    default:
+        if (!s) return RUNS;
+        if (t->number == SYS_getpeername && (s->phase != ESTABLISHED || is_finished(s))) return respond(t, -ENOTCONN);
+        poke_endpoint(t, t->number == SYS_getpeername ? s->peer : s->local);
+        return respond(t, 0);
+    }
+}
+
+Outcome control_socket(Thread *t) {
     int copy = borrow(t, t->arg[0]);
     if (copy < 0) return respond(t, -EBADF);
-    Name peer;
-    bool is_real = level == SOL_SOCKET;
-    if (index >= 0) {
-        value = keep_alive_of(copy)[index];
-        is_real = false;
-    } else if (is_real && (option == SO_SNDBUF || option == SO_RCVBUF)) {
-        value = BUFFER_BYTES;
-        is_real = false;
-    } else if (is_real && option == SO_ERROR && get_name(copy, true, &peer)) {
-        value = take_connect_error(peer.stream);
-        is_real = !value;
-    }
+    Outcome outcome = control_copy(t, copy);
     close(copy);
-    if (is_real) return RUNS;
-    poke(t, t->arg[3], &value, sizeof value);
-    poke(t, t->arg[4], &(socklen_t){sizeof value}, sizeof(socklen_t));
-    return respond(t, 0);
+    return outcome;
 }

@@ -1,35 +1,25 @@
 // The supervisor's ends of the program's connections and of its standard files. Each side sends only as many bytes as the other has granted, so a slow
 // reader slows its writer down.
-#include "supervisor.h"
+#include "sockets.h"
 
-#include <sys/socket.h>
+#include <sys/epoll.h>
 
 // The first credit of each side. Streams.java has the same value.
 #define WINDOW_BYTES 65536
 
-typedef struct Stream {
-    struct Stream *next;
-    int id, file, filler;
-    pid_t connecting;
-    bool is_open, has_ended, must_end;
-    int64_t credit;
-    // The bytes that the program's socket has not taken yet.
-    char *pending;
-    size_t pending_length;
-} Stream;
+#define MAX_EVENTS 64
 
-static Stream *streams;
 bool is_interactive, has_nonblocking_console;
 
 // The supervisor's ends of standard output and standard error. The first is -1 if both go to the second.
 static int outputs[2] = {-1, -1};
 
-// The stream to standard input, and the bytes for it that arrive before the program starts.
-static Stream input = {.file = -1};
+// The supervisor's end of standard input, and the bytes for it. These can arrive before the program starts.
+static int input = -1;
+static Pending pending_input;
 
-// The errors of failed attempts to connect, by stream.
-static unsigned char *connect_errors;
-static int connect_error_count;
+// An epoll instance with the supervisor's ends of all sockets, so that idle connections cost no system calls.
+static int ends_epoll;
 
 static char buffer[WINDOW_BYTES];
 
@@ -43,135 +33,179 @@ static int create_pipe(int *program, bool is_input) {
 }
 
 void create_console(int files[3]) {
+    ends_epoll = MUST(epoll_create1(EPOLL_CLOEXEC));
     outputs[1] = create_pipe(&files[STDERR_FILENO], false);
     if (is_interactive) {
         outputs[0] = create_pipe(&files[STDOUT_FILENO], false);
-        input.file = create_pipe(&files[STDIN_FILENO], true);
+        input = create_pipe(&files[STDIN_FILENO], true);
     } else {
         files[STDOUT_FILENO] = files[STDERR_FILENO];
         files[STDIN_FILENO] = MUST(open("/dev/null", O_RDONLY | O_CLOEXEC));
     }
 }
 
-void add_stream(int id, int file, bool is_open, int filler, pid_t connecting) {
-    Stream *added = resize(NULL, sizeof *added), **last = &streams;
-    *added = (Stream){.id = id, .file = file, .is_open = is_open, .filler = filler, .connecting = connecting, .credit = WINDOW_BYTES};
-    while (*last) last = &(*last)->next;
-    *last = added;
+static void add_pending(Pending *pending, const char *bytes, size_t length) {
+    pending->bytes = resize(pending->bytes, pending->length + length);
+    memcpy(pending->bytes + pending->length, bytes, length);
+    pending->length += length;
 }
 
-static void remove_stream(Stream *stream) {
-    Stream **link = &streams;
-    while (*link != stream) link = &(*link)->next;
-    *link = stream->next;
-    close(stream->file);
-    free(stream->pending);
-    free(stream);
+// Returns the number of bytes that the file has taken.
+static size_t write_pending(Pending *pending, int file) {
+    ssize_t count = pending->length ? write(file, pending->bytes, pending->length) : 0;
+    if (count <= 0) return 0;
+    pending->length -= count;
+    memmove(pending->bytes, pending->bytes + count, pending->length);
+    return count;
 }
 
-int take_connect_error(int id) {
-    if (id < 0 || id >= connect_error_count) return 0;
-    int error = connect_errors[id];
-    connect_errors[id] = 0;
-    return error;
+static bool has_stream(const Socket *s) { return s->phase == CONNECTING || s->phase == ESTABLISHED; }
+
+void start_stream(Socket *s, int id) {
+    s->stream = id;
+    s->credit = WINDOW_BYTES;
+    send_initial_options(s);
 }
 
-static void finish_connect(Stream *stream, int error) {
-    Thread *t = find_thread(stream->connecting);
-    if (t) {
-        respond(t, -error);
-        t->state = READY;
-    } else if (error) {
-        if (stream->id >= connect_error_count) {
-            int count = 2 * stream->id;
-            connect_errors = resize(connect_errors, count);
-            memset(connect_errors + connect_error_count, 0, count - connect_error_count);
-            connect_error_count = count;
-        }
-        connect_errors[stream->id] = error;
-    } else if (stream->filler) {
-        recv(stream->file, buffer, stream->filler, 0);
-    }
-    stream->is_open = true;
+void close_stream(Socket *s, bool resets) {
+    if (has_stream(s)) send_frame((Frame){.type = CLOSE, .id = s->stream, .first = resets && !is_finished(s) ? ECONNRESET : 0}, NULL);
+    close(s->end);
+    free(s->pending.bytes);
+    s->pending = (Pending){0};
+    s->end = -1;
+    s->phase = BROKEN;
 }
 
-static bool deliver(Stream *stream) {
-    ssize_t sent = stream->pending_length ? write(stream->file, stream->pending, stream->pending_length) : 0;
-    if (sent > 0) {
-        stream->pending_length -= sent;
-        memmove(stream->pending, stream->pending + sent, stream->pending_length);
-        if (stream != &input) send_frame((Frame){.type = CREDIT, .id = stream->id, .first = sent}, NULL);
-    }
-    bool ends = stream->must_end && !stream->pending_length;
-    if (ends) {
-        shutdown(stream->file, SHUT_WR);
-        stream->must_end = false;
-    }
-    return sent > 0 || ends;
+static bool deliver(Socket *s) {
+    if (s->end < 0) return false;
+    size_t count = write_pending(&s->pending, s->end);
+    if (count) send_frame((Frame){.type = CREDIT, .id = s->stream, .first = count}, NULL);
+    if (!s->must_shut || s->pending.length) return count;
+    s->must_shut = false;
+    // While only the output is shut, the Unix socket stays intact, so that show_error can write to it.
+    if (s->has_peer_ended || s->is_input_shut) shutdown(s->end, s->is_output_shut ? SHUT_RDWR : SHUT_WR);
+    return true;
 }
 
 void deliver_streams(void) {
-    deliver(&input);
-    for (Stream *each = streams; each; each = each->next) deliver(each);
+    write_pending(&pending_input, input);
+    for (int i = 0; i < socket_count; i++) deliver(sockets[i]);
+}
+
+// Makes the Unix socket of a broken connection ready. The copy is -1 if the program's socket was not found.
+static void show_error(Socket *s, int copy) {
+    // The program can still read all that has arrived.
+    setsockopt(s->end, SOL_SOCKET, SO_SNDBUF, &(int){3 * BUFFER_BYTES}, sizeof(int));
+    write_pending(&s->pending, s->end);
+    // A Unix socket reports POLLERR if its other end is closed with unread bytes.
+    if (copy >= 0) send(copy, "", 1, MSG_DONTWAIT);
+    close_stream(s, false);
+}
+
+static void break_socket(Socket *s, int error) {
+    s->error = error == ECONNRESET && s->has_peer_ended && !s->is_output_shut ? EPIPE : error;
+    s->phase = BROKEN;
+    s->holds_port = s->bound.port;
+    if (s->listener) return;
+    Thread *user = threads;
+    while (user && (user->process != s->user || user->state != PARKED)) user = user->next;
+    int copy = user ? borrow(user, s->file) : -1;
+    show_error(s, find_socket(copy) == s ? copy : -1);
+    close(copy);
+}
+
+void join_socket(Socket *s, int copy) {
+    s->end = create_end(copy);
+    s->was_joined = true;
+    MUST(epoll_ctl(ends_epoll, EPOLL_CTL_ADD, s->end, &(struct epoll_event){EPOLLIN | EPOLLET, {.ptr = s}}));
+    if (s->phase == ESTABLISHED) deliver(s);
+    else if (s->phase == BROKEN) show_error(s, copy);
+    // A Unix socket is not writable while this many bytes are unread.
+    else MUST(send(copy, buffer, BUFFER_BYTES / 2, MSG_DONTWAIT));
+}
+
+static void receive_bytes(Socket *s, const char *bytes, size_t length) {
+    if (s->is_input_shut && s->is_output_shut) {
+        send_frame((Frame){.type = CLOSE, .id = s->stream, .first = ECONNRESET}, NULL);
+        break_socket(s, ECONNRESET);
+        return;
+    }
+    if (s->is_input_shut) report_ignored("receiving data after shutdown(SHUT_RD)");
+    add_pending(&s->pending, bytes, length);
 }
 
 void handle_stream_frame(Frame frame, const char *data) {
-    Stream *stream = frame.id ? streams : &input;
-    while (stream && stream->id != frame.id) stream = stream->next;
-    if (!stream) return;
+    if (!frame.id && frame.type == BYTES) add_pending(&pending_input, data, frame.length);
+    Socket *s = NULL;
+    for (int i = 0; i < socket_count && !s; i++) {
+        if (sockets[i]->stream == frame.id && has_stream(sockets[i])) s = sockets[i];
+    }
+    if (!s) return;
     switch (frame.type) {
-    case CONNECTED: finish_connect(stream, 0); break;
-    case CREDIT: stream->credit += frame.first; break;
-    case END: stream->must_end = true; break;
-    case BYTES:
-        stream->pending = resize(stream->pending, stream->pending_length + frame.length);
-        memcpy(stream->pending + stream->pending_length, data, frame.length);
-        stream->pending_length += frame.length;
+    case CONNECTED:
+        // This makes the socket writable.
+        recv(s->end, buffer, sizeof buffer, 0);
+        s->phase = ESTABLISHED;
         break;
-    case CLOSE:
-        if (!stream->is_open) finish_connect(stream, frame.first);
-        deliver(stream);
-        remove_stream(stream);
-        break;
+    case CREDIT: s->credit += frame.first; break;
+    case END: s->has_peer_ended = s->must_shut = true; break;
+    case BYTES: receive_bytes(s, data, frame.length); break;
+    case CLOSE: break_socket(s, frame.first); break;
     }
 }
 
-// Forwards what the program has written, and removes the stream if the program has closed its socket.
-static bool collect(Stream *stream, bool is_closed) {
+// Forwards what the program has written. The kernel keeps the last bytes of a stream, so they need no credit.
+static bool collect(Socket *s, bool is_last) {
     bool has_moved = false;
-    // The kernel keeps the bytes of a closed socket, so they need no credit.
-    while (stream->is_open && !stream->has_ended && (stream->credit > 0 || is_closed)) {
-        ssize_t count = read(stream->file, buffer, sizeof buffer);
-        if (count < 0 && errno == ECONNRESET) continue;
-        if (count < 0) break;
+    while (s->phase == ESTABLISHED && (s->credit > 0 || is_last)) {
+        ssize_t count = read(s->end, buffer, sizeof buffer);
+        if (count <= 0) {
+            s->events = 0;
+            break;
+        }
         hash_bytes(buffer, count);
-        send_frame((Frame){.type = count ? BYTES : END, .id = stream->id, .length = count}, buffer);
-        stream->credit -= count;
-        stream->has_ended = !count;
+        send_frame((Frame){.type = BYTES, .id = s->stream, .length = count}, buffer);
+        s->credit -= count;
         has_moved = true;
-        // The socket is probably empty, and the next poll will show if it is not.
-        if (count < WINDOW_BYTES && !is_closed) break;
-    }
-    if (is_closed) {
-        send_frame((Frame){.type = CLOSE, .id = stream->id}, NULL);
-        if (!stream->is_open) finish_connect(stream, ECONNABORTED);
-        remove_stream(stream);
     }
     return has_moved;
 }
 
-bool pump_streams(void) {
-    static struct pollfd *files;
-    size_t count = 0;
-    for (const Stream *each = streams; each; each = each->next) count++;
-    static size_t capacity;
-    if (count + 2 > capacity) files = resize(files, (capacity = 2 * count + 2) * sizeof *files);
-    struct pollfd *file = files;
-    for (int i = 0; i < 2; i++) *file++ = (struct pollfd){outputs[i], POLLIN, 0};
-    for (const Stream *each = streams; each; each = each->next) *file++ = (struct pollfd){each->file, POLLIN, 0};
-    while (poll(files, count + 2, 0) < 0 && errno == EINTR) {}
+void shut_stream(Socket *s, int how) {
+    if (how != SHUT_RD && !s->is_output_shut) {
+        collect(s, true);
+        send_frame((Frame){.type = END, .id = s->stream}, NULL);
+        s->is_output_shut = true;
+    }
+    s->is_input_shut |= how != SHUT_WR;
+    s->must_shut = true;
+    deliver(s);
+}
 
-    bool has_moved = deliver(&input);
+static bool pump_socket(Socket *s) {
+    bool has_moved = deliver(s);
+    if (!s->events) return has_moved;
+    if (!(s->events & EPOLLHUP) || is_open(s)) return collect(s, false) || has_moved;
+    bool has_unread = (s->events & EPOLLERR) || s->pending.length;
+    collect(s, true);
+    if (s->phase == LISTENING) stop_listening(s);
+    else close_stream(s, has_unread || (s->options.linger.l_onoff && !s->options.linger.l_linger));
+    return has_moved;
+}
+
+static void note_socket_events(void) {
+    struct epoll_event events[MAX_EVENTS];
+    for (int count = MAX_EVENTS; count == MAX_EVENTS;) {
+        count = MUST(epoll_wait(ends_epoll, events, MAX_EVENTS, 0));
+        for (int i = 0; i < count; i++) ((Socket *)events[i].data.ptr)->events |= events[i].events;
+    }
+}
+
+bool pump_streams(void) {
+    struct pollfd files[] = {{outputs[0], POLLIN, 0}, {outputs[1], POLLIN, 0}, {ends_epoll, POLLIN, 0}};
+    while (poll(files, 3, 0) < 0 && errno == EINTR) {}
+
+    bool has_moved = write_pending(&pending_input, input);
     // The log comes first, because it may explain a wrong message.
     for (int i = 1; i >= 0; i--) {
         ssize_t length = files[i].revents ? read(outputs[i], buffer, sizeof buffer) : 0;
@@ -180,11 +214,9 @@ bool pump_streams(void) {
         send_frame((Frame){.type = OUTPUT, .id = STDOUT_FILENO + i, .length = length}, buffer);
         has_moved = true;
     }
-    file = files + 2;
-    for (Stream *each = streams, *next; each; each = next, file++) {
-        next = each->next;
-        has_moved |= deliver(each);
-        if (file->revents) has_moved |= collect(each, file->revents & POLLHUP);
+    if (files[2].revents) note_socket_events();
+    for (int i = 0; i < socket_count; i++) {
+        if (sockets[i]->end >= 0) has_moved |= pump_socket(sockets[i]);
     }
     return has_moved;
 }

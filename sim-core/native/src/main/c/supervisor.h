@@ -45,7 +45,7 @@ enum FrameType {
     // In both directions.
     BYTES, CREDIT, END, CLOSE,
     // To the simulator.
-    IDLE, EXITED, FAILED, WEAKNESS, REFUSED, OUTPUT, LISTEN, UNLISTEN, CONNECT, KEEP_ALIVE, WRITE, TRUNCATE, RENAME, DELETE, SYNC,
+    IDLE, EXITED, FAILED, WEAKNESS, REFUSED, OUTPUT, LISTEN, UNLISTEN, CONNECT, TIMEOUTS, WRITE, TRUNCATE, RENAME, DELETE, SYNC,
     ATTRIBUTES, FREE_SPACE
 };
 
@@ -94,8 +94,8 @@ typedef struct Thread {
     uint64_t arg[6];
     // Whether it was parked in this call, and whether it has made the call again since.
     bool was_parked, is_retry;
-    // The bytes that a blocking write has written so far.
-    size_t written;
+    // The bytes that a blocking call has read or written so far.
+    size_t transferred;
 
     // Whether the supervisor can retry the call without the thread, and whether it will do so next.
     bool is_emulated, retries_here;
@@ -113,6 +113,8 @@ typedef struct Thread {
     bool awaits_disk;
     struct pollfd *watched;
     int watched_count;
+    // When it tries its call again although nothing has woken it, or 0.
+    int64_t retry_at;
 } Thread;
 
 // Whether a thread keeps running after a system call.
@@ -182,10 +184,12 @@ Outcome use_timerfd(Thread *t);
 // Returns the time of the next expiration.
 int64_t expire_timerfds(void);
 
-// --- waits.c: the calls that can block
+// --- waits.c and transfers.c: the calls that can block
 
 // Sets the deadline, unless the call is a retry, and returns whether it has passed.
 bool has_timed_out(Thread *t, int64_t timeout);
+// Parks a thread that waits for something that cannot be polled.
+Outcome park_briefly(Thread *t);
 // Whether a signalfd exists. Only its own process can poll it.
 extern bool has_signalfd;
 Outcome sleep_thread(Thread *t);
@@ -196,24 +200,15 @@ Outcome await_signal(Thread *t);
 Outcome await_lock(Thread *t);
 Outcome transfer(Thread *t, short events);
 
-// --- sockets.c and streams.c: TCP
+// --- sockets.c and streams.c: TCP. See also sockets.h.
 
 extern uint32_t own_address;
 Outcome open_socket(Thread *t);
-Outcome bind_socket(Thread *t);
-Outcome listen_socket(Thread *t);
-Outcome connect_socket(Thread *t);
-Outcome socket_address(Thread *t);
-Outcome set_socket_option(Thread *t);
-Outcome get_socket_option(Thread *t);
-void finish_accept(Thread *t, int file);
+// Handles the calls on a socket that transfer no data.
+Outcome control_socket(Thread *t);
 void deliver_connection(Frame frame, const char *data);
 
-// Adds the supervisor's end of a connection. One that is not open yet has filler bytes in it, or a thread that waits for it.
-void add_stream(int id, int file, bool is_open, int filler, pid_t connecting);
 void handle_stream_frame(Frame frame, const char *data);
-// Returns and clears the error with which an attempt to connect has failed.
-int take_connect_error(int id);
 // Whether the program has a standard input and separate outputs, and whether these do not block.
 extern bool is_interactive, has_nonblocking_console;
 // Creates the pipes for the three standard files, and gets the program's ends.
@@ -230,6 +225,10 @@ void install_filter(void);
 Outcome handle_call(Thread *t);
 Outcome dispatch(Thread *t);
 Outcome refuse(Thread *t, const char *what, int error);
+// Logs that something is not simulated, although its call succeeds.
+void report_ignored(const char *what);
+// Formats a description for these two functions. It is valid until the next call.
+const char *describe(const char *format, ...) __attribute__((format(printf, 1, 2)));
 // Tells the limit for calls that virtual time has had a chance to pass, and returns whether the program had reached that limit.
 bool reset_call_budget(void);
 Outcome refuse_by_name(Thread *t);

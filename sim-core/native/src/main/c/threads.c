@@ -53,6 +53,7 @@ void wake(Thread *t) {
     while (t->watched_count) close(t->watched[--t->watched_count].fd);
     t->state = READY;
     t->futex = 0;
+    t->retry_at = 0;
     t->awaits_disk = false;
 }
 
@@ -292,11 +293,12 @@ int64_t wake_due_threads(void) {
         if (t->state != PARKED) continue;
         bool is_ready = false;
         for (int i = 0; i < t->watched_count; i++) is_ready |= file++->revents != 0;
-        if (is_ready || t->deadline <= now) {
+        int64_t due = t->retry_at && t->retry_at < t->deadline ? t->retry_at : t->deadline;
+        if (is_ready || due <= now) {
             wake(t);
             t->retries_here = t->is_emulated;
-        } else if (t->deadline < next) {
-            next = t->deadline;
+        } else if (due < next) {
+            next = due;
         }
     }
     return next;

@@ -116,7 +116,7 @@ void read_call(Thread *t) {
     if (!read_registers(t->id, &r)) fail("ptrace: %s", strerror(errno));
     long number = get_call(&r, t->arg);
     t->is_retry = t->was_parked && r.PC == t->registers.PC && r.SP == t->registers.SP && number == t->number;
-    if (!t->is_retry) t->written = 0;
+    if (!t->is_retry) t->transferred = 0;
     t->was_parked = t->is_emulated = false;
     t->registers = r;
     t->number = number;
@@ -199,7 +199,7 @@ static bool is_restartable(const Thread *t) {
     case SYS_pause: case SYS_rt_sigsuspend: case SYS_rt_sigtimedwait: case SYS_nanosleep: case SYS_clock_nanosleep:
     case SYS_poll: case SYS_ppoll: case SYS_select: case SYS_pselect6: case SYS_epoll_wait: case SYS_epoll_pwait: case CALL_EPOLL_PWAIT2:
         return false;
-    default: return t->deadline == FOREVER && !t->written;
+    default: return t->deadline == FOREVER && !t->transferred;
     }
 }
 
@@ -211,7 +211,7 @@ void interrupt_parked_call(Thread *t) {
     read_registers(t->id, &r);
     if (!t->was_parked || r.PC != t->registers.PC - SYSCALL_INSTRUCTION_BYTES || !(leader->handled_signals & bit)) return;
     if (is_restartable(t) && (leader->restarting_signals & bit)) return;
-    respond(t, t->written ? (long)t->written : -EINTR);
+    respond(t, t->transferred ? (long)t->transferred : -EINTR);
     if (t->number == SYS_nanosleep || t->number == SYS_clock_nanosleep) {
         poke_time(t, t->arg[t->number == SYS_nanosleep ? 1 : 3], t->deadline > now ? t->deadline - now : 0, 1);
     }

@@ -5,10 +5,7 @@
 #include <sys/epoll.h>
 #include <sys/file.h>
 #include <sys/select.h>
-#include <sys/socket.h>
-#include <sys/sysmacros.h>
 #include <sys/time.h>
-#include <sys/uio.h>
 #include <sys/wait.h>
 #include <time.h>
 
@@ -28,7 +25,7 @@
 
 #define MAX_EVENTS 256
 
-#define LOCK_RETRY_TIME MILLISECOND
+#define RETRY_TIME MILLISECOND
 
 #define RUSAGE_BYTES 144
 
@@ -44,6 +41,11 @@ bool has_timed_out(Thread *t, int64_t timeout) {
 
 static Outcome park_forever(Thread *t) {
     t->deadline = FOREVER;
+    return park(t);
+}
+
+Outcome park_briefly(Thread *t) {
+    t->retry_at = now + RETRY_TIME;
     return park(t);
 }
 
@@ -199,66 +201,6 @@ Outcome await_lock(Thread *t) {
     uint64_t command = is_flock ? t->arg[1] | LOCK_NB : (int)t->arg[1] == F_SETLKW ? F_SETLK : F_OFD_SETLK;
     long result = perform(t, t->number, (uint64_t[6]){t->arg[0], command, t->arg[2]});
     if (result != -EAGAIN && result != -EACCES) return respond(t, result);
-    t->deadline = now + LOCK_RETRY_TIME;
-    return park(t);
-}
-
-static int message_flags(const Thread *t) {
-    if (t->number == SYS_recvfrom || t->number == SYS_sendto) return t->arg[3];
-    return t->number == SYS_recvmsg || t->number == SYS_sendmsg ? t->arg[2] : 0;
-}
-
-static int64_t socket_timeout(int copy, short events) {
-    struct timeval time = {0};
-    getsockopt(copy, SOL_SOCKET, events == POLLIN ? SO_RCVTIMEO : SO_SNDTIMEO, &time, &(socklen_t){sizeof time});
-    return time.tv_sec || time.tv_usec ? time.tv_sec * SECOND + time.tv_usec * MICROSECOND : FOREVER;
-}
-
-static Outcome read_random(Thread *t) {
-    struct iovec part = {(void *)t->arg[1], t->arg[2]};
-    if (t->number == SYS_readv || t->number == SYS_preadv) peek(t, t->arg[1], &part, sizeof part);
-    return respond(t, poke_random(t, (uint64_t)part.iov_base, part.iov_len));
-}
-
-static Outcome transfer_copy(Thread *t, short events, int copy) {
-    struct stat status;
-    MUST(fstat(copy, &status));
-    bool is_random = S_ISCHR(status.st_mode) && (status.st_rdev == makedev(1, 8) || status.st_rdev == makedev(1, 9));
-    if (is_random && events == POLLIN) return read_random(t);
-    if (S_ISREG(status.st_mode)) return events == POLLOUT ? write_file(t, copy, &status) : RUNS;
-    int flags = fcntl(copy, F_GETFL);
-    bool is_accept = t->number == SYS_accept || t->number == SYS_accept4;
-    bool may_wait = !(flags & O_NONBLOCK) && !(message_flags(t) & MSG_DONTWAIT);
-    if (!may_wait && !is_accept) return RUNS;
-    if (S_ISFIFO(status.st_mode) && (t->number == SYS_read || (t->number == SYS_write && t->arg[2] <= PIPE_BUF))) {
-        // These calls do not block if the pipe is ready, which saves a stop.
-        if (!t->arg[2] || poll(&(struct pollfd){copy, events, 0}, 1, 0) > 0) return RUNS;
-        watch(t, t->arg[0], events);
-        return park_forever(t);
-    }
-    uint64_t arg[6] = {t->arg[0], t->arg[1] + t->written, t->arg[2] - t->written, t->arg[3], t->arg[4], t->arg[5]};
-    if (is_accept) arg[1] = arg[2] = 0;
-    fcntl(copy, F_SETFL, flags | O_NONBLOCK);
-    long result = perform(t, t->number, arg);
-    fcntl(copy, F_SETFL, flags);
-    // A blocking write returns only when it has written everything.
-    if ((t->number == SYS_write || t->number == SYS_sendto) && result > 0) {
-        t->written += result;
-        result = t->written < t->arg[2] ? -EAGAIN : 0;
-    }
-    if (result == -EAGAIN && may_wait && !has_timed_out(t, socket_timeout(copy, events))) {
-        watch(t, t->arg[0], events);
-        return park(t);
-    }
-    if (is_accept && result >= 0) finish_accept(t, result);
-    return respond(t, t->written ? (long)t->written : result);
-}
-
-// Handles a read or accept (POLLIN) or a write (POLLOUT), for any kind of file.
-Outcome transfer(Thread *t, short events) {
-    int copy = borrow(t, t->arg[0]);
-    if (copy < 0) return respond(t, -EBADF);
-    Outcome outcome = transfer_copy(t, events, copy);
-    close(copy);
-    return outcome;
+    t->deadline = FOREVER;
+    return park_briefly(t);
 }

@@ -34,7 +34,7 @@ record Frame(Kind type, int id, long first, long second, byte[] data) {
         SIGNAL,
         /** The result for the thread in the ID: an error number, or 0. */
         DISK_DONE,
-        /** A new stream: the listener's address and port, and the peer's address and port as data. */
+        /** A new stream: the local address and port, and the peer's address and port as data. */
         ACCEPTED,
         /** An outgoing stream is established. */
         CONNECTED,
@@ -44,7 +44,7 @@ record Frame(Kind type, int id, long first, long second, byte[] data) {
         CREDIT,
         /** The end of one direction of a stream. */
         END,
-        /** The end of a stream, with an error number if it was never established. */
+        /** The end of a stream, with an error number if it has failed or must be reset. */
         CLOSE,
         /** All threads wait: the next deadline and the hash of all calls. The ID is 1 if they had to be stopped. */
         IDLE,
@@ -54,18 +54,18 @@ record Frame(Kind type, int id, long first, long second, byte[] data) {
         FAILED,
         /** This machine lacks a feature that the confinement or the determinism relies on, as the data explains. */
         WEAKNESS,
-        /** The program has tried something that is not simulated. */
+        /** The program has tried something that is not simulated. The ID is 1 if the call succeeds nevertheless. */
         REFUSED,
         /** Bytes on the standard file in the ID. If the program is not interactive, both outputs count as standard error. */
         OUTPUT,
-        /** The program listens at an address and a port. */
+        /** The program listens at an address and a port. The ID is the number of further connections that it can queue. */
         LISTEN,
         /** It no longer listens there. */
         UNLISTEN,
-        /** A new stream to an address and a port, with the local port as data. */
+        /** A new stream to an address and a port, with the local address and port as data. */
         CONNECT,
-        /** Four integers: whether keep-alive is on, the idle time and interval in seconds, and the number of probes. 0 is the default. */
-        KEEP_ALIVE,
+        /** Five integers: whether keep-alive is on, its idle time and interval in seconds, its probes, and the user timeout in milliseconds. */
+        TIMEOUTS,
         /** A thread creates or writes a file: the offset, whether to sync it, the path and the bytes. */
         WRITE,
         /** A thread shortens a file to a length. */
@@ -93,6 +93,11 @@ record Frame(Kind type, int id, long first, long second, byte[] data) {
     /** Returns a buffer with the supervisor's byte order. */
     static ByteBuffer buffer(byte[] bytes) {
         return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Returns the log line for a frame of the type {@link Kind#REFUSED}. */
+    String refusal() {
+        return "orrery: " + text() + " is not simulated, so " + (id == 1 ? "it has no effect" : "the call fails");
     }
 
     String text() {

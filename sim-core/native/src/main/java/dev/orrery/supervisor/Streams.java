@@ -22,16 +22,10 @@ final class Streams {
     /** The first credit of each side, as in {@code streams.c}. */
     private static final int WINDOW_BYTES = 65_536;
 
-    private static final int BACKLOG = 511;
+    private static final int ECONNRESET = 104;
     private static final int ETIMEDOUT = 110;
     private static final int ECONNREFUSED = 111;
     private static final int EHOSTUNREACH = 113;
-
-    /** The defaults of Linux. */
-    private static final int IDLE_SECONDS = 7_200;
-
-    private static final int INTERVAL_SECONDS = 75;
-    private static final int PROBES = 9;
 
     private final Tcp tcp;
     private final Consumer<Frame> supervisor;
@@ -58,6 +52,7 @@ final class Streams {
         boolean hasEnded;
         boolean mustEnd;
         boolean mustClose;
+        boolean mustReset;
 
         Stream(Connection connection, boolean isOpen) {
             this.connection = connection;
@@ -78,7 +73,7 @@ final class Streams {
     void handle(Frame frame) {
         Stream stream = streams.get(frame.id());
         if (frame.type() == Kind.LISTEN || frame.type() == Kind.UNLISTEN) {
-            listen(address(frame.first()), (int) frame.second(), frame.type() == Kind.LISTEN);
+            listen(frame);
         } else if (frame.type() == Kind.CONNECT) {
             connect(frame);
         } else if (stream != null) {
@@ -86,53 +81,45 @@ final class Streams {
                 case BYTES -> stream.unsent.add(ByteBuffer.wrap(frame.data()));
                 case CREDIT -> stream.credit += frame.first();
                 case END -> stream.mustEnd = true;
-                case CLOSE -> stream.mustClose = true;
-                case KEEP_ALIVE -> keepAlive(stream.connection, Frame.buffer(frame.data()));
+                case CLOSE -> {
+                    stream.mustClose = true;
+                    stream.mustReset = frame.first() != 0;
+                }
+                case TIMEOUTS -> setTimeouts(stream, Frame.buffer(frame.data()));
                 default -> throw new IllegalStateException("unexpected frame " + frame.type());
             }
         }
     }
 
-    private void listen(InetAddress address, int port, boolean listens) {
-        for (Tcp.Listener old : List.copyOf(listeners)) {
-            // The supervisor does not see a socket being closed, so a new listener replaces one that overlaps it.
-            boolean overlaps =
-                    old.address.equals(address) || old.address.isAnyLocalAddress() || address.isAnyLocalAddress();
-            if (old.port == port && overlaps) {
-                listeners.remove(old);
-                tcp.close(old);
+    private void listen(Frame frame) {
+        Tcp.Listener listener = tcp.listenShared(address(frame.first()), (int) frame.second());
+        if (frame.type() == Kind.UNLISTEN) {
+            listeners.remove(listener);
+            tcp.close(listener);
+        } else {
+            listener.setCapacity(frame.id());
+            if (!listeners.contains(listener)) {
+                listeners.add(listener);
             }
-        }
-        try {
-            if (listens) {
-                listeners.add(tcp.listen(address, port, BACKLOG));
-            }
-        } catch (IOException impossible) {
-            throw new IllegalStateException(impossible);
         }
     }
 
     private void connect(Frame frame) {
         try {
-            int localPort = Frame.buffer(frame.data()).getInt();
-            Connection connection = tcp.beginConnect(address(frame.first()), (int) frame.second(), null, localPort);
+            ByteBuffer local = Frame.buffer(frame.data());
+            Connection connection = tcp.beginConnect(address(frame.first()), (int) frame.second(), address(local.getInt()), local.getInt());
             streams.put(frame.id(), new Stream(connection, /* isOpen= */ false));
         } catch (IOException noSuchHost) {
             supervisor.accept(Frame.of(Kind.CLOSE, frame.id(), EHOSTUNREACH));
         }
     }
 
-    private static void keepAlive(Connection connection, ByteBuffer options) {
-        boolean isOn = options.getInt() != 0;
+    private static void setTimeouts(Stream stream, ByteBuffer options) {
+        boolean keepsAlive = options.getInt() != 0;
         KeepAlive.Settings settings = new KeepAlive.Settings(
-                TimeUnit.SECONDS.toNanos(orElse(options.getInt(), IDLE_SECONDS)),
-                TimeUnit.SECONDS.toNanos(orElse(options.getInt(), INTERVAL_SECONDS)),
-                orElse(options.getInt(), PROBES));
-        connection.keepAlive(isOn ? settings : null);
-    }
-
-    private static int orElse(int value, int usual) {
-        return value > 0 ? value : usual;
+                TimeUnit.SECONDS.toNanos(options.getInt()), TimeUnit.SECONDS.toNanos(options.getInt()), options.getInt());
+        stream.connection.keepAlive(keepsAlive ? settings : null);
+        stream.connection.userTimeout(TimeUnit.MILLISECONDS.toNanos(options.getInt()), () -> !stream.unsent.isEmpty());
     }
 
     /** Moves as many connections and bytes as both sides have room for. */
@@ -148,10 +135,12 @@ final class Streams {
     private void accept(Tcp.Listener listener) {
         try {
             Connection accepted = tcp.accept(listener, 0);
+            // The connection now waits in the supervisor, which reports when the program has accepted it.
+            listener.setCapacity(listener.capacity() - 1);
             streams.put(--lastAccepted, new Stream(accepted, /* isOpen= */ true));
             byte[] peer = new byte[2 * Integer.BYTES];
             Frame.buffer(peer).putInt(number(accepted.peerAddress)).putInt(accepted.peerPort);
-            supervisor.accept(new Frame(Kind.ACCEPTED, lastAccepted, number(listener.address), listener.port, peer));
+            supervisor.accept(new Frame(Kind.ACCEPTED, lastAccepted, number(accepted.localAddress), listener.port, peer));
         } catch (IOException impossible) {
             throw new IllegalStateException(impossible);
         }
@@ -166,33 +155,49 @@ final class Streams {
                 supervisor.accept(Frame.of(Kind.CONNECTED, id, 0));
             }
             receive(id, stream);
+            connection.requireIntact();
             send(id, stream);
         } catch (IOException broken) {
-            String reason = String.valueOf(broken.getMessage());
-            int error = reason.contains("refused") ? ECONNREFUSED : reason.contains("route") ? EHOSTUNREACH : ETIMEDOUT;
-            supervisor.accept(Frame.of(Kind.CLOSE, id, error));
+            supervisor.accept(Frame.of(Kind.CLOSE, id, errorNumber(broken)));
             connection.abort();
-            return false;
-        }
-        if (stream.unsent.isEmpty() && stream.mustClose) {
-            if (stream.isOpen) {
-                connection.leave();
-            } else {
-                connection.abort();
-            }
             return false;
         }
         if (stream.unsent.isEmpty() && stream.mustEnd) {
             connection.shutdownOutput();
         }
-        return true;
+        if (!stream.mustClose) {
+            return true;
+        } else if (!stream.isOpen) {
+            connection.abort();
+        } else if (stream.mustReset || connection.available() > 0) {
+            connection.abortInOrder();
+        } else {
+            flush(stream);
+            connection.close();
+        }
+        return false;
+    }
+
+    private static int errorNumber(IOException failure) {
+        return switch (String.valueOf(failure.getMessage())) {
+            case "Connection refused" -> ECONNREFUSED;
+            case "No route to host" -> EHOSTUNREACH;
+            case "Connection timed out" -> ETIMEDOUT;
+            default -> ECONNRESET;
+        };
+    }
+
+    /** Hands the last bytes to the connection, which delivers them even if the program ends. */
+    private static void flush(Stream stream) {
+        stream.unsent.forEach(stream.connection::writeWithoutWaiting);
+        stream.unsent.clear();
     }
 
     private void receive(int id, Stream stream) throws IOException {
         while (stream.isOpen
                 && !stream.hasEnded
                 && !stream.mustClose
-                && stream.credit > 0
+                && (stream.credit > 0 || !stream.connection.isOpen())
                 && stream.connection.isReadable()) {
             int count = stream.connection.read(buffer, 0, buffer.length, 0);
             stream.hasEnded = count < 0;
@@ -217,9 +222,9 @@ final class Streams {
         }
     }
 
-    /** Closes all sockets, as the kernel does when the program ends. A connection whose last bytes cannot be sent is reset. */
+    /** Closes all sockets, as the kernel does when the program ends. */
     void close() {
-        streams.values().stream().filter(each -> !each.unsent.isEmpty()).forEach(each -> each.connection.abort());
+        streams.values().forEach(Streams::flush);
         tcp.close();
     }
 }

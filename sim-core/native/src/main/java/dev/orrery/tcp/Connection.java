@@ -16,6 +16,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** One end of a connection. Segments are sent again until they are acknowledged, and the connection breaks after too many failed tries. */
@@ -53,6 +54,11 @@ public final class Connection {
     private @Nullable Timer resend;
     private @Nullable KeepAlive keepAlive;
 
+    private long userTimeoutNanos;
+    private BooleanSupplier hasUnsent = () -> false;
+    /** Expires when the peer has acknowledged nothing for the user timeout. */
+    private @Nullable Timer stall;
+
     private final TreeMap<Long, Segment> early = new TreeMap<>();
     private long expected;
     private final Deque<ByteArrayInputStream> received = new ArrayDeque<>();
@@ -63,6 +69,7 @@ public final class Connection {
     private boolean isInputShut;
     private boolean isOutputShut;
     private boolean isClosed;
+    private boolean owesReset;
     private boolean isFailureKnown;
     private @Nullable String failure;
     private final List<Runnable> waiting = new ArrayList<>();
@@ -128,6 +135,13 @@ public final class Connection {
         return isConnected;
     }
 
+    /** Throws if the connection is broken, even if the peer has ended its stream before. */
+    public void requireIntact() throws IOException {
+        if (failure != null) {
+            throw network.failure(failure);
+        }
+    }
+
     /** Returns whether an attempt to connect has ended, with or without success. */
     public boolean isDecided() {
         return isConnected || failure != null;
@@ -190,6 +204,17 @@ public final class Connection {
             threads.requireUnableToWait(thrown);
         }
         requireWritable();
+        return sendData(from, allowed);
+    }
+
+    /** Sends all bytes of a buffer even if the peer has no room for them, unless the connection is broken. */
+    public void writeWithoutWaiting(ByteBuffer from) {
+        while (from.hasRemaining() && isOpen()) {
+            sendData(from, MAX_SEGMENT_BYTES);
+        }
+    }
+
+    private int sendData(ByteBuffer from, int allowed) {
         byte[] part = new byte[Math.min(from.remaining(), allowed)];
         from.get(part);
         send(Kind.DATA, part);
@@ -214,12 +239,21 @@ public final class Connection {
 
     /** Breaks the connection, and tells the other end so. */
     public void abort() {
-        if (!isClosed && failure == null) {
+        if ((!isClosed || owesReset) && failure == null) {
             network.reset(peer, localPort, peerPort);
         }
         isClosed = true;
         fail("Socket closed");
         wakeAll();
+    }
+
+    /** Breaks the connection once the segments on their way have arrived or are lost. Linux does not accept a reset that has overtaken data. */
+    public void abortInOrder() {
+        isClosed = true;
+        owesReset = true;
+        if (unacknowledged.isEmpty()) {
+            abort();
+        }
     }
 
     public void close() {
@@ -237,7 +271,7 @@ public final class Connection {
 
     /** Closes this end as the operating system does. With unread data, it only resets the connection, while a socket of the JDK ends the stream first. */
     public void leave() {
-        if (unread > 0) {
+        if (unread > 0 && !owesReset) {
             abort();
         } else {
             close();
@@ -249,6 +283,7 @@ public final class Connection {
         waiting.clear();
         resend = null;
         keepAlive = null;
+        stall = null;
         if (!unacknowledged.isEmpty()) {
             resendLater();
         }
@@ -303,6 +338,45 @@ public final class Connection {
         if (!resend.isSet()) {
             resend.set(FIRST_RESEND_NANOS);
         }
+        if (stall == null || !stall.isSet()) {
+            restartUserTimeout();
+        }
+    }
+
+    /**
+     * Sets {@code TCP_USER_TIMEOUT}.
+     *
+     * @param nanos how long data may stay unacknowledged, or unsent because the peer has no room; 0 for the default
+     * @param unsent returns whether the program has written bytes that wait for room
+     */
+    public void userTimeout(long nanos, BooleanSupplier unsent) {
+        hasUnsent = unsent;
+        if (nanos != userTimeoutNanos) {
+            userTimeoutNanos = nanos;
+            threads.afterwards(this::restartUserTimeout);
+        }
+    }
+
+    long userTimeoutNanos() {
+        return userTimeoutNanos;
+    }
+
+    private void restartUserTimeout() {
+        if (userTimeoutNanos > 0 && (!unacknowledged.isEmpty() || awaitsWindow())) {
+            if (stall == null) {
+                stall = network.timer("user-timeout", this::expireUserTimeout);
+            }
+            // Linux looks at the timeout only when it retransmits.
+            stall.set(Math.max(userTimeoutNanos, 2 * FIRST_RESEND_NANOS));
+        } else if (stall != null) {
+            stall.cancel();
+        }
+    }
+
+    private void expireUserTimeout() {
+        if (!unacknowledged.isEmpty() || hasUnsent.getAsBoolean()) {
+            fail("Connection timed out");
+        }
     }
 
     private void sendAgain() {
@@ -310,8 +384,12 @@ public final class Connection {
         if ((first == null && !awaitsWindow()) || resend == null || failure != null) {
             return;
         }
-        tries++;
-        if (tries == (isConnected ? MAX_TRIES : MAX_CONNECT_TRIES)) {
+        if (owesReset) {
+            abort();
+            return;
+        }
+        tries = Math.min(tries + 1, MAX_TRIES);
+        if (userTimeoutNanos == 0 && tries >= (isConnected ? MAX_TRIES : MAX_CONNECT_TRIES)) {
             fail("Connection timed out");
             return;
         }
@@ -346,7 +424,8 @@ public final class Connection {
         }
     }
 
-    boolean isOpen() {
+    /** Returns whether this end is neither closed nor broken. */
+    public boolean isOpen() {
         return !isClosed && failure == null;
     }
 
@@ -379,11 +458,19 @@ public final class Connection {
         if (segment.kind() == Kind.PROBE) {
             acknowledge();
         }
+        boolean awaitedWindow = awaitsWindow();
         peerWindow = segment.window();
         boolean isNews = false;
         while (!unacknowledged.isEmpty() && unacknowledged.getFirst().number() < segment.acknowledged()) {
             bytesInFlight -= unacknowledged.remove().data().length;
             isNews = true;
+        }
+        if (owesReset) {
+            abortInOrder();
+            return;
+        }
+        if (isNews || (awaitedWindow && peerWindow > 0)) {
+            restartUserTimeout();
         }
         if (isNews) {
             tries = 0;

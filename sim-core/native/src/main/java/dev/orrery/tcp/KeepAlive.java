@@ -42,6 +42,14 @@ public final class KeepAlive {
         }
     }
 
+    /** Returns whether to give up. As on Linux, a user timeout replaces the number of probes. */
+    private boolean hasTimedOut(Settings current) {
+        long limit = connection.userTimeoutNanos();
+        return limit == 0
+                ? unanswered == current.probes()
+                : unanswered > 0 && current.idleNanos() + unanswered * current.intervalNanos() >= limit;
+    }
+
     private void expire() {
         if (settings == null || timer == null || !connection.isOpen()) {
             return;
@@ -49,9 +57,10 @@ public final class KeepAlive {
         if (!connection.isIdle()) {
             // Retransmission decides when a connection with unacknowledged data breaks.
             restart();
-        } else if (unanswered++ == settings.probes()) {
+        } else if (hasTimedOut(settings)) {
             connection.fail("Connection timed out");
         } else {
+            unanswered++;
             connection.probe();
             timer.set(settings.intervalNanos());
         }

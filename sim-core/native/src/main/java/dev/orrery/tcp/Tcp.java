@@ -71,13 +71,22 @@ public class Tcp {
     public static final class Listener {
         public final InetAddress address;
         public final int port;
-        private final int backlog;
+        private long capacity;
         private final Deque<Connection> accepted = new ArrayDeque<>();
         private final List<Runnable> waiting = new ArrayList<>();
         private boolean isClosed;
 
         public boolean hasConnection() {
             return !accepted.isEmpty();
+        }
+
+        /** Returns the maximum number of connections that wait to be accepted. */
+        public long capacity() {
+            return capacity;
+        }
+
+        public void setCapacity(long connections) {
+            capacity = connections;
         }
 
         boolean accepts(InetAddress to, int toPort) {
@@ -87,7 +96,8 @@ public class Tcp {
         Listener(InetAddress address, int port, int backlog) {
             this.address = address;
             this.port = port;
-            this.backlog = backlog;
+            // Linux queues one connection more than the backlog.
+            capacity = backlog + 1L;
         }
     }
 
@@ -198,7 +208,18 @@ public class Tcp {
                 .anyMatch(each -> each.accepts(address, port) || (each.port == port && address.isAnyLocalAddress()))) {
             throw new BindException("Address already in use");
         }
-        Listener listener = new Listener(address, port == 0 ? freePort() : port, backlog <= 0 ? 50 : backlog);
+        return add(new Listener(address, port == 0 ? freePort() : port, backlog <= 0 ? 50 : backlog));
+    }
+
+    /** Returns the listener with exactly this address, and creates it if necessary. It may overlap others, as with {@code SO_REUSEPORT}. */
+    public Listener listenShared(InetAddress address, int port) {
+        return listeners.stream()
+                .filter(each -> each.port == port && each.address.equals(address))
+                .findFirst()
+                .orElseGet(() -> add(new Listener(address, port, 0)));
+    }
+
+    private Listener add(Listener listener) {
         listeners.add(listener);
         listeners.sort(Comparator.comparingInt(each -> each.port));
         return listener;
@@ -333,13 +354,13 @@ public class Tcp {
         InetAddress remote = own == null ? addressOf(from) : address(own.localAddress.getAddress());
         Listener listener = listeners.stream()
                 .filter(each -> each.accepts(local, request.toPort()))
-                .findFirst()
+                .min(Comparator.comparing(each -> each.address.isAnyLocalAddress()))
                 .orElse(null);
         if (listener == null) {
             reset(from, /* fromPort= */ request.toPort(), /* toPort= */ request.fromPort());
             return;
         }
-        if (listener.accepted.size() > listener.backlog) {
+        if (listener.accepted.size() >= listener.capacity) {
             // Dropped, as on Linux; the other end tries again.
             return;
         }
