@@ -7,7 +7,6 @@
 #include <sched.h>
 #include <stdarg.h>
 #include <stddef.h>
-#include <sys/ioctl.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
 
@@ -54,7 +53,7 @@ static const unsigned CONTAINED[] = {
 #define STOP_IF_BITS(call, argument, bits) \
     SKIP_UNLESS(BPF_JEQ, call, 4), LOAD(args[argument]), SKIP_UNLESS(BPF_JSET, bits, 1), RETURN(SECCOMP_RET_TRACE), RETURN(SECCOMP_RET_ALLOW)
 
-#define STOP_IF_EQUAL(value) SKIP_UNLESS(BPF_JEQ, value, 1), RETURN(SECCOMP_RET_TRACE)
+#define ALLOW_IF_EQUAL(value) SKIP_UNLESS(BPF_JEQ, value, 1), RETURN(SECCOMP_RET_ALLOW)
 
 void install_filter(void) {
     static const struct sock_filter start[] = {
@@ -63,8 +62,9 @@ void install_filter(void) {
         // Without a timeout, these calls do not wait.
         STOP_IF_BITS(SYS_epoll_wait, 3, ~0U),
         STOP_IF_BITS(SYS_epoll_pwait, 3, ~0U),
-        SKIP_UNLESS(BPF_JEQ, SYS_fcntl, 10), LOAD(args[1]),
-        STOP_IF_EQUAL(F_SETLKW), STOP_IF_EQUAL(F_OFD_SETLKW), STOP_IF_EQUAL(F_SETOWN), STOP_IF_EQUAL(F_SETOWN_EX), RETURN(SECCOMP_RET_ALLOW),
+        SKIP_UNLESS(BPF_JEQ, SYS_fcntl, 16), LOAD(args[1]),
+        ALLOW_IF_EQUAL(F_GETFD), ALLOW_IF_EQUAL(F_SETFD), ALLOW_IF_EQUAL(F_GETFL), ALLOW_IF_EQUAL(F_SETFL),
+        ALLOW_IF_EQUAL(F_DUPFD), ALLOW_IF_EQUAL(F_DUPFD_CLOEXEC), ALLOW_IF_EQUAL(F_SETLK), RETURN(SECCOMP_RET_TRACE),
     };
     // If the standard files do not block, reading and writing them needs no stop.
     static const struct sock_filter console[] = {
@@ -135,29 +135,14 @@ static bool has_other_threads(const Thread *t) {
     return false;
 }
 
-static Outcome control_process(Thread *t) {
-    switch ((int)t->arg[0]) {
-    case PR_SET_NAME: case PR_GET_NAME: case PR_SET_PDEATHSIG: case PR_GET_PDEATHSIG: case PR_GET_DUMPABLE: case PR_SET_NO_NEW_PRIVS: return RUNS;
-    case PR_SET_DUMPABLE: case PR_SET_THP_DISABLE: case PR_SET_TIMERSLACK: return respond(t, 0);
-    default: return respond(t, -EINVAL);
-    }
-}
-
-static Outcome control_file(Thread *t) {
-    switch ((unsigned)t->arg[1]) {
-    case FIONREAD: return control_socket(t);
-    case FIONBIO: case FIOASYNC: case FIOCLEX: case FIONCLEX: return RUNS;
-    default: return respond(t, -ENOTTY);
-    }
-}
-
 Outcome dispatch(Thread *t) {
     switch (t->number) {
     case SYS_clock_gettime: case SYS_clock_getres: case SYS_gettimeofday: case SYS_time: case SYS_times: case SYS_getrandom:
     case SYS_getrusage: case SYS_getcpu: case SYS_sched_getaffinity: case SYS_sysinfo: case SYS_uname: return describe_machine(t);
     case SYS_getrlimit: case SYS_setrlimit: case SYS_prlimit64: return resource_limit(t);
     case SYS_alarm: case SYS_setitimer: case SYS_getitimer: return set_alarm(t);
-    case SYS_timer_create: case SYS_timer_settime: case SYS_timer_delete: return use_timer(t);
+    case SYS_timer_create: case SYS_timer_settime: case SYS_timer_gettime: case SYS_timer_getoverrun:
+    case SYS_timer_delete: return use_signal_timer(t);
     case SYS_timerfd_create: case SYS_timerfd_settime: case SYS_timerfd_gettime: return use_timerfd(t);
 
     case SYS_nanosleep: case SYS_clock_nanosleep: return sleep_thread(t);
@@ -169,7 +154,7 @@ Outcome dispatch(Thread *t) {
         return RUNS;
     case SYS_wait4: case SYS_waitid: return await_child(t);
     case SYS_pause: case SYS_rt_sigsuspend: case SYS_rt_sigtimedwait: return await_signal(t);
-    case SYS_flock: case SYS_fcntl: return await_lock(t);
+    case SYS_flock: return await_lock(t);
     case SYS_read: case SYS_readv: case SYS_pread64: case SYS_preadv: case SYS_recvfrom: case SYS_recvmsg:
     case SYS_accept: case SYS_accept4: return transfer(t, POLLIN);
     case SYS_write: case SYS_writev: case SYS_pwrite64: case SYS_pwritev: case SYS_sendto: case SYS_sendmsg:
@@ -179,7 +164,8 @@ Outcome dispatch(Thread *t) {
         respond(t, 0);
         return YIELDS;
 
-    case SYS_ioctl: return control_file(t);
+    case SYS_ioctl: return control_device(t);
+    case SYS_fcntl: return control_descriptor(t);
 
     case SYS_socket: return open_socket(t);
     case SYS_bind: case SYS_listen: case SYS_connect: case SYS_shutdown: case SYS_getsockname: case SYS_getpeername:
@@ -202,11 +188,17 @@ Outcome dispatch(Thread *t) {
     case SYS_sched_setaffinity: case SYS_setpriority: case SYS_fadvise64: case SYS_readahead: case SYS_sync_file_range:
     case SYS_mlock: case SYS_munlock: case SYS_mlockall: case SYS_munlockall: case SYS_getgroups: case SYS_sched_getscheduler:
         return respond(t, 0);
+    case SYS_sched_get_priority_min: case SYS_sched_get_priority_max: return RUNS;
+    case SYS_sched_getparam:
+        poke_zeros(t, t->arg[1], sizeof(int));
+        return respond(t, 0);
     case SYS_getpriority: return respond(t, 20);
 
     // Libraries try these calls, and use older ones if the kernel lacks them.
     case SYS_rseq: case SYS_clone3: case SYS_statx: case SYS_membarrier: case SYS_pidfd_open: case SYS_io_uring_setup:
-    case SYS_mincore: case SYS_copy_file_range: case SYS_splice: return respond(t, -ENOSYS);
+    case SYS_mincore: case SYS_copy_file_range: return respond(t, -ENOSYS);
+    // Go copies the bytes itself only after this error.
+    case SYS_splice: return refuse(t, "the system call splice", EINVAL);
 
     default: return dispatch_file_call(t);
     }

@@ -57,11 +57,19 @@ int borrow(Thread *t, int file) {
     return request_by_letter(t, file);
 }
 
-int describe_descriptor(const char *process, int file, const char *label) {
-    char path[64], text[512] = "";
-    snprintf(path, sizeof path, "%s/fdinfo/%d", process, file);
+static int read_number(const char *path, const char *label) {
+    char text[512] = "";
     int description = openat(real_proc, path, O_RDONLY);
     const char *found = description >= 0 && read(description, text, sizeof text - 1) > 0 ? strstr(text, label) : NULL;
     close(description);
     return found ? atoi(found + strlen(label)) : -1;
+}
+
+int describe_descriptor(const char *process, int file, const char *label) { return read_number(describe("%s/fdinfo/%d", process, file), label); }
+
+int count_descriptor_slots(const Thread *t) { return MUST(read_number(describe("%d/status", find_thread(t->process)->real_id), "\nFDSize:")); }
+
+DIR *list_process(const Thread *leader, const char *directory) {
+    int file = openat(real_proc, describe("%d/%s", leader->real_id, directory), O_RDONLY | O_DIRECTORY);
+    return file < 0 ? NULL : fdopendir(file);
 }

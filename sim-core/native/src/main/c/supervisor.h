@@ -4,6 +4,7 @@
 #include "clock.h"
 #include "processor.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -80,6 +81,8 @@ typedef struct Thread {
     pid_t new_child;
     State state;
     int signal;
+    // Whether the kernel kills it when its parent ends.
+    bool dies_with_parent;
 
     // Only for the first thread of a process.
     int pidfd;
@@ -87,6 +90,9 @@ typedef struct Thread {
     int64_t alarm_at, alarm_interval;
     // A bit for each signal that has a handler, and for each whose handler has SA_RESTART.
     uint64_t handled_signals, restarting_signals;
+    int created_timers;
+    // Whether the kernel can send it SIGIO, and whether it has been woken for the SIGIO that is pending.
+    bool owns_files, knows_sigio;
 
     // Its current system call.
     Registers registers;
@@ -110,11 +116,14 @@ typedef struct Thread {
     // What wakes it: a time, a futex, the end of a change on the disk, or copies of its file descriptors.
     int64_t deadline;
     uint64_t futex;
+    uint32_t futex_bits;
     bool awaits_disk;
     struct pollfd *watched;
     int watched_count;
     // When it tries its call again although nothing has woken it, or 0.
     int64_t retry_at;
+    // Its deadline on the wall clock, if it must follow a jump of that clock; otherwise 0.
+    int64_t wall_deadline;
 } Thread;
 
 // Whether a thread keeps running after a system call.
@@ -134,6 +143,12 @@ void wake(Thread *t);
 void wake_process(pid_t process);
 Outcome send_signal(Thread *t);
 Outcome set_signal_action(Thread *t);
+// Replaces the real IDs and CPU times in the description of a signal.
+void hide_sender(siginfo_t *info);
+// Gets an entry of the queue of pending signals that a thread has for itself, or shares with its process.
+bool peek_signal(pid_t thread, bool is_shared, int index, siginfo_t *info);
+// Returns a bit for each signal in these two queues.
+uint64_t pending_signals(const Thread *t);
 
 // --- tracee.c: the memory and the system calls of a stopped thread
 
@@ -141,7 +156,7 @@ bool peek(Thread *t, uint64_t address, void *to, size_t bytes);
 bool peek_path(Thread *t, uint64_t address, char path[PATH_MAX]);
 void poke(Thread *t, uint64_t address, const void *from, size_t bytes);
 void poke_zeros(Thread *t, uint64_t address, size_t bytes);
-// Reads a timespec (unit 1) or a timeval (unit MICROSECOND); FOREVER if there is none.
+// Reads a timespec (unit 1) or a timeval (unit MICROSECOND); FOREVER if there is none, and -1 if it is invalid.
 int64_t peek_time(Thread *t, uint64_t address, int64_t unit);
 void poke_time(Thread *t, uint64_t address, int64_t time, int64_t unit);
 void read_call(Thread *t);
@@ -164,9 +179,14 @@ void resume(Thread *t);
 void redirect_call(Thread *t);
 // Opens a path as the thread would, with O_PATH.
 int locate(Thread *t, int directory, const char *path);
+// Writes the time until the deadline, for the calls that return it.
+void return_time_left(Thread *t);
 void interrupt_parked_call(Thread *t);
 bool emulate_counter(Thread *t);
 void prepare_executable(Thread *t);
+
+// --- watchdog.c
+
 // Waits for a change of a thread's state, or of any thread for -1, and reports a thread that does not stop.
 pid_t await_thread(pid_t id, const Thread *running, int *status);
 void start_watchdog(int cpu_seconds);
@@ -177,12 +197,24 @@ void start_watchdog(int cpu_seconds);
 int borrow(Thread *t, int file);
 // Returns the number after a label in /proc/PROCESS/fdinfo/FILE; -1 if there is none.
 int describe_descriptor(const char *process, int file, const char *label);
+// Returns the size of the kernel's table of descriptors for a thread.
+int count_descriptor_slots(const Thread *t);
+// Opens a directory in /proc/PROCESS; NULL if the process has ended.
+DIR *list_process(const Thread *leader, const char *directory);
 
-// --- timerfd.c
+// --- controls.c: prctl, ioctl and fcntl
+
+Outcome control_process(Thread *t);
+Outcome control_device(Thread *t);
+Outcome control_descriptor(Thread *t);
+
+// --- timers.c
 
 Outcome use_timerfd(Thread *t);
+Outcome use_signal_timer(Thread *t);
+void remove_signal_timers(pid_t process);
 // Returns the time of the next expiration.
-int64_t expire_timerfds(void);
+int64_t expire_timers(void);
 
 // --- waits.c and transfers.c: the calls that can block
 
@@ -227,7 +259,7 @@ Outcome dispatch(Thread *t);
 Outcome refuse(Thread *t, const char *what, int error);
 // Logs that something is not simulated, although its call succeeds.
 void report_ignored(const char *what);
-// Formats a description for these two functions. It is valid until the next call.
+// Formats a short string, which is valid until the next call.
 const char *describe(const char *format, ...) __attribute__((format(printf, 1, 2)));
 // Tells the limit for calls that virtual time has had a chance to pass, and returns whether the program had reached that limit.
 bool reset_call_budget(void);

@@ -101,6 +101,7 @@ static void remove_thread(pid_t id, int status) {
     if (id == program) finish(status);
     wake(t);
     release_vfork_parent(t);
+    remove_signal_timers(id);
     close(t->pidfd);
     *link = t->next;
     // The parent of a process now has a signal. For a thread, the kernel has cleared the futex on which others join it.
@@ -117,6 +118,16 @@ static void await_death(pid_t process) {
     }
 }
 
+// The kernel ends these processes in the background. Without waiting for it, the run would depend on how fast it is.
+static void await_orphans(void) {
+    Registers registers;
+    for (Thread *t = threads; t;) {
+        bool is_dying = t->dies_with_parent && !read_registers(t->id, &registers);
+        if (is_dying) await_death(t->process);
+        t = is_dying ? threads : t->next;
+    }
+}
+
 static bool is_target(const Thread *sender, pid_t target, pid_t process) {
     if (target > 0) return process == target;
     if (target == -1) return process != sender->process;
@@ -125,13 +136,15 @@ static bool is_target(const Thread *sender, pid_t target, pid_t process) {
 
 // SIGKILL acts on a stopped process immediately, so the sender waits until the kernel has finished.
 static Outcome kill_processes(Thread *t, pid_t target) {
-    pid_t own = t->process;
+    pid_t own = t->process, id = t->id;
     bool includes_sender = is_target(t, target, own), is_found = includes_sender;
     for (Thread *each = threads; each;) {
         pid_t process = each->process;
         if (process != own && is_target(t, target, process)) {
             kill(process, SIGKILL);
             await_death(process);
+            await_orphans();
+            if (!find_thread(id)) return YIELDS;
             is_found = true;
             each = threads;
         } else {
@@ -141,6 +154,7 @@ static Outcome kill_processes(Thread *t, pid_t target) {
     if (!includes_sender) return respond(t, is_found ? 0 : -ESRCH);
     kill(own, SIGKILL);
     await_death(own);
+    await_orphans();
     return YIELDS;
 }
 
@@ -185,14 +199,38 @@ static void hide_child_id(Thread *t, Thread *child) {
     if (flags & CLONE_CHILD_SETTID) poke(child, t->arg[CLONE_CHILD_ID_ARGUMENT], &t->new_child, sizeof t->new_child);
 }
 
-// Replaces the real IDs and CPU times in the description of a signal.
-static void hide_sender(Thread *t) {
+void hide_sender(siginfo_t *info) {
+    if (info->si_code == SI_TIMER || (info->si_code > 0 && info->si_signo != SIGCHLD)) return;
+    info->si_pid = visible_id(info->si_pid);
+    info->si_uid = USER;
+    if (info->si_signo == SIGCHLD) info->si_utime = info->si_stime = 0;
+}
+
+bool peek_signal(pid_t thread, bool is_shared, int index, siginfo_t *info) {
+    struct __ptrace_peeksiginfo_args range = {.off = index, .flags = is_shared ? PTRACE_PEEKSIGINFO_SHARED : 0, .nr = 1};
+    return ptrace(PTRACE_PEEKSIGINFO, thread, &range, info) == 1;
+}
+
+uint64_t pending_signals(const Thread *t) {
+    uint64_t signals = 0;
     siginfo_t info;
-    if (ptrace(PTRACE_GETSIGINFO, t->id, 0, &info) || (info.si_code > 0 && info.si_signo != SIGCHLD)) return;
-    info.si_pid = visible_id(info.si_pid);
-    info.si_uid = USER;
-    if (info.si_signo == SIGCHLD) info.si_utime = info.si_stime = 0;
+    for (int is_shared = 0; is_shared < 2; is_shared++) {
+        for (int i = 0; peek_signal(t->id, is_shared, i, &info); i++) signals |= 1UL << (info.si_signo - 1);
+    }
+    return signals;
+}
+
+static void deliver_signal(Thread *t, int signal) {
+    siginfo_t info;
+    // The signal has no description if it has already stopped the process.
+    if (ptrace(PTRACE_GETSIGINFO, t->id, 0, &info)) {
+        report_ignored("stopping a process with a signal");
+        return;
+    }
+    hide_sender(&info);
     ptrace(PTRACE_SETSIGINFO, t->id, 0, &info);
+    t->signal = signal;
+    interrupt_parked_call(t);
 }
 
 static Outcome adopt_child(Thread *t, int event) {
@@ -217,15 +255,21 @@ static Outcome handle_stop(Thread *t, int status) {
     if (event == PTRACE_EVENT_SECCOMP) return handle_call(t);
     if (event == PTRACE_EVENT_EXEC) {
         prepare_executable(t);
+        remove_signal_timers(t->process);
         release_vfork_parent(t);
     } else if (event) {
         return adopt_child(t, event);
     } else if (WSTOPSIG(status) != SIGSEGV || !emulate_counter(t)) {
-        t->signal = WSTOPSIG(status);
-        hide_sender(t);
-        interrupt_parked_call(t);
+        deliver_signal(t, WSTOPSIG(status));
     }
     return RUNS;
+}
+
+// The kernel sends SIGIO without the supervisor. The process is woken only once for it, because it may have blocked the signal.
+static void check_sigio(Thread *leader) {
+    bool is_pending = leader->owns_files && (pending_signals(leader) >> (SIGIO - 1) & 1);
+    if (is_pending && !leader->knows_sigio) wake_process(leader->id);
+    leader->knows_sigio = is_pending;
 }
 
 static void run(Thread *t) {
@@ -246,8 +290,11 @@ static void run(Thread *t) {
         if (!WIFSTOPPED(status)) {
             remove_thread(id, status);
             if (ends_process || WIFSIGNALED(status)) await_death(process);
+            await_orphans();
             return;
         }
+        Thread *leader = find_thread(process);
+        if (leader->knows_sigio) check_sigio(leader);
     } while (handle_stop(t, status) == RUNS);
 }
 
@@ -279,13 +326,14 @@ static const struct pollfd *poll_watched(void) {
 
 // Wakes the threads whose deadline has passed or whose files are ready, and returns the next deadline.
 int64_t wake_due_threads(void) {
-    int64_t next = expire_timerfds();
+    int64_t next = expire_timers();
     for (Thread *t = threads; t; t = t->next) {
         if (t->alarm_at <= now) {
             t->alarm_at = t->alarm_interval ? now + t->alarm_interval : FOREVER;
             kill(t->id, SIGALRM);
             wake_process(t->id);
         }
+        check_sigio(t);
         if (t->alarm_at < next) next = t->alarm_at;
     }
     const struct pollfd *file = poll_watched();
@@ -293,6 +341,7 @@ int64_t wake_due_threads(void) {
         if (t->state != PARKED) continue;
         bool is_ready = false;
         for (int i = 0; i < t->watched_count; i++) is_ready |= file++->revents != 0;
+        if (t->wall_deadline) t->deadline = t->wall_deadline - wall_offset;
         int64_t due = t->retry_at && t->retry_at < t->deadline ? t->retry_at : t->deadline;
         if (is_ready || due <= now) {
             wake(t);

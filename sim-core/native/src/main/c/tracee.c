@@ -4,7 +4,6 @@
 #include <elf.h>
 #include <sys/ptrace.h>
 #include <sys/shm.h>
-#include <sys/time.h>
 #include <sys/uio.h>
 #include <sys/wait.h>
 #include <time.h>
@@ -14,15 +13,6 @@
 
 // The bit of AT_HWCAP2 that announces random instructions on arm64. It has no meaning on x86-64.
 #define RANDOM_INSTRUCTIONS (1UL << 16)
-
-// The real time after which a thread that neither computes nor stops is reported.
-#define MAX_BLOCKED_SECONDS 120
-
-// Interactive programs are small, and a run may have dozens of them. A resource limit would also count the unused stacks of their threads.
-#define INTERACTIVE_MEMORY_BYTES (1L << 30)
-
-static int max_cpu_seconds;
-static volatile sig_atomic_t has_ticked;
 
 static ssize_t peek_some(Thread *t, uint64_t address, void *to, size_t bytes) {
     return process_vm_readv(t->id, &(struct iovec){to, bytes}, 1, &(struct iovec){(void *)address, bytes}, 1, 0);
@@ -47,6 +37,7 @@ void poke_zeros(Thread *t, uint64_t address, size_t bytes) {
 int64_t peek_time(Thread *t, uint64_t address, int64_t unit) {
     int64_t time[2];
     if (!address || !peek(t, address, time, sizeof time) || time[0] > FOREVER / 2 / SECOND) return FOREVER;
+    if (time[0] < 0 || time[1] < 0 || (unit == 1 && time[1] >= SECOND)) return -1;
     return time[0] * SECOND + time[1] * unit;
 }
 
@@ -116,7 +107,7 @@ void read_call(Thread *t) {
     if (!read_registers(t->id, &r)) fail("ptrace: %s", strerror(errno));
     long number = get_call(&r, t->arg);
     t->is_retry = t->was_parked && r.PC == t->registers.PC && r.SP == t->registers.SP && number == t->number;
-    if (!t->is_retry) t->transferred = 0;
+    if (!t->is_retry) t->transferred = t->wall_deadline = 0;
     t->was_parked = t->is_emulated = false;
     t->registers = r;
     t->number = number;
@@ -203,6 +194,13 @@ static bool is_restartable(const Thread *t) {
     }
 }
 
+void return_time_left(Thread *t) {
+    int64_t left = t->deadline > now ? t->deadline - now : 0;
+    if (t->number == SYS_nanosleep) poke_time(t, t->arg[1], left, 1);
+    if (t->number == SYS_clock_nanosleep && !(t->arg[1] & TIMER_ABSTIME)) poke_time(t, t->arg[3], left, 1);
+    if (t->number == SYS_select || t->number == SYS_pselect6) poke_time(t, t->arg[4], left, t->number == SYS_select ? MICROSECOND : 1);
+}
+
 // Ends the call of a thread that receives a signal in front of it, if the signal would have interrupted the call in the kernel.
 void interrupt_parked_call(Thread *t) {
     const Thread *leader = find_thread(t->process);
@@ -212,9 +210,7 @@ void interrupt_parked_call(Thread *t) {
     if (!t->was_parked || r.PC != t->registers.PC - SYSCALL_INSTRUCTION_BYTES || !(leader->handled_signals & bit)) return;
     if (is_restartable(t) && (leader->restarting_signals & bit)) return;
     respond(t, t->transferred ? (long)t->transferred : -EINTR);
-    if (t->number == SYS_nanosleep || t->number == SYS_clock_nanosleep) {
-        poke_time(t, t->arg[t->number == SYS_nanosleep ? 1 : 3], t->deadline > now ? t->deadline - now : 0, 1);
-    }
+    return_time_left(t);
 }
 
 // Executes the instruction at which the thread has faulted, if it reads the cycle counter.
@@ -266,54 +262,4 @@ void prepare_executable(Thread *t) {
     to_visible_path(path);
     unlink("../proc/self/exe");
     symlink(path, "../proc/self/exe");
-}
-
-static void tick(int signal) {
-    (void)signal;
-    has_ticked = true;
-    struct pollfd channel = {.fd = STDIN_FILENO};
-    int error = errno;
-    // The simulator is gone.
-    if (poll(&channel, 1, 0) > 0) leave();
-    errno = error;
-}
-
-// Interrupts each wait of the supervisor once a second.
-void start_watchdog(int cpu_seconds) {
-    max_cpu_seconds = cpu_seconds;
-    MUST(sigaction(SIGALRM, &(struct sigaction){.sa_handler = tick}, NULL));
-    MUST(setitimer(ITIMER_REAL, &(struct itimerval){{1, 0}, {1, 0}}, NULL));
-}
-
-static int64_t cpu_time(pid_t process) {
-    clockid_t clock;
-    struct timespec time;
-    return clock_getcpuclockid(process, &clock) || clock_gettime(clock, &time) ? 0 : time.tv_sec * SECOND + time.tv_nsec;
-}
-
-static void check_memory(const Thread *t) {
-    char path[64], text[128] = "";
-    long pages = 0;
-    has_ticked = false;
-    snprintf(path, sizeof path, "%d/statm", find_thread(t->process)->real_id);
-    int file = openat(real_proc, path, O_RDONLY);
-    if (read(file, text, sizeof text - 1) > 0) sscanf(text, "%*s %ld", &pages);
-    close(file);
-    if (pages * getpagesize() > INTERACTIVE_MEMORY_BYTES) fail("it needs more than 1 GB of memory; look for data that grows without bound");
-}
-
-pid_t await_thread(pid_t id, const Thread *running, int *status) {
-    int64_t start = 0;
-    for (int ticks = 0;; ticks++) {
-        if (has_ticked && is_interactive && running) check_memory(running);
-        pid_t changed = waitpid(id, status, __WALL);
-        if (changed >= 0 || errno != EINTR) return require(changed, "waitpid");
-        int64_t used = running ? cpu_time(running->process) : 0;
-        if (!ticks) start = used;
-        if (used - start > max_cpu_seconds * SECOND) {
-            pump_streams();
-            fail("the program has computed for %d s of CPU time without a system call that waits, probably in an infinite loop", max_cpu_seconds);
-        }
-        if (ticks > MAX_BLOCKED_SECONDS) fail("the program has been blocked in the kernel for %d s of real time", MAX_BLOCKED_SECONDS);
-    }
 }

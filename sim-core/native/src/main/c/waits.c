@@ -28,6 +28,7 @@
 #define RETRY_TIME MILLISECOND
 
 #define RUSAGE_BYTES 144
+#define MIN_PAGE_BYTES 4096
 
 bool has_signalfd;
 
@@ -49,10 +50,12 @@ Outcome park_briefly(Thread *t) {
     return park(t);
 }
 
-static int64_t time_until(int64_t time, bool is_wall) {
-    if (time == FOREVER) return FOREVER;
-    int64_t left = time - now - (is_wall ? wall_offset : 0);
-    return left < 0 ? 0 : left;
+// Like has_timed_out, for an absolute time.
+static bool has_reached(Thread *t, int64_t time, bool is_wall) {
+    int64_t left = time == FOREVER ? FOREVER : time - now - (is_wall ? wall_offset : 0);
+    bool is_over = has_timed_out(t, left < 0 ? 0 : left);
+    if (is_wall && !t->is_retry && t->deadline != FOREVER) t->wall_deadline = t->deadline + wall_offset;
+    return is_over;
 }
 
 static uint64_t zero_timeout(void) { return address_in_program(scratch->zero_timeout); }
@@ -60,18 +63,32 @@ static uint64_t zero_timeout(void) { return address_in_program(scratch->zero_tim
 Outcome sleep_thread(Thread *t) {
     bool has_clock = t->number == SYS_clock_nanosleep;
     int64_t time = peek_time(t, t->arg[has_clock ? 2 : 0], 1);
-    if (has_clock && (t->arg[1] & TIMER_ABSTIME)) time = time_until(time, t->arg[0] == CLOCK_REALTIME);
+    if (time < 0) return respond(t, -EINVAL);
     if (!has_clock && !t->is_retry && time < SHORT_SLEEP && t->short_sleeps++) time = POLLING_SLEEP;
     if (!has_clock && has_nonblocking_console && time < IDLE_MONITOR_SLEEP) time = IDLE_MONITOR_SLEEP;
     t->is_emulated = true;
-    return has_timed_out(t, time) ? respond(t, 0) : park(t);
+    bool is_over = has_clock && (t->arg[1] & TIMER_ABSTIME) ? has_reached(t, time, is_wall_clock(t->arg[0])) : has_timed_out(t, time);
+    return is_over ? respond(t, 0) : park(t);
 }
 
-// Shared memory must have the same address in all processes, as it has after a fork.
-static int wake_futex(Thread *t, int most) {
+// Returns whether another thread waits for the futex of this call.
+static bool is_same_futex(Thread *t, Thread *waiter) {
+    uint64_t address = t->arg[0];
+    if (waiter->process == t->process && waiter->futex == address) return true;
+    if (((t->arg[1] | waiter->arg[1]) & FUTEX_PRIVATE_FLAG) || (waiter->futex - address) % MIN_PAGE_BYTES) return false;
+    // Shared memory can have another address in each mapping. All threads stand still, so a brief change shows whether it is the same.
+    uint32_t own, before, after;
+    if (!peek(t, address, &own, sizeof own) || !peek(waiter, waiter->futex, &before, sizeof before)) return false;
+    poke(t, address, &(uint32_t){~own}, sizeof own);
+    bool has_changed = peek(waiter, waiter->futex, &after, sizeof after) && after != before;
+    poke(t, address, &own, sizeof own);
+    return has_changed;
+}
+
+static int wake_futex(Thread *t, int most, uint32_t bits) {
     int woken = 0;
-    for (Thread *each = threads; each && woken < most; each = each->next) {
-        if (each->futex != t->arg[0] || (each->process != t->process && (t->arg[1] & FUTEX_PRIVATE_FLAG))) continue;
+    for (Thread *each = threads; each && (woken < most || !woken); each = each->next) {
+        if (!each->futex || !(each->futex_bits & bits) || !is_same_futex(t, each)) continue;
         wake(each);
         respond(each, 0);
         woken++;
@@ -82,19 +99,23 @@ static int wake_futex(Thread *t, int most) {
 Outcome futex(Thread *t) {
     int command = t->arg[1] & FUTEX_CMD_MASK, value;
     if (!peek(t, t->arg[0], &value, sizeof value)) return respond(t, -EFAULT);
+    uint32_t bits = command == FUTEX_WAIT_BITSET || command == FUTEX_WAKE_BITSET ? t->arg[5] : FUTEX_BITSET_MATCH_ANY;
+    if (!bits) return respond(t, -EINVAL);
     switch (command) {
     case FUTEX_WAIT: case FUTEX_WAIT_BITSET: {
         if (value != (int)t->arg[2]) return respond(t, -EAGAIN);
         int64_t time = peek_time(t, t->arg[3], 1);
-        if (command == FUTEX_WAIT_BITSET) time = time_until(time, t->arg[1] & FUTEX_CLOCK_REALTIME);
-        if (has_timed_out(t, time)) return respond(t, -ETIMEDOUT);
+        if (time < 0) return respond(t, -EINVAL);
+        if (command == FUTEX_WAIT ? has_timed_out(t, time) : has_reached(t, time, t->arg[1] & FUTEX_CLOCK_REALTIME)) return respond(t, -ETIMEDOUT);
+        t->futex_bits = bits;
         t->futex = t->arg[0];
         t->is_emulated = true;
         return park(t);
     }
-    case FUTEX_WAKE: case FUTEX_WAKE_BITSET: return respond(t, wake_futex(t, t->arg[2]));
+    case FUTEX_WAKE: case FUTEX_WAKE_BITSET: return respond(t, wake_futex(t, t->arg[2], bits));
     // Waking too many threads is allowed.
-    case FUTEX_REQUEUE: case FUTEX_CMP_REQUEUE: return respond(t, wake_futex(t, INT_MAX));
+    case FUTEX_REQUEUE: case FUTEX_CMP_REQUEUE:
+        return respond(t, command == FUTEX_CMP_REQUEUE && value != (int)t->arg[5] ? -EAGAIN : wake_futex(t, INT_MAX, bits));
     default: return refuse(t, "a futex with priority inheritance or FUTEX_WAKE_OP", ENOSYS);
     }
 }
@@ -105,26 +126,37 @@ static bool has_poll_timed_out(Thread *t, int64_t timeout) {
     return has_timed_out(t, wait < MAX_POLL_WAIT ? wait : MAX_POLL_WAIT);
 }
 
+// Unlike select, poll reports a hang-up in any case. Such a file would wake the thread forever.
+static void watch_selected(Thread *t, int file, short events) {
+    watch(t, file, events);
+    if (events != POLLIN && poll(&t->watched[t->watched_count - 1], 1, 0) > 0) close(t->watched[--t->watched_count].fd);
+}
+
 static Outcome await_select(Thread *t) {
     int count = t->arg[0];
-    if (count < 0 || count > FD_SETSIZE) return respond(t, -EINVAL);
+    int64_t timeout = peek_time(t, t->arg[4], t->number == SYS_select ? MICROSECOND : 1);
+    if (count < 0 || timeout < 0) return respond(t, -EINVAL);
+    // Programs pass their limit on open files with smaller sets, because the kernel reads no more than its table of descriptors has.
+    int table = count > FD_SETSIZE ? count_descriptor_slots(t) : count;
+    if (table < count) count = table;
     size_t bytes = (count + 63) / 64 * sizeof(long);
-    fd_set sets[3] = {0};
-    for (int i = 0; i < 3; i++) peek(t, t->arg[1 + i], &sets[i], bytes);
-    int64_t unit = t->number == SYS_select ? MICROSECOND : 1;
-    bool is_over = has_poll_timed_out(t, peek_time(t, t->arg[4], unit));
+    uint64_t sets[3][count / 64 + 1];
+    for (int i = 0; i < 3; i++) {
+        if (!t->arg[1 + i] || !peek(t, t->arg[1 + i], sets[i], bytes)) memset(sets[i], 0, bytes);
+    }
+    bool is_over = has_poll_timed_out(t, timeout);
     long found = perform(t, t->number, (uint64_t[]){t->arg[0], t->arg[1], t->arg[2], t->arg[3], zero_timeout(), t->arg[5]});
     if (found) t->empty_polls = 0;
     if (found || is_over) {
-        if (t->deadline != FOREVER) poke_time(t, t->arg[4], time_until(t->deadline, false), unit);
+        if (timeout) return_time_left(t);
         return respond(t, found);
     }
     static const short events[] = {POLLIN, POLLOUT, POLLPRI};
     for (int i = 0; i < 3; i++) {
         // The kernel has cleared the sets.
-        poke(t, t->arg[1 + i], &sets[i], bytes);
+        poke(t, t->arg[1 + i], sets[i], bytes);
         for (int file = 0; file < count; file++) {
-            if (FD_ISSET(file, &sets[i])) watch(t, file, events[i]);
+            if (sets[i][file / 64] >> file % 64 & 1) watch_selected(t, file, events[i]);
         }
     }
     return park(t);
@@ -141,16 +173,27 @@ static long collect_events(Thread *t) {
     return count < 0 ? -error : count;
 }
 
+static bool has_unmasked_signal(Thread *t, uint64_t mask_at) {
+    uint64_t mask;
+    return peek(t, mask_at, &mask, sizeof mask) && (pending_signals(t) & ~mask);
+}
+
 Outcome await_files(Thread *t) {
     if (t->number == SYS_select || t->number == SYS_pselect6) return await_select(t);
     bool is_poll = t->number == SYS_poll || t->number == SYS_ppoll;
     bool has_timespec = t->number == SYS_ppoll || t->number == CALL_EPOLL_PWAIT2;
     int timeout = is_poll ? 2 : 3;
-    bool is_over = has_poll_timed_out(t, has_timespec ? peek_time(t, t->arg[timeout], 1) : (int)t->arg[timeout] * MILLISECOND);
+    int64_t time = has_timespec ? peek_time(t, t->arg[timeout], 1) : (int)t->arg[timeout] * MILLISECOND;
+    if (has_timespec && time < 0) return respond(t, -EINVAL);
+    bool is_over = has_poll_timed_out(t, time);
     uint64_t arg[6];
     memcpy(arg, t->arg, sizeof arg);
     arg[timeout] = has_timespec ? zero_timeout() : 0;
     bool has_mask = t->number != SYS_epoll_wait && t->arg[4];
+    // Without a timeout, epoll does not look for the signals that its mask lets through.
+    if (!is_poll && has_mask && has_unmasked_signal(t, t->arg[4])) {
+        return respond(t, perform(t, SYS_ppoll, (uint64_t[6]){0, 0, zero_timeout(), t->arg[4], t->arg[5]}));
+    }
     bool is_collected = t->is_emulated || !(is_poll || has_mask || has_signalfd);
     long found = is_collected ? collect_events(t) : perform(t, t->number, arg);
     if (found) t->empty_polls = 0;
@@ -175,8 +218,7 @@ Outcome await_child(Thread *t) {
     long result = perform(t, t->number, arg);
     siginfo_t info = {0};
     if (has_info && !result && peek(t, t->arg[2], &info, sizeof info) && info.si_pid) {
-        info.si_pid = visible_id(info.si_pid);
-        info.si_uid = USER;
+        hide_sender(&info);
         poke(t, t->arg[2], &info, sizeof info);
     }
     return result || info.si_pid || (t->arg[options] & WNOHANG) ? respond(t, visible_id(result)) : park_forever(t);
@@ -188,15 +230,21 @@ Outcome await_signal(Thread *t) {
         bool has_signal = perform(t, SYS_ppoll, (uint64_t[6]){0, 0, zero_timeout(), t->arg[0], t->arg[1]});
         return has_signal ? respond(t, -EINTR) : park_forever(t);
     }
-    bool is_over = has_timed_out(t, peek_time(t, t->arg[2], 1));
+    int64_t timeout = peek_time(t, t->arg[2], 1);
+    if (timeout < 0) return respond(t, -EINVAL);
+    bool is_over = has_timed_out(t, timeout);
     long result = perform(t, t->number, (uint64_t[6]){t->arg[0], t->arg[1], zero_timeout(), t->arg[3]});
+    siginfo_t info;
+    if (result > 0 && peek(t, t->arg[1], &info, sizeof info)) {
+        hide_sender(&info);
+        poke(t, t->arg[1], &info, sizeof info);
+    }
     return result != -EAGAIN || is_over ? respond(t, result) : park(t);
 }
 
-// Handles flock, and the commands of fcntl that wait for a lock. The commands that ask for SIGIO have no effect.
+// Handles flock, and the commands of fcntl that wait for a lock.
 Outcome await_lock(Thread *t) {
     bool is_flock = t->number == SYS_flock;
-    if (!is_flock && ((int)t->arg[1] == F_SETOWN || (int)t->arg[1] == F_SETOWN_EX)) return respond(t, 0);
     if (is_flock && (t->arg[1] & LOCK_NB)) return RUNS;
     uint64_t command = is_flock ? t->arg[1] | LOCK_NB : (int)t->arg[1] == F_SETLKW ? F_SETLK : F_OFD_SETLK;
     long result = perform(t, t->number, (uint64_t[6]){t->arg[0], command, t->arg[2]});

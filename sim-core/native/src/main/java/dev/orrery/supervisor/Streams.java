@@ -107,7 +107,8 @@ final class Streams {
     private void connect(Frame frame) {
         try {
             ByteBuffer local = Frame.buffer(frame.data());
-            Connection connection = tcp.beginConnect(address(frame.first()), (int) frame.second(), address(local.getInt()), local.getInt());
+            Connection connection = tcp.beginConnect(
+                    address(frame.first()), (int) frame.second(), address(local.getInt()), local.getInt());
             streams.put(frame.id(), new Stream(connection, /* isOpen= */ false));
         } catch (IOException noSuchHost) {
             supervisor.accept(Frame.of(Kind.CLOSE, frame.id(), EHOSTUNREACH));
@@ -117,7 +118,9 @@ final class Streams {
     private static void setTimeouts(Stream stream, ByteBuffer options) {
         boolean keepsAlive = options.getInt() != 0;
         KeepAlive.Settings settings = new KeepAlive.Settings(
-                TimeUnit.SECONDS.toNanos(options.getInt()), TimeUnit.SECONDS.toNanos(options.getInt()), options.getInt());
+                TimeUnit.SECONDS.toNanos(options.getInt()),
+                TimeUnit.SECONDS.toNanos(options.getInt()),
+                options.getInt());
         stream.connection.keepAlive(keepsAlive ? settings : null);
         stream.connection.userTimeout(TimeUnit.MILLISECONDS.toNanos(options.getInt()), () -> !stream.unsent.isEmpty());
     }
@@ -140,7 +143,8 @@ final class Streams {
             streams.put(--lastAccepted, new Stream(accepted, /* isOpen= */ true));
             byte[] peer = new byte[2 * Integer.BYTES];
             Frame.buffer(peer).putInt(number(accepted.peerAddress)).putInt(accepted.peerPort);
-            supervisor.accept(new Frame(Kind.ACCEPTED, lastAccepted, number(accepted.localAddress), listener.port, peer));
+            supervisor.accept(
+                    new Frame(Kind.ACCEPTED, lastAccepted, number(accepted.localAddress), listener.port, peer));
         } catch (IOException impossible) {
             throw new IllegalStateException(impossible);
         }
