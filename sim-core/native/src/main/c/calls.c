@@ -2,6 +2,7 @@
 #include "supervisor.h"
 
 #include <linux/audit.h>
+#include <linux/capability.h>
 #include <linux/filter.h>
 #include <linux/seccomp.h>
 #include <sched.h>
@@ -135,6 +136,16 @@ static bool has_other_threads(const Thread *t) {
     return false;
 }
 
+// No process of the node has a capability.
+static Outcome get_capabilities(Thread *t) {
+    uint32_t version;
+    if (!peek(t, t->arg[0], &version, sizeof version)) return respond(t, -EFAULT);
+    int words = version == _LINUX_CAPABILITY_VERSION_1 ? 1 : version == _LINUX_CAPABILITY_VERSION_2 || version == _LINUX_CAPABILITY_VERSION_3 ? 2 : 0;
+    poke_zeros(t, t->arg[1], words * sizeof(struct __user_cap_data_struct));
+    // For an unknown version, the kernel only returns its own.
+    return words ? respond(t, 0) : RUNS;
+}
+
 Outcome dispatch(Thread *t) {
     switch (t->number) {
     case SYS_clock_gettime: case SYS_clock_getres: case SYS_gettimeofday: case SYS_time: case SYS_times: case SYS_getrandom:
@@ -157,8 +168,8 @@ Outcome dispatch(Thread *t) {
     case SYS_flock: return await_lock(t);
     case SYS_read: case SYS_readv: case SYS_pread64: case SYS_preadv: case SYS_recvfrom: case SYS_recvmsg:
     case SYS_accept: case SYS_accept4: return transfer(t, POLLIN);
-    case SYS_write: case SYS_writev: case SYS_pwrite64: case SYS_pwritev: case SYS_sendto: case SYS_sendmsg:
-    case SYS_sendfile: return transfer(t, POLLOUT);
+    case SYS_write: case SYS_writev: case SYS_pwrite64: case SYS_pwritev: case SYS_sendto: case SYS_sendmsg: return transfer(t, POLLOUT);
+    case SYS_sendfile: return send_file(t);
     case SYS_sched_yield:
         now += MICROSECOND;
         respond(t, 0);
@@ -173,6 +184,7 @@ Outcome dispatch(Thread *t) {
 
     case SYS_kill: case SYS_tkill: case SYS_tgkill: return send_signal(t);
     case SYS_rt_sigaction: return set_signal_action(t);
+    case SYS_capget: return get_capabilities(t);
     case SYS_prctl: return control_process(t);
     case SYS_clone:
         return t->arg[0] & (CLONE_UNTRACED | CLONE_NEWUSER | CLONE_PIDFD) ? refuse(t, "clone with a namespace or a pidfd", EINVAL) : RUNS;
@@ -196,7 +208,7 @@ Outcome dispatch(Thread *t) {
 
     // Libraries try these calls, and use older ones if the kernel lacks them.
     case SYS_rseq: case SYS_clone3: case SYS_statx: case SYS_membarrier: case SYS_pidfd_open: case SYS_io_uring_setup:
-    case SYS_mincore: case SYS_copy_file_range: return respond(t, -ENOSYS);
+    case SYS_mincore: case SYS_copy_file_range: case SYS_pkey_alloc: return respond(t, -ENOSYS);
     // Go copies the bytes itself only after this error.
     case SYS_splice: return refuse(t, "the system call splice", EINVAL);
 

@@ -23,9 +23,10 @@ Outcome control_process(Thread *t) {
     case PR_SET_CHILD_SUBREAPER: case PR_GET_CHILD_SUBREAPER: case PR_SET_KEEPCAPS: case PR_GET_KEEPCAPS: return RUNS;
     // The node has no core dumps, debuggers or huge pages, and its timers have a fixed slack.
     case PR_SET_DUMPABLE: case PR_SET_PTRACER: case PR_SET_THP_DISABLE: case PR_GET_THP_DISABLE: case PR_SET_TIMERSLACK: return respond(t, 0);
+    case PR_GET_SECUREBITS: return respond(t, 0);
     case PR_GET_TIMERSLACK: return respond(t, DEFAULT_TIMER_SLACK);
     // Libraries try these commands, which not all kernels have.
-    case NAME_MEMORY: case GET_AUXILIARY_VECTOR: case PR_CAPBSET_READ: case PR_SVE_GET_VL: return respond(t, -EINVAL);
+    case NAME_MEMORY: case GET_AUXILIARY_VECTOR: case PR_CAPBSET_READ: case PR_CAP_AMBIENT: case PR_SVE_GET_VL: return respond(t, -EINVAL);
     default: return refuse(t, describe("the prctl command %d", (int)t->arg[0]), EINVAL);
     }
 }

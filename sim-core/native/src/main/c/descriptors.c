@@ -57,12 +57,20 @@ int borrow(Thread *t, int file) {
     return request_by_letter(t, file);
 }
 
+int borrow_from_process(pid_t process, int file) {
+    for (Thread *t = threads; t; t = t->next) {
+        // A letter needs a thread that stands in a system call.
+        if (t->process == process && (mailbox < 0 || t->state == PARKED)) return borrow(t, file);
+    }
+    return -1;
+}
+
 static int read_number(const char *path, const char *label) {
     char text[512] = "";
     int description = openat(real_proc, path, O_RDONLY);
     const char *found = description >= 0 && read(description, text, sizeof text - 1) > 0 ? strstr(text, label) : NULL;
     close(description);
-    return found ? atoi(found + strlen(label)) : -1;
+    return found ? (int)atol(found + strlen(label)) : -1;
 }
 
 int describe_descriptor(const char *process, int file, const char *label) { return read_number(describe("%s/fdinfo/%d", process, file), label); }
@@ -72,4 +80,33 @@ int count_descriptor_slots(const Thread *t) { return MUST(read_number(describe("
 DIR *list_process(const Thread *leader, const char *directory) {
     int file = openat(real_proc, describe("%d/%s", leader->real_id, directory), O_RDONLY | O_DIRECTORY);
     return file < 0 ? NULL : fdopendir(file);
+}
+
+static bool has_number(const Thread *leader, int file, const char *label, int number) {
+    return read_number(describe("%d/fdinfo/%d", leader->real_id, file), label) == number;
+}
+
+// Returns the descriptor, or -1.
+static int search_process(const Thread *leader, const char *label, int number) {
+    DIR *files = list_process(leader, "fdinfo");
+    if (!files) return -1;
+    int found = -1;
+    for (const struct dirent *each; found < 0 && (each = readdir(files));) {
+        if (has_number(leader, atoi(each->d_name), label, number)) found = atoi(each->d_name);
+    }
+    closedir(files);
+    return found;
+}
+
+bool find_descriptor(const char *label, int number, pid_t *process, int *file) {
+    const Thread *last = find_thread(*process);
+    if (last && has_number(last, *file, label, number)) return true;
+    for (const Thread *each = threads; each; each = each->next) {
+        int found = each->id == each->process ? search_process(each, label, number) : -1;
+        if (found < 0) continue;
+        *process = each->id;
+        *file = found;
+        return true;
+    }
+    return false;
 }

@@ -187,9 +187,9 @@ Outcome get_socket_option(Thread *t, Socket *s, int copy) {
     }
     if ((int)t->arg[1] == IPPROTO_IPV6) return respond(t, -EOPNOTSUPP);
     switch ((int)t->arg[1] == SOL_SOCKET ? (int)t->arg[2] : 0) {
-    case SO_TYPE: return return_integer(t, SOCK_STREAM);
+    case SO_TYPE: return return_integer(t, s->phase == DATAGRAM ? SOCK_DGRAM : SOCK_STREAM);
     case SO_DOMAIN: return return_integer(t, AF_INET);
-    case SO_PROTOCOL: return return_integer(t, IPPROTO_TCP);
+    case SO_PROTOCOL: return return_integer(t, s->phase == DATAGRAM ? IPPROTO_UDP : IPPROTO_TCP);
     case SO_ACCEPTCONN: return return_integer(t, s->phase == LISTENING);
     case SO_ERROR: return return_integer(t, take_error(s, copy));
     case SO_RCVLOWAT: case SO_SNDLOWAT: return return_integer(t, 1);

@@ -61,6 +61,9 @@ Socket *add_socket(void) {
 void label_socket(Socket *s, int copy) {
     MUST(bind_to(copy, s->index));
     fix_buffer(copy);
+    struct stat status;
+    MUST(fstat(copy, &status));
+    s->inode = status.st_ino;
 }
 
 Socket *find_socket(int copy) {

@@ -13,6 +13,8 @@ uint32_t own_address;
 
 static bool is_loopback(uint32_t address) { return address >> 24 == 127; }
 
+static uint32_t source_for(Endpoint peer) { return !peer.address || is_loopback(peer.address) ? INADDR_LOOPBACK : own_address; }
+
 static bool is_same(Endpoint a, Endpoint b) { return a.address == b.address && a.port == b.port; }
 
 bool is_finished(const Socket *s) { return s->is_output_shut && s->has_peer_ended; }
@@ -31,13 +33,19 @@ Outcome open_socket(Thread *t) {
     // The node has neither IPv6 nor netlink. Programs try both and do without.
     if (domain == AF_INET6 || domain == AF_NETLINK) return respond(t, -EAFNOSUPPORT);
     if (domain != AF_INET) return refuse(t, describe("the address family %d", domain), EAFNOSUPPORT);
-    if (type != SOCK_STREAM) return refuse(t, type == SOCK_DGRAM ? "UDP" : describe("the socket type %d", type), EPROTONOSUPPORT);
+    bool is_udp = type == SOCK_DGRAM && (!protocol || protocol == IPPROTO_UDP);
+    if (type != SOCK_STREAM && !is_udp) return refuse(t, describe("the socket type %d with the protocol %d", type, protocol), EPROTONOSUPPORT);
     // As in a kernel without SCTP and Multipath TCP.
-    if (protocol && protocol != IPPROTO_TCP) return respond(t, -EPROTONOSUPPORT);
-    long file = perform(t, SYS_socket, (uint64_t[6]){AF_UNIX, t->arg[1]});
+    if (!is_udp && protocol && protocol != IPPROTO_TCP) return respond(t, -EPROTONOSUPPORT);
+    long file = perform(t, SYS_socket, (uint64_t[6]){AF_UNIX, t->arg[1] - type + SOCK_STREAM});
     if (file >= 0) {
         int copy = MUST(borrow(t, file));
-        label_socket(add_socket(), copy);
+        Socket *s = add_socket();
+        label_socket(s, copy);
+        if (is_udp) {
+            s->phase = DATAGRAM;
+            join_socket(s, copy);
+        }
         close(copy);
     }
     return respond(t, file);
@@ -156,8 +164,15 @@ static int listen_socket(Thread *t, Socket *s, int copy) {
     return 0;
 }
 
+static void drain(int file) {
+    char bytes[4096];
+    while (recv(file, bytes, sizeof bytes, MSG_DONTWAIT) == sizeof bytes) {}
+}
+
 // Returns a socket to the state before connect or listen.
 static void disconnect(Socket *s) {
+    // Unread bytes would cause POLLERR.
+    if (s->phase != CONNECTING) drain(s->end);
     close_stream(s, true);
     s->phase = UNCONNECTED;
     s->local.address = s->bound.address;
@@ -204,11 +219,6 @@ void deliver_connection(Frame frame, const char *data) {
     send(listener->end, "", 1, 0);
 }
 
-static void drain(int copy) {
-    char bytes[256];
-    while (recv(copy, bytes, sizeof bytes, MSG_DONTWAIT) == sizeof bytes) {}
-}
-
 Outcome accept_connection(Thread *t, Socket *s, int copy) {
     int flags = t->number == SYS_accept4 ? t->arg[3] : 0;
     if (s->phase != LISTENING || (flags & ~SOCKET_FLAGS)) return respond(t, -EINVAL);
@@ -252,7 +262,7 @@ static Outcome start_connecting(Thread *t, Socket *s, int copy) {
     if (is_loopback(s->local.address) && !is_loopback(peer.address) && peer.address != own_address) return respond(t, -EINVAL);
     if (!ensure_port(s) || is_connection_in_use(s, peer)) return respond(t, -EADDRNOTAVAIL);
     if (s->was_joined && !(s = renew(t, s, copy))) return respond(t, -ENOBUFS);
-    if (!s->local.address) s->local.address = is_loopback(peer.address) ? INADDR_LOOPBACK : own_address;
+    if (!s->local.address) s->local.address = source_for(peer);
     s->peer = peer;
     s->phase = CONNECTING;
     s->owes_result = true;
@@ -262,9 +272,13 @@ static Outcome start_connecting(Thread *t, Socket *s, int copy) {
     return await_ready(t, s, copy, POLLOUT, -EINPROGRESS);
 }
 
-static Outcome connect_socket(Thread *t, Socket *s, int copy) {
+static bool asks_to_disconnect(Thread *t) {
     sa_family_t family;
-    if (peek(t, t->arg[1], &family, sizeof family) && family == AF_UNSPEC) return refuse(t, "disconnecting with AF_UNSPEC", EAFNOSUPPORT);
+    return peek(t, t->arg[1], &family, sizeof family) && family == AF_UNSPEC;
+}
+
+static Outcome connect_socket(Thread *t, Socket *s, int copy) {
+    if (asks_to_disconnect(t)) return refuse(t, "disconnecting with AF_UNSPEC", EAFNOSUPPORT);
     // After a retry, another thread has ended the attempt.
     if (s->phase == UNCONNECTED && !t->is_retry) return start_connecting(t, s, copy);
     if (s->phase == CONNECTING) return await_ready(t, s, copy, POLLOUT, t->is_retry ? -EINPROGRESS : -EALREADY);
@@ -276,7 +290,7 @@ static Outcome connect_socket(Thread *t, Socket *s, int copy) {
     return respond(t, error ? -error : -ECONNABORTED);
 }
 
-static int shut_socket(Socket *s, int how) {
+static int shut_socket(Socket *s, int copy, int how) {
     if (how != SHUT_RD && how != SHUT_WR && how != SHUT_RDWR) return -EINVAL;
     if (s->phase == LISTENING) {
         if (how != SHUT_WR) stop_listening(s);
@@ -286,7 +300,7 @@ static int shut_socket(Socket *s, int how) {
     } else {
         s->owes_result = false;
         if (s->phase != ESTABLISHED || is_finished(s)) return -ENOTCONN;
-        shut_stream(s, how);
+        shut_stream(s, copy, how);
     }
     return 0;
 }
@@ -299,17 +313,35 @@ static Outcome connect_unix_socket(Thread *t, int copy) {
     return has_timed_out(t, socket_timeout(NULL, copy, POLLOUT)) ? RUNS : park_briefly(t);
 }
 
+// A UDP socket only shows which address leads to a peer. Without that, getaddrinfo would put IPv6 first, which the node does not have.
+static Outcome control_udp_socket(Thread *t, Socket *s) {
+    if (t->number == SYS_getsockname || t->number == SYS_getpeername) {
+        if (t->number == SYS_getpeername && !s->peer.port) return respond(t, -ENOTCONN);
+        poke_endpoint(t, t->number == SYS_getpeername ? s->peer : s->local);
+        return respond(t, 0);
+    }
+    if (t->number != SYS_connect) return refuse(t, "UDP", EOPNOTSUPP);
+    s->local = s->peer = (Endpoint){0};
+    if (asks_to_disconnect(t)) return respond(t, 0);
+    int result = peek_endpoint(t, &s->peer);
+    if (!result) s->local = (Endpoint){source_for(s->peer), FIRST_EPHEMERAL_PORT + s->index % EPHEMERAL_PORTS};
+    return respond(t, result);
+}
+
 static Outcome control_copy(Thread *t, int copy) {
     Socket *s = use_socket(t, copy);
+    if (t->number == SYS_setsockopt) return set_socket_option(t, s);
+    if (t->number == SYS_getsockopt) return get_socket_option(t, s, copy);
+    if (s && s->phase == DATAGRAM) return control_udp_socket(t, s);
     switch (t->number) {
-    case SYS_setsockopt: return set_socket_option(t, s);
-    case SYS_getsockopt: return get_socket_option(t, s, copy);
     case SYS_connect: return s ? connect_socket(t, s, copy) : connect_unix_socket(t, copy);
     case SYS_bind: return s ? respond(t, bind_socket(t, s)) : has_namespaces ? RUNS : use_unix_socket(t);
     case SYS_listen: return s ? respond(t, listen_socket(t, s, copy)) : RUNS;
-    case SYS_shutdown: return s ? respond(t, shut_socket(s, t->arg[1])) : RUNS;
-    // FIONREAD would count the bytes that make a listener readable.
-    case SYS_ioctl: return s && s->phase == LISTENING ? respond(t, -EINVAL) : RUNS;
+    case SYS_shutdown: return s ? respond(t, shut_socket(s, copy, t->arg[1])) : RUNS;
+    case SYS_ioctl:
+        // FIONREAD would count the bytes that make a listener readable, or that are left from an earlier connection.
+        if (s && s->phase == UNCONNECTED) drain(copy);
+        return s && s->phase == LISTENING ? respond(t, -EINVAL) : RUNS;
     default:
         if (!s) return RUNS;
         if (t->number == SYS_getpeername && (s->phase != ESTABLISHED || is_finished(s))) return respond(t, -ENOTCONN);

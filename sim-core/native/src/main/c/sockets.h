@@ -28,7 +28,8 @@ typedef struct {
     size_t length;
 } Pending;
 
-typedef enum { UNCONNECTED, LISTENING, CONNECTING, ESTABLISHED, BROKEN } Phase;
+// A UDP socket is always in the last phase.
+typedef enum { UNCONNECTED, LISTENING, CONNECTING, ESTABLISHED, BROKEN, DATAGRAM } Phase;
 
 typedef struct Socket {
     // Its position in the table of sockets.
@@ -42,9 +43,9 @@ typedef struct Socket {
     int error;
     // Whether connect has yet to return the result of the last attempt.
     bool owes_result;
-    // Where the program has last used the socket.
+    // Where the program has last used the socket, and the inode by which to find it elsewhere.
     pid_t user;
-    int file;
+    int file, inode;
 
     // For a listener: the maximum and the current number of connections that wait for accept.
     int backlog, queued;
@@ -60,7 +61,7 @@ typedef struct Socket {
     int64_t credit;
     Pending pending;
     bool has_peer_ended, is_input_shut, is_output_shut;
-    // Whether the Unix socket has yet to show a change of these three.
+    // Whether the Unix socket has yet to show the end of the input.
     bool must_shut;
 } Socket;
 
@@ -72,7 +73,7 @@ extern int socket_count;
 Socket *add_socket(void);
 // Makes a new Unix socket stand for a TCP socket.
 void label_socket(Socket *s, int copy);
-// Returns NULL for any file but a TCP socket.
+// Returns NULL for any file but an IPv4 socket.
 Socket *find_socket(int copy);
 // Also records that the thread has the socket as its first argument.
 Socket *use_socket(Thread *t, int copy);
@@ -105,7 +106,7 @@ int64_t socket_timeout(const Socket *s, int copy, short events);
 void start_stream(Socket *s, int id);
 // Gives the program's Unix socket its other end, and makes it as readable and writable as its phase requires.
 void join_socket(Socket *s, int copy);
-void shut_stream(Socket *s, int how);
+void shut_stream(Socket *s, int copy, int how);
 // Ends the simulated connection, if there is one, and closes the supervisor's end.
 void close_stream(Socket *s, bool resets);
 

@@ -82,8 +82,7 @@ static bool deliver(Socket *s) {
     if (count) send_frame((Frame){.type = CREDIT, .id = s->stream, .first = count}, NULL);
     if (!s->must_shut || s->pending.length) return count;
     s->must_shut = false;
-    // While only the output is shut, the Unix socket stays intact, so that show_error can write to it.
-    if (s->has_peer_ended || s->is_input_shut) shutdown(s->end, s->is_output_shut ? SHUT_RDWR : SHUT_WR);
+    shutdown(s->end, SHUT_WR);
     return true;
 }
 
@@ -92,13 +91,15 @@ void deliver_streams(void) {
     for (int i = 0; i < socket_count; i++) deliver(sockets[i]);
 }
 
+// A Unix socket reports POLLERR if its other end is closed with unread bytes.
+static void prepare_error(int copy) { send(copy, "", 1, MSG_DONTWAIT); }
+
 // Makes the Unix socket of a broken connection ready. The copy is -1 if the program's socket was not found.
 static void show_error(Socket *s, int copy) {
     // The program can still read all that has arrived.
     setsockopt(s->end, SOL_SOCKET, SO_SNDBUF, &(int){3 * BUFFER_BYTES}, sizeof(int));
     write_pending(&s->pending, s->end);
-    // A Unix socket reports POLLERR if its other end is closed with unread bytes.
-    if (copy >= 0) send(copy, "", 1, MSG_DONTWAIT);
+    prepare_error(copy);
     close_stream(s, false);
 }
 
@@ -107,9 +108,9 @@ static void break_socket(Socket *s, int error) {
     s->phase = BROKEN;
     s->holds_port = s->bound.port;
     if (s->listener) return;
-    Thread *user = threads;
-    while (user && (user->process != s->user || user->state != PARKED)) user = user->next;
-    int copy = user ? borrow(user, s->file) : -1;
+    // Before Linux 5.14 the search fails, which leaves the last use.
+    find_descriptor("\nino:", s->inode, &s->user, &s->file);
+    int copy = borrow_from_process(s->user, s->file);
     show_error(s, find_socket(copy) == s ? copy : -1);
     close(copy);
 }
@@ -121,7 +122,7 @@ void join_socket(Socket *s, int copy) {
     if (s->phase == ESTABLISHED) deliver(s);
     else if (s->phase == BROKEN) show_error(s, copy);
     // A Unix socket is not writable while this many bytes are unread.
-    else MUST(send(copy, buffer, BUFFER_BYTES / 2, MSG_DONTWAIT));
+    else if (s->phase != DATAGRAM) MUST(send(copy, buffer, BUFFER_BYTES / 2, MSG_DONTWAIT));
 }
 
 static void receive_bytes(Socket *s, const char *bytes, size_t length) {
@@ -157,7 +158,7 @@ void handle_stream_frame(Frame frame, const char *data) {
 // Forwards what the program has written. The kernel keeps the last bytes of a stream, so they need no credit.
 static bool collect(Socket *s, bool is_last) {
     bool has_moved = false;
-    while (s->phase == ESTABLISHED && (s->credit > 0 || is_last)) {
+    while (s->phase == ESTABLISHED && !s->is_output_shut && (s->credit > 0 || is_last)) {
         ssize_t count = read(s->end, buffer, sizeof buffer);
         if (count <= 0) {
             s->events = 0;
@@ -171,21 +172,25 @@ static bool collect(Socket *s, bool is_last) {
     return has_moved;
 }
 
-void shut_stream(Socket *s, int how) {
+void shut_stream(Socket *s, int copy, int how) {
     if (how != SHUT_RD && !s->is_output_shut) {
         collect(s, true);
         send_frame((Frame){.type = END, .id = s->stream}, NULL);
         s->is_output_shut = true;
+        // The connection can still break, and then it is too late for this.
+        prepare_error(copy);
+        shutdown(copy, SHUT_WR);
     }
-    s->is_input_shut |= how != SHUT_WR;
-    s->must_shut = true;
+    if (how != SHUT_WR) s->is_input_shut = s->must_shut = true;
     deliver(s);
 }
 
 static bool pump_socket(Socket *s) {
     bool has_moved = deliver(s);
     if (!s->events) return has_moved;
-    if (!(s->events & EPOLLHUP) || is_open(s)) return collect(s, false) || has_moved;
+    // A shutdown of both directions is a hang-up too.
+    if ((s->events & EPOLLHUP) && is_open(s)) s->events = 0;
+    if (!(s->events & EPOLLHUP)) return collect(s, false) || has_moved;
     bool has_unread = (s->events & EPOLLERR) || s->pending.length;
     collect(s, true);
     if (s->phase == LISTENING) stop_listening(s);

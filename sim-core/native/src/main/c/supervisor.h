@@ -195,8 +195,12 @@ void start_watchdog(int cpu_seconds);
 
 // Returns a copy of a file descriptor; -1 if that is not open.
 int borrow(Thread *t, int file);
+// The same outside a system call. It may fail while no thread of the process is parked.
+int borrow_from_process(pid_t process, int file);
 // Returns the number after a label in /proc/PROCESS/fdinfo/FILE; -1 if there is none.
 int describe_descriptor(const char *process, int file, const char *label);
+// Searches the program for a descriptor with such a number. The last two arguments say where to look first, and get the result.
+bool find_descriptor(const char *label, int number, pid_t *process, int *file);
 // Returns the size of the kernel's table of descriptors for a thread.
 int count_descriptor_slots(const Thread *t);
 // Opens a directory in /proc/PROCESS; NULL if the process has ended.
@@ -231,6 +235,7 @@ Outcome await_child(Thread *t);
 Outcome await_signal(Thread *t);
 Outcome await_lock(Thread *t);
 Outcome transfer(Thread *t, short events);
+Outcome send_file(Thread *t);
 
 // --- sockets.c and streams.c: TCP. See also sockets.h.
 

@@ -82,33 +82,8 @@ static Outcome set_time(Thread *t, Timer *timer) {
 
 // --- Files
 
-static bool is_at(Timer *timer, const Thread *leader, int file) {
-    char process[16];
-    snprintf(process, sizeof process, "%d", leader->real_id);
-    if (describe_descriptor(process, file, ID_LABEL) != timer->id) return false;
-    timer->process = leader->id;
-    timer->file = file;
-    return true;
-}
-
-static bool is_in_process(Timer *timer, const Thread *leader) {
-    DIR *files = list_process(leader, "fdinfo");
-    if (!files) return false;
-    bool is_found = false;
-    for (const struct dirent *each; !is_found && (each = readdir(files));) is_found = is_at(timer, leader, atoi(each->d_name));
-    closedir(files);
-    return is_found;
-}
-
 // The supervisor's copy keeps a file alive, so it must search for the program's descriptors.
-static bool is_closed(Timer *timer) {
-    const Thread *last = find_thread(timer->process);
-    if (timer->copy < 0 || (last && is_at(timer, last, timer->file))) return false;
-    for (const Thread *each = threads; each; each = each->next) {
-        if (each->id == each->process && is_in_process(timer, each)) return false;
-    }
-    return true;
-}
+static bool is_closed(Timer *timer) { return timer->copy >= 0 && !find_descriptor(ID_LABEL, timer->id, &timer->process, &timer->file); }
 
 static Outcome create_timerfd(Thread *t) {
     if (is_cpu_time(t->arg[0]) || ((int)t->arg[1] & ~(TFD_NONBLOCK | TFD_CLOEXEC))) return respond(t, -EINVAL);

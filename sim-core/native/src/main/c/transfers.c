@@ -137,25 +137,34 @@ static Outcome send_tcp(Thread *t, Socket *s, int copy) {
     if (message_flags(t) & MSG_FASTOPEN) return refuse(t, "MSG_FASTOPEN", EOPNOTSUPP);
     if (s->phase == CONNECTING) return await_ready(t, s, copy, POLLOUT, -EAGAIN);
     if (s->phase == ESTABLISHED && !s->is_output_shut) return transfer_bytes(t, s, copy, POLLOUT);
-    if (t->transferred) return complete(t, 0);
+    if (t->transferred || ((t->number == SYS_writev || t->number == SYS_sendfile) && !next_part(t).iov_len)) return complete(t, 0);
     int error = s->error ? take_error(s, copy) : EPIPE;
     if (error == EPIPE && !(message_flags(t) & MSG_NOSIGNAL)) syscall(SYS_tgkill, t->process, t->id, SIGPIPE);
     return respond(t, -error);
 }
 
-// A device as the source of sendfile could block, or supply real random bytes.
-static bool is_source_special(Thread *t) {
+// Returns the type of a file; 0 if it is not open.
+static mode_t type_of(Thread *t, int file) {
     struct stat status;
-    int copy = borrow(t, t->arg[1]);
-    bool is_special = !fstat(copy, &status) && !S_ISREG(status.st_mode);
+    int copy = borrow(t, file);
+    mode_t type = fstat(copy, &status) ? 0 : status.st_mode & S_IFMT;
     close(copy);
-    return is_special;
+    return type;
+}
+
+Outcome send_file(Thread *t) {
+    mode_t target = type_of(t, t->arg[0]), source = type_of(t, t->arg[1]);
+    if (!target || !source) return respond(t, -EBADF);
+    if (S_ISFIFO(source) || (S_ISSOCK(source) && !S_ISFIFO(target))) return respond(t, -EINVAL);
+    // Any other source could block, or supply real random bytes.
+    if (!S_ISREG(source)) return refuse(t, "sendfile from anything but a regular file", EINVAL);
+    return S_ISREG(target) ? refuse(t, "sendfile to a regular file", EINVAL) : transfer(t, POLLOUT);
 }
 
 static Outcome transfer_copy(Thread *t, short events, int copy) {
-    if (t->number == SYS_sendfile && is_source_special(t)) return refuse(t, "sendfile from anything but a regular file", EINVAL);
     Socket *s = use_socket(t, copy);
     if (s) {
+        if (s->phase == DATAGRAM) return refuse(t, "UDP", EOPNOTSUPP);
         if (is_accept(t)) return accept_connection(t, s, copy);
         if (is_positioned(t)) return respond(t, -ESPIPE);
         if (message_flags(t) & MSG_OOB) return refuse(t, "urgent data (MSG_OOB)", EOPNOTSUPP);
@@ -163,11 +172,14 @@ static Outcome transfer_copy(Thread *t, short events, int copy) {
     }
     struct stat status;
     MUST(fstat(copy, &status));
-    if (t->number == SYS_sendfile && S_ISREG(status.st_mode)) return refuse(t, "sendfile to a regular file", EINVAL);
     bool is_random = S_ISCHR(status.st_mode) && (status.st_rdev == makedev(1, 8) || status.st_rdev == makedev(1, 9));
     if (is_random && events == POLLIN) return read_random(t);
     if (S_ISREG(status.st_mode)) return events == POLLOUT ? write_file(t, copy, &status) : RUNS;
     if (is_positioned(t)) return RUNS;
+    // To a pipe, sendfile sends only what fits.
+    if (t->number == SYS_sendfile && S_ISFIFO(status.st_mode)) {
+        return is_ready(copy, events) ? RUNS : await_ready(t, NULL, copy, events, -EAGAIN);
+    }
     if (S_ISFIFO(status.st_mode) && (t->number == SYS_read || (t->number == SYS_write && t->arg[2] <= PIPE_BUF))) {
         // These calls do not block if the pipe is ready, which saves a stop.
         int flags = fcntl(copy, F_GETFL);

@@ -32,8 +32,9 @@ public final class Connection {
     private static final int MAX_TRIES = 15;
 
     private static final int MAX_CONNECT_TRIES = 10;
+    private static final long NUMBERS_PER_CONNECTION = 1L << 32;
     private static final byte[] NOTHING = {};
-    private static final String RESET = "Connection reset";
+    static final String RESET = "Connection reset";
 
     public final NodeId peer;
     public final InetAddress localAddress;
@@ -44,6 +45,7 @@ public final class Connection {
     private final Scheduler threads;
 
     private final Deque<Segment> unacknowledged = new ArrayDeque<>();
+    private long firstNumber;
     private long nextNumber;
     private int bytesInFlight;
     private int peerWindow = BUFFER_BYTES;
@@ -82,6 +84,18 @@ public final class Connection {
         peerAddress = remote.getAddress();
         localPort = local.getPort();
         peerPort = remote.getPort();
+    }
+
+    /** Sets the number of the first segment in both directions. */
+    void numberFrom(long first) {
+        firstNumber = first;
+        nextNumber = first;
+        expected = first;
+    }
+
+    /** Returns the first number for the next connection between the same ports, which must not take late segments of this connection. */
+    long successorNumber() {
+        return firstNumber + NUMBERS_PER_CONNECTION;
     }
 
     // --- for the program ---

@@ -271,7 +271,10 @@ public class Tcp {
                 peer,
                 new InetSocketAddress(local, localPort == 0 ? freePort() : localPort),
                 new InetSocketAddress(remote, port));
-        connections.put(key(peer, connection.localPort, port), connection);
+        Connection earlier = connections.put(key(peer, connection.localPort, port), connection);
+        if (earlier != null) {
+            connection.numberFrom(earlier.successorNumber());
+        }
         connection.begin();
         return connection;
     }
@@ -336,7 +339,10 @@ public class Tcp {
             return;
         }
         Connection connection = connections.get(key(from, segment.toPort(), segment.fromPort()));
-        if (connection != null) {
+        if (connection != null && segment.kind() == Kind.CONNECT && segment.number() >= connection.successorNumber()) {
+            connection.fail(Connection.RESET);
+            admit(from, segment);
+        } else if (connection != null) {
             connection.receive(segment);
         } else if (segment.kind() == Kind.CONNECT) {
             admit(from, segment);
@@ -371,6 +377,7 @@ public class Tcp {
                 new InetSocketAddress(local, request.toPort()),
                 new InetSocketAddress(remote, request.fromPort()));
         connections.put(key(from, request.toPort(), request.fromPort()), accepted);
+        accepted.numberFrom(request.number());
         accepted.receive(request);
         accepted.accept();
         listener.accepted.add(accepted);
