@@ -28,31 +28,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shell scripts as nodes, with and without namespaces. All runs have seed 0 unless they name another. */
-@ParameterizedClass
-@ValueSource(booleans = {true, false})
-final class SupervisorTest {
-    @Parameter
-    private boolean allowsNamespaces;
-
-    @BeforeEach
-    void chooseConfinement() {
-        System.setProperty("orrery.namespaces", Boolean.toString(allowsNamespaces));
-    }
-
-    @AfterEach
-    void resetConfinement() {
-        System.clearProperty("orrery.namespaces");
-    }
-
+final class SupervisorTest extends BothConfinements {
     private static void assertContains(String expected, @Nullable Object actual) {
         assertTrue(String.valueOf(actual).contains(expected), String.valueOf(actual));
     }
