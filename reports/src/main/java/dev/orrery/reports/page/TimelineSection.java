@@ -29,7 +29,9 @@ final class TimelineSection {
             Section.note(page, "The system has no nodes.");
         } else {
             Section.chart(page, TimelinePlot.of(result));
-            detail(page, result);
+            if (!result.hasServices()) {
+                detail(page, result);
+            }
             StatePlots.of(result).stream().limit(MAX_STATES).forEach(state -> Section.chart(page, state));
         }
         page.close().line();

@@ -90,6 +90,7 @@ class Filter {
 
 // Returns the type of a message or, if it carries bytes that are text, as between ordinary programs, the text.
 function caption(send) {
+  if (send.type === "Segment" && typeof send.body?.text === "string") return `“${brief(send.body.text, 30)}”`;
   const bytes = typeof send.body?.data === "string" && /^0x(.{2})+$/.test(send.body.data) ? send.body.data.slice(2).match(/../g) : [];
   const text = String.fromCharCode(...bytes.slice(0, 60).map(byte => parseInt(byte, 16))).trim();
   return /^[ -~]+$/.test(text) ? `“${brief(text, 30)}”` : send.type;

@@ -152,7 +152,7 @@ public record SystemSpec(SystemProvider provider, List<Node> nodes, Options opti
     public String describeNodes() {
         return provider.hasResource()
                 ? Counted.of(serverCount(), "server") + " and the resource"
-                : Counted.of(nodes.size(), "node");
+                : Counted.of(nodes.size(), "node") + (hasServices() ? " and the test" : "");
     }
 
     /** Returns whether the servers are native programs, scripts or WebAssembly, whose runs are slow and have no Java source lines. */

@@ -124,6 +124,8 @@ final class ServicesTest {
             1 # command: ON_SECOND_BOOT kill -SEGV $$; sleep 999 # {kill: {node: own, disk: keep}, at: 1s, for: 1s}
             1 # command: ON_SECOND_BOOT sleep 999; echo up; sleep 999, ready: {log: up} # {kill: {node: own, disk: keep}, at: 1s}
             1 # command: ON_SECOND_BOOT sleep 999; sleep 5; exit 1 # {pause: own, at: 3s, for: 2s}
+            1 # command: 'mkdir /data/lock && sleep 999; sleep 8; exit 1', restart: on-failure # {stop: own, at: 9s}
+            0 # command: 'sleep 8; exit 1', restart: on-failure # {stop: own, at: 1s}
             1 # command: 'mkdir /data/lock; sleep 999' # {stop: own, at: 9s}
             0 # command: 'trap "sleep 3; exit 0" TERM; echo up; sleep 999 & wait', ready: {log: up} # {stop: own, at: 1s, for: 1s}
             """)

@@ -138,8 +138,10 @@ public final class NativeProcess implements Server {
         program.get().variables(host.self()).forEach(variable -> send(Frame.of(Kind.VARIABLE, variable)));
         int loopSeconds = Integer.getInteger(LOOP_SECONDS, DEFAULT_LOOP_SECONDS);
         send(new Frame(Kind.BOOT, loopSeconds, host.random().next(), Streams.number(tcp.localHost()), bytes(name)));
-        // Without this, a name resolves only to its first address.
-        files.put("/etc/host.conf", "multi on\n");
+        if (!replicas.isEmpty()) {
+            // Without this, a name resolves only to its first address.
+            files.put("/etc/host.conf", "multi on\n");
+        }
         files.boot(program.get().initialFiles(host.self()), () -> {
             isIdle = true;
             advance(/* isDue= */ true);

@@ -2,10 +2,11 @@ package dev.orrery.scenarios.run;
 
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.result.CheckVerdict;
-import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.fault.FaultPlan;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.ProcessExit;
 import dev.orrery.sim.random.Seed;
 import java.util.List;
 import java.util.Optional;
@@ -24,35 +25,40 @@ record ControlRun(Scenario scenario, Seed seed, boolean isDifferent, Progress pr
     /** Shrinking and explaining vary only the faults, so they ask for the same control run many times. */
     private static volatile @Nullable Known latest;
 
-    private record Known(Scenario scenario, List<CheckVerdict> checks) {}
+    private record Known(Scenario scenario, List<CheckVerdict> checks, List<ProcessExit> exits) {}
 
     /** Returns the control run's first failed check, or else its first inconclusive check; empty if it passes. */
     Optional<CheckVerdict> objection() {
-        List<CheckVerdict> checks = checks();
+        List<CheckVerdict> checks = run().checks();
         return Stream.of(Verdict.FAIL, Verdict.INCONCLUSIVE)
                 .flatMap(verdict -> checks.stream().filter(check -> check.verdict() == verdict))
                 .findFirst();
     }
 
+    /** Returns whether a node exits with an error in the control run. */
+    boolean crashes(NodeId node) {
+        return run().exits().stream().anyMatch(exit -> exit.node().equals(node) && exit.status() != 0);
+    }
+
     // An equal system that was read again may have other mounted files.
     @SuppressWarnings("ReferenceEquality")
-    private List<CheckVerdict> checks() {
+    private Known run() {
         Scenario control =
                 scenario.withFaults(FaultPlan.NONE).withName("control").withSeed(seed);
         Known known = latest;
         if (known != null
                 && known.scenario().system() == control.system()
                 && known.scenario().equals(control)) {
-            return known.checks();
+            return known;
         }
-        RunResult result = Runs.run(
-                        Subject.of(control, ""),
-                        seed,
-                        RunOptions.LEAN.progress(Progress.NONE.cancelledWhen(progress::isCancelled)))
-                .result();
-        if (!result.outcome().interrupted()) {
-            latest = new Known(control, result.checks());
+        FinishedRun run = Runs.run(
+                Subject.of(control, ""),
+                seed,
+                RunOptions.LEAN.progress(Progress.NONE.cancelledWhen(progress::isCancelled)));
+        known = new Known(control, run.result().checks(), run.exits());
+        if (!run.result().outcome().interrupted()) {
+            latest = known;
         }
-        return result.checks();
+        return known;
     }
 }

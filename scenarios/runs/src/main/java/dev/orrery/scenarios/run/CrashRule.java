@@ -17,13 +17,10 @@ final class CrashRule {
     /** The time after a fault in which it still explains a crash, because a program may detect it late. */
     static final long GRACE_NANOS = 3_000_000_000L;
 
-    private static final int LOOP_CRASHES = 3;
+    static final int LOOP_CRASHES = 3;
 
     /** The maximum time between the crashes of a loop, including the second before each restart. */
     private static final long LOOP_NANOS = 3_000_000_000L;
-
-    /** The time within which a crash loop shows. */
-    static final long WATCH_NANOS = (LOOP_CRASHES + 1) * LOOP_NANOS;
 
     /** The statuses of signals that show a bug in the program, whatever happened around it. */
     private static final Map<Integer, String> FATAL_SIGNALS = Map.of(

@@ -17,6 +17,7 @@ import dev.orrery.sim.fault.FaultInjector;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.network.Delivery;
+import dev.orrery.sim.node.ProcessExit;
 import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.Option;
@@ -227,5 +228,9 @@ public final class FinishedRun {
      */
     public void writeTrace(OutputStream out) {
         simulation.writeTrace(header, out);
+    }
+
+    List<ProcessExit> exits() {
+        return simulation.exits();
     }
 }

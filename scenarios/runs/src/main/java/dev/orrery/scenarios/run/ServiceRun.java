@@ -29,6 +29,9 @@ final class ServiceRun {
     /** The interval at which the run looks at its programs. */
     private static final long POLL_NANOS = 100_000_000;
 
+    /** The time without a crash after which a service has recovered. */
+    private static final long WATCH_NANOS = 12_000_000_000L;
+
     /** The reason why the run ended early. */
     record Failure(StandingCheck check, String message, long at) {}
 
@@ -60,6 +63,9 @@ final class ServiceRun {
 
     /** Whether all phases have succeeded. */
     boolean isComplete;
+
+    /** The crashes after the test had passed. */
+    List<ProcessExit> lateCrashes = List.of();
 
     ServiceRun(Scenario scenario, ServiceCluster cluster, RunSetup setup) {
         this.scenario = scenario;
@@ -135,9 +141,17 @@ final class ServiceRun {
     }
 
     private boolean staysUp() {
-        if (!rule.crashes().isEmpty() && !pass(CrashRule.WATCH_NANOS)) {
-            return false;
+        int earlier = rule.crashes().size();
+        // Services that have crashed are watched until they stay up, or until a slow loop shows.
+        for (int round = 0, seen = 0;
+                round < CrashRule.LOOP_CRASHES && seen < rule.crashes().size();
+                round++) {
+            seen = rule.crashes().size();
+            if (!pass(WATCH_NANOS)) {
+                return false;
+            }
         }
+        lateCrashes = rule.crashes().stream().skip(earlier).toList();
         rule.loop().ifPresent(loop -> fail(StandingCheck.PROGRAMS_RUN, loop.describe(), loop.exit()));
         return awaitReady(services.keySet(), "did not recover");
     }

@@ -97,6 +97,18 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
                         PROGRAMS, without.get().message(), excused.get(0).at());
             }
         }
+        for (ProcessExit crash : run.lateCrashes) {
+            long times = run.lateCrashes.stream()
+                    .filter(other -> other.node().equals(crash.node()))
+                    .count();
+            if (times >= CrashRule.LOOP_CRASHES && control.isDifferent() && !control.crashes(crash.node())) {
+                return verdicts.failure(
+                        PROGRAMS,
+                        new CrashRule.Breach(crash, true).describe()
+                                + FailureLine.suffix(setup.log.outputBefore(crash)),
+                        crash.at());
+            }
+        }
         Map<String, Long> counts = new LinkedHashMap<>();
         exits.forEach(exit -> counts.merge(
                 exit.node()

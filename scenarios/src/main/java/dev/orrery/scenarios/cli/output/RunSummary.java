@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * The result of a run, as text: the scenario, each check with its evidence, figures, and the verdict.
@@ -39,6 +40,10 @@ import java.util.function.Predicate;
 final class RunSummary {
     /** The duration from which an outage at the end of a run gets a warning, whatever the timeout. */
     private static final long MIN_FINAL_OUTAGE_NANOS = 1_000_000_000;
+
+    /** Matches the notice about exits, unless each program only finished once. */
+    private static final Pattern CRASH =
+            Pattern.compile(" exited at \\S+ with status [1-9]|; before that, it had exited");
 
     private RunSummary() {}
 
@@ -106,6 +111,11 @@ final class RunSummary {
                             + " use 'rate', or a threshold on 'unavailable'");
         }
         if (result.outcome().verdict() == Verdict.PASS) {
+            if (scenario.system().isNative()) {
+                result.notices().stream()
+                        .filter(notice -> CRASH.matcher(notice).find())
+                        .forEach(notice -> warnings.add("a program crashed after a fault: " + notice));
+            }
             if (result.checks().stream().anyMatch(CheckSummary::onlyMeasures)) {
                 warnings.add(
                         "these quorums allow stale reads: to fail on them, list read-your-writes and monotonic-reads under 'checks'");
