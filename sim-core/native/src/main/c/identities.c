@@ -86,19 +86,18 @@ Outcome dispatch_without_namespaces(Thread *t) {
     case SYS_setuid: case SYS_setgid: return set_user(t, 1);
     case SYS_setreuid: case SYS_setregid: return set_user(t, 2);
     case SYS_setresuid: case SYS_setresgid: return set_user(t, 3);
-    case SYS_chown: case SYS_fchown: case SYS_lchown: case SYS_fchownat: return respond(t, 0);
+    case SYS_chown: case SYS_fchown: case SYS_lchown: case SYS_fchownat: return change_owner(t);
 
     case SYS_shmget: return get_segment(t);
     case SYS_shmat: case SYS_shmctl: return use_segment(t);
 
-    case SYS_chmod: case SYS_fchmod: case SYS_fchmodat: return change_mode(t);
     case SYS_getcwd: return working_directory(t);
     case SYS_socket: case SYS_socketpair:
         // A datagram could be sent to any real socket.
         if ((int)t->arg[0] == AF_UNIX && (t->arg[1] & 0xF) != SOCK_STREAM && (t->arg[1] & 0xF) != SOCK_SEQPACKET) return respond(t, -EACCES);
         if (t->number == SYS_socketpair) return RUNS;
         break;
-    case SYS_access: case SYS_faccessat: case SYS_faccessat2: case SYS_readlink: case SYS_readlinkat: case SYS_chdir:
+    case SYS_access: case SYS_faccessat: case SYS_faccessat2: case SYS_chdir:
         return respond(t, perform(t, t->number, t->arg));
     }
     Outcome outcome = dispatch(t);

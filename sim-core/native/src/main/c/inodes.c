@@ -9,6 +9,10 @@
 #define BLOCK_BYTES 4096
 #define BLOCKS (1L << 28)
 #define EXT4_MAGIC 0xEF53
+#define FLAGS_ARE_VALID 0x20
+
+// The position after all entries.
+#define END_OF_DIRECTORY (1 << 30)
 
 static int compare_inodes(const void *left, const void *right) {
     const Inode *a = left, *b = right;
@@ -20,7 +24,7 @@ static int compare_inodes(const void *left, const void *right) {
 Inode *inode_of(const struct stat *status) {
     static void *tree;
     static ino_t last_number = 1;
-    Inode key = {.device = status->st_dev, .real_number = status->st_ino, .modified = LONG_AGO};
+    Inode key = {.device = status->st_dev, .real_number = status->st_ino, .times = {LONG_AGO, LONG_AGO, LONG_AGO}};
     Inode **found = tfind(&key, &tree, compare_inodes);
     if (found) return *found;
     Inode *added = resize(NULL, sizeof *added);
@@ -30,30 +34,62 @@ Inode *inode_of(const struct stat *status) {
     return added;
 }
 
+static struct timespec to_timespec(int64_t time) {
+    int64_t nanoseconds = (time % SECOND + SECOND) % SECOND;
+    return (struct timespec){(time - nanoseconds) / SECOND, nanoseconds};
+}
+
+// The supervisor looks the file up itself, which saves a stop.
 Outcome file_status(Thread *t) {
-    uint64_t address = t->arg[t->number == SYS_newfstatat ? 2 : 1];
-    long result = perform(t, t->number, t->arg);
-    struct stat status;
-    if (result || !peek(t, address, &status, sizeof status)) return respond(t, result);
+    bool is_relative = t->number == SYS_newfstatat;
+    uint64_t address = t->arg[is_relative + 1];
+    int flags = is_relative ? t->arg[3] : t->number == SYS_lstat ? AT_SYMLINK_NOFOLLOW : 0;
+    int file = t->number == SYS_fstat ? open_descriptor(t, t->arg[0])
+        : open_argument(t, is_relative ? (int)t->arg[0] : AT_FDCWD, t->arg[is_relative], flags);
+    if (file < 0) return respond(t, -errno);
+    struct stat status = {0};
+    MUST(syscall(SYS_fstat, file, &status));
+    close(file);
     const Inode *inode = inode_of(&status);
     status.st_dev = 1;
     status.st_ino = inode->number;
-    status.st_nlink = status.st_nlink > 0;
+    // Only the links that the program has made count.
+    if (S_ISDIR(status.st_mode) || inode->times.changed == LONG_AGO) status.st_nlink = status.st_nlink > 0;
     status.st_uid = status.st_gid = USER;
     if (S_ISDIR(status.st_mode)) status.st_size = BLOCK_BYTES;
     status.st_blksize = BLOCK_BYTES;
     status.st_blocks = (status.st_size + 511) / 512;
-    status.st_atim = status.st_ctim = status.st_mtim = (struct timespec){inode->modified / SECOND, inode->modified % SECOND};
+    status.st_atim = to_timespec(inode->times.accessed);
+    status.st_mtim = to_timespec(inode->times.modified);
+    status.st_ctim = to_timespec(inode->times.changed);
     poke(t, address, &status, sizeof status);
+    return respond(t, address ? 0 : -EFAULT);
+}
+
+static Outcome describe_file_system(Thread *t, int64_t free_bytes, int64_t used_bytes) {
+    int64_t used = (used_bytes + BLOCK_BYTES - 1) / BLOCK_BYTES, available = free_bytes / BLOCK_BYTES;
+    if (available > BLOCKS - used) available = BLOCKS - used;
+    struct statfs status = {.f_type = EXT4_MAGIC, .f_bsize = BLOCK_BYTES, .f_frsize = BLOCK_BYTES, .f_namelen = NAME_MAX, .f_flags = FLAGS_ARE_VALID,
+                            // The root directory has a block, so the size is never 0.
+                            .f_blocks = 1 + used + available, .f_bfree = available, .f_bavail = available, .f_files = BLOCKS, .f_ffree = BLOCKS};
+    poke(t, t->arg[1], &status, sizeof status);
     return respond(t, 0);
 }
 
 Outcome file_system_status(Thread *t) {
-    long result = perform(t, t->number, t->arg);
-    struct statfs status = {.f_type = EXT4_MAGIC, .f_bsize = BLOCK_BYTES, .f_frsize = BLOCK_BYTES, .f_namelen = NAME_MAX,
-                            .f_blocks = BLOCKS, .f_bfree = BLOCKS, .f_bavail = BLOCKS, .f_files = BLOCKS, .f_ffree = BLOCKS};
-    if (!result) poke(t, t->arg[1], &status, sizeof status);
-    return respond(t, result);
+    int copy = t->number == SYS_fstatfs ? open_descriptor(t, t->arg[0]) : open_argument(t, AT_FDCWD, t->arg[0], 0);
+    if (copy < 0) return respond(t, -errno);
+    File file;
+    examine(copy, &file);
+    close(copy);
+    return file.is_on_disk ? ask_disk(t, (Frame){.type = FREE_SPACE}, "", NULL, 0) : describe_file_system(t, INT64_MAX, 0);
+}
+
+void finish_file_system_status(Frame frame) {
+    Thread *t = find_thread(frame.id);
+    if (!t) return;
+    describe_file_system(t, frame.first, frame.second);
+    t->state = READY;
 }
 
 // As on ext4, entries are ordered by a hash of their names. So a position stays valid while entries are deleted.
@@ -68,46 +104,62 @@ static int compare_entries(const void *left, const void *right) {
     return a->d_off != b->d_off ? (a->d_off < b->d_off ? -1 : 1) : strcmp(a->d_name, b->d_name);
 }
 
-// Returns the number of entries from a position on. Each has the position after it.
-static size_t read_entries(DIR *directory, off_t position, struct dirent **entries) {
-    size_t count = 0;
+// Returns the number of entries from a position on, or a negated error number. Each entry has the position after it.
+static long read_entries(int directory, off_t position, struct dirent **entries) {
     char parent[PATH_MAX], path[PATH_MAX];
-    bool may_hide = !has_namespaces && hidden_paths && real_path_of(dirfd(directory), parent);
-    for (const struct dirent *each; (each = readdir(directory));) {
-        if (position_of(each->d_name) < position) continue;
-        if (may_hide && join(path, parent, "/", each->d_name) && is_hidden(path)) continue;
-        if (count % 64 == 0) *entries = resize(*entries, (count + 64) * sizeof **entries);
-        struct dirent *entry = &(*entries)[count++];
-        *entry = (struct dirent){.d_off = position_of(each->d_name) + 1};
-        strcpy(entry->d_name, each->d_name);
+    bool may_hide = !has_namespaces && hidden_paths && real_path_of(directory, parent);
+    struct dirent buffer[128];
+    long count = 0, length;
+    lseek(directory, 0, SEEK_SET);
+    while ((length = getdents(directory, buffer, sizeof buffer)) > 0) {
+        for (long at = 0; at < length;) {
+            const struct dirent *each = (const struct dirent *)((const char *)buffer + at);
+            at += each->d_reclen;
+            if (position_of(each->d_name) < position || (may_hide && join(path, parent, "/", each->d_name) && is_hidden(path))) continue;
+            if (count % 64 == 0) *entries = resize(*entries, (count + 64) * sizeof **entries);
+            struct dirent *entry = &(*entries)[count++];
+            *entry = (struct dirent){.d_ino = each->d_ino, .d_off = position_of(each->d_name) + 1, .d_type = each->d_type};
+            strcpy(entry->d_name, each->d_name);
+        }
     }
-    if (count) qsort(*entries, count, sizeof **entries, compare_entries);
+    if (length < 0) return -errno;
+    if (!count) return 0;
+    qsort(*entries, count, sizeof **entries, compare_entries);
+    (*entries)[count - 1].d_off = END_OF_DIRECTORY;
     return count;
+}
+
+static long list_copy(Thread *t, int copy) {
+    struct stat directory;
+    if (fstat(copy, &directory) || (fcntl(copy, F_GETFL) & O_PATH)) return -EBADF;
+    if (!S_ISDIR(directory.st_mode)) return -ENOTDIR;
+    off_t position = lseek(copy, 0, SEEK_CUR);
+    if (position == END_OF_DIRECTORY) return 0;
+    struct dirent *entries = NULL;
+    long count = read_entries(copy, position, &entries), used = 0;
+    for (long i = 0; i < count; i++) {
+        struct dirent entry = entries[i];
+        entry.d_reclen = (offsetof(struct dirent, d_name) + strlen(entry.d_name) + 8) / 8 * 8;
+        if (used + entry.d_reclen > (unsigned)t->arg[2]) break;
+        // The entry is wrong for a mount point, but it is all that a directory without search permission reveals.
+        struct stat status = {.st_dev = directory.st_dev, .st_ino = entry.d_ino, .st_mode = DTTOIF(entry.d_type)};
+        fstatat(copy, entry.d_name, &status, AT_SYMLINK_NOFOLLOW);
+        entry.d_ino = inode_of(&status)->number;
+        entry.d_type = IFTODT(status.st_mode);
+        // The result is packed into the space of the entries that are done.
+        memcpy((char *)entries + used, &entry, entry.d_reclen);
+        used += entry.d_reclen;
+        position = entry.d_off;
+    }
+    poke(t, t->arg[1], entries, used);
+    free(entries);
+    lseek(copy, position, SEEK_SET);
+    return count <= 0 ? count : used ? used : -EINVAL;
 }
 
 Outcome list_directory(Thread *t) {
     int copy = borrow(t, t->arg[0]);
-    DIR *directory = copy < 0 ? NULL : fdopendir(openat(copy, ".", O_RDONLY | O_DIRECTORY));
-    if (!directory) {
-        close(copy);
-        return respond(t, copy < 0 ? -EBADF : -ENOTDIR);
-    }
-    struct dirent *entries = NULL;
-    size_t count = read_entries(directory, lseek(copy, 0, SEEK_CUR), &entries), used = 0;
-    for (size_t i = 0; i < count; i++) {
-        struct dirent *entry = &entries[i];
-        entry->d_reclen = (offsetof(struct dirent, d_name) + strlen(entry->d_name) + 8) / 8 * 8;
-        if (used + entry->d_reclen > (unsigned)t->arg[2]) break;
-        struct stat status;
-        if (fstatat(copy, entry->d_name, &status, AT_SYMLINK_NOFOLLOW)) continue;
-        entry->d_ino = inode_of(&status)->number;
-        entry->d_type = IFTODT(status.st_mode);
-        poke(t, t->arg[1] + used, entry, entry->d_reclen);
-        used += entry->d_reclen;
-        lseek(copy, entry->d_off, SEEK_SET);
-    }
-    free(entries);
-    closedir(directory);
+    long result = list_copy(t, copy);
     close(copy);
-    return respond(t, count && !used ? -EINVAL : (long)used);
+    return respond(t, result);
 }

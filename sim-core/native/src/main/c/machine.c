@@ -1,15 +1,17 @@
 // What a program can learn about its machine: clocks, random bytes, the kernel's version, memory and limits.
 #include "supervisor.h"
 
+#include <sys/random.h>
 #include <sys/resource.h>
 #include <sys/shm.h>
 #include <sys/sysinfo.h>
 #include <sys/time.h>
 #include <sys/times.h>
+#include <sys/uio.h>
 #include <sys/utsname.h>
 #include <time.h>
 
-#define TICK (10 * MILLISECOND)
+// /proc/meminfo has the same size.
 #define MEMORY_BYTES (4UL << 30)
 
 // Only one thread runs at a time. With more processors, runtimes would spend their time passing work between threads.
@@ -51,10 +53,15 @@ int64_t read_clock(void) { return now += CLOCK_READ_TIME; }
 
 long poke_random(Thread *t, uint64_t address, size_t bytes) {
     uint64_t words[512];
-    if (bytes > sizeof words) bytes = sizeof words;
-    for (size_t i = 0; i * sizeof *words < bytes; i++) words[i] = next_random();
-    poke(t, address, words, bytes);
-    return bytes;
+    size_t done = 0;
+    while (done < bytes) {
+        size_t count = bytes - done < sizeof words ? bytes - done : sizeof words;
+        for (size_t i = 0; i * sizeof *words < count; i++) words[i] = next_random();
+        ssize_t written = process_vm_writev(t->id, &(struct iovec){words, count}, 1, &(struct iovec){(void *)(address + done), count}, 1, 0);
+        if (written <= 0) return done ? (long)done : -EFAULT;
+        done += written;
+    }
+    return done;
 }
 
 static int64_t time_of(clockid_t clock) {
@@ -78,7 +85,7 @@ Outcome describe_machine(Thread *t) {
     case SYS_times:
         poke_zeros(t, arg[0], sizeof(struct tms));
         return respond(t, read_clock() / TICK);
-    case SYS_getrandom: return respond(t, poke_random(t, arg[0], arg[1]));
+    case SYS_getrandom: return respond(t, (unsigned)arg[2] & ~(GRND_NONBLOCK | GRND_RANDOM | GRND_INSECURE) ? -EINVAL : poke_random(t, arg[0], arg[1]));
     case SYS_getrusage: poke_zeros(t, arg[1], RUSAGE_BYTES); break;
     case SYS_getcpu:
         poke_zeros(t, arg[0], sizeof(int));
@@ -93,7 +100,7 @@ Outcome describe_machine(Thread *t) {
         break;
     }
     case SYS_uname: {
-        struct utsname name = {.sysname = "Linux", .release = "6.12.0", .version = "#1 SMP", .machine = MACHINE};
+        struct utsname name = {.sysname = "Linux", .release = KERNEL_RELEASE, .version = "#1 SMP", .machine = MACHINE};
         strcpy(name.nodename, host_name);
         poke(t, arg[0], &name, sizeof name);
         break;
@@ -102,16 +109,24 @@ Outcome describe_machine(Thread *t) {
     return respond(t, 0);
 }
 
-// The limits are fixed. Lowering one succeeds without an effect.
+// The kernel keeps the limits that the sandbox has set. The other limits are infinite.
 Outcome resource_limit(Thread *t) {
     bool is_combined = t->number == SYS_prlimit64;
     int resource = t->arg[is_combined];
     uint64_t wanted_at = is_combined ? t->arg[2] : t->number == SYS_setrlimit ? t->arg[1] : 0;
     uint64_t current_at = is_combined ? t->arg[3] : t->number == SYS_getrlimit ? t->arg[1] : 0;
-    rlim_t value = resource == RLIMIT_NOFILE ? MAX_FILES : resource == RLIMIT_STACK ? STACK_BYTES : resource == RLIMIT_CORE ? 0 : RLIM_INFINITY;
+    const Thread *target = is_combined && (pid_t)t->arg[0] ? find_thread(actual_id(t->arg[0])) : t;
+    if (!target) return respond(t, -ESRCH);
+    if (resource < 0 || resource >= RLIM_NLIMITS) return respond(t, -EINVAL);
+    if (resource == RLIMIT_NOFILE || resource == RLIMIT_STACK || resource == RLIMIT_CORE) {
+        return respond(t, perform(t, SYS_prlimit64, (uint64_t[6]){target->id, resource, wanted_at, current_at}));
+    }
     struct rlimit wanted;
-    if (wanted_at && peek(t, wanted_at, &wanted, sizeof wanted) && wanted.rlim_max > value) return respond(t, -EPERM);
-    poke(t, current_at, &(struct rlimit){value, value}, sizeof wanted);
+    bool would_have_effect = resource == RLIMIT_AS || resource == RLIMIT_DATA || resource == RLIMIT_FSIZE || resource == RLIMIT_NPROC;
+    if (would_have_effect && wanted_at && peek(t, wanted_at, &wanted, sizeof wanted) && wanted.rlim_cur != RLIM_INFINITY) {
+        return refuse(t, "a limit on memory, file size or processes", EPERM);
+    }
+    poke(t, current_at, &(struct rlimit){RLIM_INFINITY, RLIM_INFINITY}, sizeof wanted);
     return respond(t, 0);
 }
 

@@ -1,6 +1,7 @@
 // Runs one boot of a Linux program, with all its threads and child processes, as a node of a simulation.
 #include "supervisor.h"
 
+#include <locale.h>
 #include <sched.h>
 
 // Lists of strings that end with a null pointer.
@@ -48,6 +49,8 @@ static void await_turn(void) {
             start_watchdog(frame.id);
             break;
         case PUT_FILE: put_file(frame, data); break;
+        case ATTRIBUTES: put_attributes(data); break;
+        case FREE_SPACE: finish_file_system_status(frame); break;
         case SIGNAL: signal_program(frame.id); break;
         case DISK_DONE: finish_disk_call(frame); break;
         case ACCEPTED: deliver_connection(frame, data); break;
@@ -63,6 +66,8 @@ static void await_turn(void) {
 
 int main(void) {
     signal(SIGPIPE, SIG_IGN);
+    // The encoding of file names.
+    setlocale(LC_CTYPE, "C.UTF-8");
     // Ctrl-C is for the simulator, which then closes the channel. It also keeps the program's signals away from the simulator's process group.
     // A new session would escape the priority of the simulator.
     setpgid(0, 0);
@@ -73,8 +78,10 @@ int main(void) {
     adopt_program(launch(arguments, environment, console));
     for (;;) {
         while (run_ready_thread()) {}
+        require_spare_files();
         int64_t deadline = wake_due_threads();
         if (run_ready_thread() || pump_streams()) continue;
+        store_mapped_files();
         send_frame((Frame){.type = IDLE, .id = reset_call_budget(), .first = deadline, .second = call_hash}, NULL);
         flush_frames();
         await_turn();

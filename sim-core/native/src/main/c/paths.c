@@ -25,9 +25,10 @@ bool is_shared(const char *path) { return is_below_any(path, shared_paths); }
 bool is_hidden(const char *path) { return is_below_any(path, hidden_paths); }
 
 bool join(char path[PATH_MAX], const char *first, const char *second, const char *third) {
-    char joined[PATH_MAX];
-    bool fits = snprintf(joined, sizeof joined, "%s%s%s", first, second, third) < PATH_MAX;
-    strcpy(path, fits ? joined : NOWHERE);
+    char joined[PATH_MAX] = NOWHERE;
+    bool fits = strlen(first) + strlen(second) + strlen(third) < PATH_MAX;
+    if (fits) strcpy(stpcpy(stpcpy(joined, first), second), third);
+    strcpy(path, joined);
     return fits;
 }
 
@@ -58,10 +59,13 @@ static void place(const char *visible, const char *rest, char real[PATH_MAX]) {
 }
 
 // Replaces a path by its real path. The walk starts at a visible directory, which is empty for the root, and changes that too.
-static void walk(char reached[PATH_MAX], char path[PATH_MAX], bool follows_last) {
+// Returns whether the kernel could have reached another file from that directory.
+static bool walk(char reached[PATH_MAX], char path[PATH_MAX], bool follows_last) {
     const char *rest = path;
+    bool starts_shared = is_shared(reached), has_jumped = false;
     for (int links = 0; rest[strspn(rest, "/")];) {
         char name[PATH_MAX], real[PATH_MAX];
+        struct stat status;
         rest += strspn(rest, "/");
         size_t length = strcspn(rest, "/");
         memcpy(name, rest, length);
@@ -69,24 +73,30 @@ static void walk(char reached[PATH_MAX], char path[PATH_MAX], bool follows_last)
         rest += length;
         bool is_last = !rest[strspn(rest, "/")];
         if (!strcmp(name, ".") || !strcmp(name, "..")) {
-            if (name[1] && *reached) *strrchr(reached, '/') = 0;
-            if (!is_last) continue;
+            place(reached, "/.", real);
+            bool is_searchable = !lstat(real, &status);
+            if (is_searchable && name[1]) {
+                if (*reached) *strrchr(reached, '/') = 0;
+                has_jumped = true;
+            }
+            if (is_searchable && !is_last) continue;
             // A directory cannot be deleted or renamed under such a name.
             rest = "/.";
             break;
         }
         join(reached, reached, "/", name);
-        if (!*rest && !follows_last) break;
+        if (is_last && !follows_last) break;
         place(reached, "", real);
-        struct stat status;
         if (lstat(real, &status)) break;
         if (S_ISDIR(status.st_mode)) continue;
         if (!S_ISLNK(status.st_mode) || ++links > MAX_LINKS || !read_link(AT_FDCWD, real, name)) break;
         *(*name == '/' ? reached : strrchr(reached, '/')) = 0;
         join(path, name, rest, "");
         rest = path;
+        has_jumped = true;
     }
     place(reached, rest, path);
+    return has_jumped || is_hidden(reached) || is_shared(reached) != starts_shared;
 }
 
 bool to_real_path(char path[PATH_MAX]) {
@@ -110,37 +120,66 @@ bool visible_path_of(const Thread *t, int file, char path[PATH_MAX]) {
 
 // Replaces a path that a thread has passed by its real path, and returns whether that was necessary.
 static bool translate(const Thread *t, int directory, char path[PATH_MAX], bool follows_last) {
-    char start[PATH_MAX] = "";
+    char start[PATH_MAX] = "", real[PATH_MAX];
     if (has_namespaces || !*path || !strcmp(path, ".")) return false;
     if (*path != '/' && !visible_path_of(t, directory, start)) return false;
     if (!strcmp(start, "/")) *start = 0;
     // The kernel tells a script its real path.
-    to_visible_path(path);
-    walk(start, path, follows_last);
+    to_visible_path(strcpy(real, path));
+    if (!walk(start, real, follows_last) && *path != '/') return false;
+    strcpy(path, real);
     return true;
 }
 
-static int open_untranslated(const Thread *t, int directory, const char *path, int flags) {
-    if (*path == '/') return open(path, flags);
-    char link[64], whole[PATH_MAX];
-    link_to(t, directory, link);
-    join(whole, link, "/", path);
-    return openat(real_proc, *path ? whole : "", flags);
+int open_descriptor(const Thread *t, int file) {
+    char link[64];
+    link_to(t, file, link);
+    int opened = openat(real_proc, link, O_PATH);
+    if (opened < 0) errno = EBADF;
+    return opened;
 }
+
+static int open_untranslated(const Thread *t, int directory, const char *path, int flags) {
+    if (*path == '/' || !*path) return open(path, flags);
+    int base = open_descriptor(t, directory);
+    if (base < 0) return -1;
+    int file = openat(base, path, flags);
+    close(base);
+    return file;
+}
+
+static bool ends_with_slash(const char *path) { return *path && path[strlen(path) - 1] == '/'; }
 
 int open_as(const Thread *t, int directory, const char *path, int flags) {
     char real[PATH_MAX];
     strcpy(real, path);
-    translate(t, directory, real, !(flags & O_NOFOLLOW));
+    translate(t, directory, real, !(flags & O_NOFOLLOW) || ends_with_slash(path));
     return open_untranslated(t, directory, real, flags);
 }
+
+int open_argument(Thread *t, int directory, uint64_t address, int flags) {
+    char path[PATH_MAX] = "";
+    if ((address || !(flags & AT_EMPTY_PATH)) && !peek_path(t, address, path)) {
+        errno = *path ? ENAMETOOLONG : EFAULT;
+        return -1;
+    }
+    if (!*path && (flags & AT_EMPTY_PATH)) return open_descriptor(t, directory);
+    const Thread *process = select_process(t, path);
+    int descriptor = descriptor_in(path);
+    if (descriptor < 0) return open_as(t, directory, path, O_PATH | (flags & AT_SYMLINK_NOFOLLOW ? O_NOFOLLOW : 0));
+    int file = open_descriptor(process, descriptor);
+    if (file < 0) errno = ENOENT;
+    return file;
+}
+
+uint64_t pass_path(const char *path) { return address_in_program(strcpy(scratch->paths[1], path)); }
 
 // Returns a bit for each argument of a call that is a path.
 static unsigned path_arguments(long number) {
     switch (number) {
-    case SYS_open: case SYS_creat: case SYS_stat: case SYS_lstat: case SYS_statfs: case SYS_access: case SYS_readlink: case SYS_chdir:
+    case SYS_open: case SYS_creat: case SYS_access: case SYS_readlink: case SYS_chdir:
     case SYS_mkdir: case SYS_rmdir: case SYS_unlink: case SYS_truncate: case SYS_execve: return 1;
-    case SYS_openat: case SYS_newfstatat: case SYS_faccessat: case SYS_faccessat2: case SYS_readlinkat: case SYS_mkdirat: case SYS_unlinkat:
+    case SYS_openat: case SYS_faccessat: case SYS_faccessat2: case SYS_readlinkat: case SYS_mkdirat: case SYS_unlinkat:
     case SYS_symlink: return 2;
     case SYS_rename: case SYS_link: return 1 | 2;
     case SYS_renameat: case SYS_renameat2: case SYS_linkat: return 2 | 8;
@@ -149,15 +188,17 @@ static unsigned path_arguments(long number) {
     }
 }
 
-bool opens_link_target(int flags) { return !(flags & O_NOFOLLOW) && !((flags & O_CREAT) && (flags & O_EXCL)); }
+static bool opens_link_target(int flags, bool has_slash) {
+    return flags & O_CREAT && !(flags & O_PATH) ? !has_slash && !(flags & (O_NOFOLLOW | O_EXCL)) : has_slash || !(flags & O_NOFOLLOW);
+}
 
 // Returns whether a call follows a symbolic link at the end of the path in one of its arguments.
-static bool follows_link(long number, const uint64_t arg[6], int index) {
+static bool follows_link(long number, const uint64_t arg[6], int index, bool has_slash) {
     switch (number) {
-    case SYS_creat: case SYS_stat: case SYS_statfs: case SYS_access: case SYS_faccessat: case SYS_chdir: case SYS_truncate:
-    case SYS_execve: return true;
-    case SYS_open: case SYS_openat: return opens_link_target(arg[index + 1]);
-    case SYS_newfstatat: case SYS_faccessat2: return !(arg[3] & AT_SYMLINK_NOFOLLOW);
+    case SYS_creat: case SYS_access: case SYS_faccessat: case SYS_chdir: case SYS_truncate: case SYS_execve: return true;
+    case SYS_open: case SYS_openat: return opens_link_target(arg[index + 1], has_slash);
+    case SYS_readlink: case SYS_readlinkat: return has_slash;
+    case SYS_faccessat2: return has_slash || !(arg[3] & AT_SYMLINK_NOFOLLOW);
     case SYS_linkat: return index == 1 && (arg[4] & AT_SYMLINK_FOLLOW);
     default: return false;
     }
@@ -178,7 +219,7 @@ bool redirect_paths(Thread *t, long number, uint64_t arg[6]) {
         char given[PATH_MAX];
         if (!(paths >> i & 1) || !arg[i] || !peek_path(t, arg[i], given)) continue;
         char *copy = strcpy(scratch->paths[used++], given);
-        if (!translate(t, has_directories ? previous : AT_FDCWD, copy, follows_link(number, arg, i))) continue;
+        if (!translate(t, has_directories ? previous : AT_FDCWD, copy, follows_link(number, arg, i, ends_with_slash(given)))) continue;
         // A program learns the path with which it was executed.
         if (number != SYS_execve || !is_same_file(t, given, copy)) arg[i] = address_in_program(copy);
     }

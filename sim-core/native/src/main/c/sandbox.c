@@ -2,6 +2,7 @@
 #include "supervisor.h"
 
 #include <dirent.h>
+#include <linux/capability.h>
 #include <sched.h>
 #include <sys/mount.h>
 #include <sys/personality.h>
@@ -17,6 +18,12 @@
 #define CALL_MOUNT_SETATTR 442
 #define RECURSIVE 0x8000
 #define READ_ONLY 1
+
+// The file descriptors that the supervisor needs to handle a call.
+#define SPARE_FILES 64
+
+// This machine's hard limit on the open files of a process.
+static rlim_t real_file_limit;
 
 int real_proc;
 dev_t disk_device;
@@ -101,6 +108,7 @@ static void make_directories(void) {
     static const char *const directories[] = {"dev", "dev/shm", "etc", "proc", "proc/self", "run", "tmp", NULL};
     for (const char *const *each = directories; *each; each++) MUST(mkdir(*each, 0755));
     MUST(mkdir("." DATA, 0700));
+    create_kernel_files();
 }
 
 static int compare_lengths(const void *left, const void *right) { return (int)strlen(*(char *const *)left) - (int)strlen(*(char *const *)right); }
@@ -155,7 +163,11 @@ static void limit(int resource, rlim_t value) { MUST(setrlimit(resource, &(struc
 
 static _Noreturn void execute(char **arguments, char **environment, const int console[3]) {
     // These may fail, and are reported while standard output is still the channel.
-    limit(RLIMIT_NOFILE, MAX_FILES);
+    limit(RLIMIT_NOFILE, real_file_limit < MAX_FILES ? real_file_limit : MAX_FILES);
+    if (real_file_limit < MAX_FILES) {
+        report_weakness("this machine allows fewer than 16384 open files, so a seed may give another run than on other machines; raise the"
+                        " hard limit that 'ulimit -Hn' shows");
+    }
     limit(RLIMIT_STACK, STACK_BYTES);
     limit(RLIMIT_CORE, 0);
     if (personality(ADDR_NO_RANDOMIZE) < 0) {
@@ -182,12 +194,30 @@ static _Noreturn void execute(char **arguments, char **environment, const int co
     _exit(127);
 }
 
+// The supervisor looks up paths for the program, so the modes of files must restrict both alike.
+static void obey_file_modes(void) {
+    struct __user_cap_header_struct header = {_LINUX_CAPABILITY_VERSION_3, 0};
+    struct __user_cap_data_struct capabilities[_LINUX_CAPABILITY_U32S_3] = {0};
+    MUST(syscall(SYS_capget, &header, capabilities));
+    if (!capabilities[0].effective) return;
+    capabilities[0].effective &= ~(CAP_TO_MASK(CAP_DAC_OVERRIDE) | CAP_TO_MASK(CAP_DAC_READ_SEARCH));
+    MUST(syscall(SYS_capset, &header, capabilities));
+}
+
 pid_t launch(char **arguments, char **environment, const int console[3]) {
-    pid_t child = MUST(fork());
-    if (!child) execute(arguments, environment, console);
     // The supervisor has the other end of each connection, and copies of watched files.
     struct rlimit files;
     MUST(getrlimit(RLIMIT_NOFILE, &files));
-    limit(RLIMIT_NOFILE, files.rlim_max);
+    real_file_limit = files.rlim_max;
+    limit(RLIMIT_NOFILE, real_file_limit);
+    pid_t child = MUST(fork());
+    if (!child) execute(arguments, environment, console);
+    obey_file_modes();
     return child;
+}
+
+void require_spare_files(void) {
+    // The kernel assigns the lowest free number.
+    if (fcntl(real_file_limit - SPARE_FILES, F_GETFD) < 0) return;
+    fail("the node needs more than the %llu open files that this machine allows; raise the hard limit that 'ulimit -Hn' shows", real_file_limit);
 }

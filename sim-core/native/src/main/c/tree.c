@@ -2,7 +2,7 @@
 // Landlock denies access to everything else.
 #include "supervisor.h"
 
-#include <ftw.h>
+#include <dirent.h>
 #include <linux/landlock.h>
 #include <linux/securebits.h>
 #include <sys/prctl.h>
@@ -22,17 +22,21 @@ void create_tree(void) {
     MUST(chdir(tree_root));
 }
 
-static int remove_entry(const char *path, const struct stat *status, int type, struct FTW *position) {
-    (void)status;
-    (void)position;
-    // The program may have made a directory unreadable.
-    if (type == FTW_DNR && !chmod(path, 0700)) nftw(path, remove_entry, 64, FTW_DEPTH | FTW_PHYS);
-    remove(path);
-    return 0;
+static void remove_entry(int parent, const char *name) {
+    if (!unlinkat(parent, name, 0) || errno != EISDIR) return;
+    // The program may have made the directory unreadable or read-only.
+    fchmodat(parent, name, 0700, 0);
+    DIR *directory = fdopendir(openat(parent, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW));
+    if (!directory) return;
+    for (const struct dirent *each; (each = readdir(directory));) {
+        if (strcmp(each->d_name, ".") && strcmp(each->d_name, "..")) remove_entry(dirfd(directory), each->d_name);
+    }
+    closedir(directory);
+    unlinkat(parent, name, AT_REMOVEDIR);
 }
 
 void remove_tree(void) {
-    if (*tree_root) nftw(tree_root, remove_entry, 64, FTW_DEPTH | FTW_PHYS);
+    if (*tree_root) remove_entry(AT_FDCWD, tree_root);
 }
 
 static void allow(int rules, const char *path, uint64_t file_rights, uint64_t directory_rights) {
@@ -61,24 +65,13 @@ void confine_to_tree(void) {
     MUST(syscall(SYS_landlock_restrict_self, rules, 0));
 }
 
-// Returns a path for a file descriptor of the supervisor if that file is in the tree, and otherwise NULL. Landlock covers neither the modes of
-// files nor Unix sockets, so the supervisor checks and executes these calls itself.
+// Returns a path for a file descriptor of the supervisor if that file is in the tree, and otherwise NULL. Landlock does not cover
+// Unix sockets, so the supervisor checks and executes these calls itself.
 static const char *if_in_tree(int file) {
     static char link[64];
     char path[PATH_MAX] = "";
     snprintf(link, sizeof link, "/proc/self/fd/%d", file);
     return file >= 0 && readlink(link, path, sizeof path - 1) > 0 && to_visible_path(path) ? link : NULL;
-}
-
-Outcome change_mode(Thread *t) {
-    char path[PATH_MAX];
-    bool is_relative = t->number == SYS_fchmodat;
-    int file = t->number == SYS_fchmod ? borrow(t, t->arg[0])
-        : peek_path(t, t->arg[is_relative], path) ? open_as(t, is_relative ? (int)t->arg[0] : AT_FDCWD, path, O_PATH) : -1;
-    const char *link = if_in_tree(file);
-    long result = file < 0 ? -ENOENT : !link ? -EROFS : chmod(link, t->arg[is_relative + 1]) ? -errno : 0;
-    close(file);
-    return respond(t, result);
 }
 
 Outcome use_unix_socket(Thread *t) {

@@ -10,6 +10,9 @@ import java.util.function.LongSupplier;
 
 /** The files of one boot: the system's files, and the files on the node's disk. */
 final class NodeFiles {
+    /** Asking for the free space takes time, so that a loop that waits for space does not stop the simulation. */
+    private static final long FREE_SPACE_NANOS = 20_000;
+
     private final Host host;
     private final LongSupplier wallNanos;
     private final BiConsumer<Frame, byte[]> supervisor;
@@ -30,12 +33,24 @@ final class NodeFiles {
         put("/etc/group", "orrery:x:1000:\n");
         put("/etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files\n");
         put("/etc/resolv.conf", "");
-        stored.load(initial, this::put, done);
+        stored.load(initial, wallNanos.getAsLong(), this::put, () -> {
+            stored.loadAttributes(
+                    (path, attributes) -> supervisor.accept(Frame.of(Kind.ATTRIBUTES, path + "\0"), attributes));
+            done.run();
+        });
     }
 
-    /** Applies a request to the disk, and passes on the response. */
+    /** Applies a request to the disk, and passes on the response if a thread waits for it. */
     void handle(Frame request, Consumer<Frame> respond) {
-        stored.handle(request, error -> respond.accept(Frame.of(Kind.DISK_DONE, request.id(), error)));
+        if (request.type() == Kind.FREE_SPACE) {
+            host.after("free-space", FREE_SPACE_NANOS, () -> respond.accept(stored.space(request.id())));
+            return;
+        }
+        stored.handle(request, error -> {
+            if (request.id() != 0) {
+                respond.accept(Frame.of(Kind.DISK_DONE, request.id(), error));
+            }
+        });
     }
 
     void put(String path, String text) {

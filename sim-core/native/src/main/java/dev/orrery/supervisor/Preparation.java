@@ -97,7 +97,9 @@ final class Preparation {
         return new Server() {
             @Override
             public void start() {
-                new StoredFiles(host).load(Collections.emptySortedMap(), Preparation.this::add, () -> isDone = true);
+                StoredFiles stored = new StoredFiles(host);
+                stored.loadAttributes((path, attributes) -> files.put(StoredFiles.ATTRIBUTES + path, attributes));
+                stored.load(Collections.emptySortedMap(), 0, Preparation.this::add, () -> isDone = true);
             }
 
             @Override

@@ -2,7 +2,9 @@ package dev.orrery.supervisor;
 
 import dev.orrery.sim.disk.Disk;
 import dev.orrery.sim.disk.DiskError;
+import dev.orrery.sim.disk.FileSystemDisk;
 import dev.orrery.sim.node.Host;
+import dev.orrery.supervisor.Frame.Kind;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,6 +12,8 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +22,12 @@ import org.jspecify.annotations.Nullable;
 final class StoredFiles {
     /** The prefix of the program's paths. */
     static final String DIRECTORY = "/data/";
+
+    /** Among initial files, this prefix and a path are the key of that path's mode and times. */
+    static final String ATTRIBUTES = "attributes:";
+
+    /** Any initial file may be a script. */
+    private static final int INITIAL_MODE = 0700;
 
     /** The file that exists once the initial files are complete. */
     private static final String INSTALLED = "/.installed";
@@ -31,15 +41,14 @@ final class StoredFiles {
     private static final int CHUNK_BYTES = 1 << 18;
     private static final long RETRY_NANOS = 10_000_000;
     private static final int EIO = 5;
-    private static final int EFBIG = 27;
     private static final int ENOSPC = 28;
 
     private final Host host;
-    private final Disk disk;
+    private final FileSystemDisk disk;
 
     StoredFiles(Host host) {
         this.host = host;
-        disk = host.disk();
+        disk = (FileSystemDisk) host.disk();
         disk.useSectors(SECTOR_BYTES);
     }
 
@@ -49,30 +58,69 @@ final class StoredFiles {
         void accept(String path, long offset, long fileLength, byte[] bytes);
     }
 
-    /** Passes all files to a receiver, and then calls back. On an empty disk, it first stores the initial files. */
-    void load(SortedMap<String, byte[]> initial, Parts parts, Runnable then) {
-        if (initial.isEmpty() || disk.length(INSTALLED) >= 0) {
+    /**
+     * Passes all files to a receiver, and then calls back. On an empty disk, it first stores the initial files.
+     *
+     * @param wallNanos the time of initial files that have no attributes
+     */
+    void load(SortedMap<String, byte[]> initial, long wallNanos, Parts parts, Runnable then) {
+        byte[] fresh = Frame.buffer(new byte[4 * Long.BYTES])
+                .putLong(INITIAL_MODE)
+                .putLong(wallNanos)
+                .putLong(wallNanos)
+                .putLong(wallNanos)
+                .array();
+        Consumer<String> describe =
+                path -> disk.setAttributes(nameOf(path), initial.getOrDefault(ATTRIBUTES + path, fresh));
+        if (disk.attributes(FileSystemDisk.ROOT).length == 0) {
+            describe.accept(DIRECTORY);
+        }
+        SortedMap<String, byte[]> files = new TreeMap<>(initial);
+        files.keySet().removeIf(key -> key.startsWith(ATTRIBUTES));
+        if (files.isEmpty() || disk.length(INSTALLED) >= 0) {
             read(new ArrayDeque<>(paths(DIRECTORY)), 0, parts, then);
             return;
         }
         List<Consumer<Disk.Done>> steps = new ArrayList<>();
-        initial.forEach((path, bytes) -> steps.add(done -> disk.give(path, 0, bytes, done)));
-        initial.keySet().forEach(path -> steps.add(done -> disk.sync(path, done)));
-        Runnable retry = () -> host.after("install", RETRY_NANOS, () -> load(initial, parts, then));
+        files.forEach((path, bytes) -> steps.add(done -> disk.give(path, 0, bytes, done)));
+        files.keySet().forEach(path -> steps.add(done -> disk.sync(path, done)));
+        Runnable retry = () -> host.after("install", RETRY_NANOS, () -> load(initial, wallNanos, parts, then));
         all(steps, error -> {
             if (error != null) {
                 retry.run();
                 return;
             }
+            files.keySet().forEach(describe);
             create(INSTALLED, last -> {
                 if (last != null) {
                     retry.run();
                     return;
                 }
-                initial.forEach((path, bytes) -> parts.accept(path, 0, bytes.length, bytes));
+                files.forEach((path, bytes) -> parts.accept(path, 0, bytes.length, bytes));
                 then.run();
             });
         });
+    }
+
+    /** Passes on the modes and times, in the format of {@code attributes.c}. A directory follows its entries, because its mode may lock them. */
+    void loadAttributes(BiConsumer<String, byte[]> receiver) {
+        Deque<String> paths = new ArrayDeque<>(List.of(DIRECTORY));
+        paths(DIRECTORY).forEach(paths::addFirst);
+        for (String path : paths) {
+            byte[] attributes = disk.attributes(nameOf(path));
+            if (attributes.length > 0) {
+                receiver.accept(path, attributes);
+            }
+        }
+    }
+
+    private static String nameOf(String path) {
+        return path.equals(DIRECTORY) ? FileSystemDisk.ROOT : path;
+    }
+
+    /** Returns the response to a thread that asks for the free space. */
+    Frame space(int thread) {
+        return new Frame(Kind.FREE_SPACE, thread, disk.freeBytes(), disk.usedBytes(), Frame.NOTHING);
     }
 
     private List<String> paths(String prefix) {
@@ -118,16 +166,13 @@ final class StoredFiles {
         String path = new String(data, 0, end, StandardCharsets.UTF_8);
         byte[] rest = Arrays.copyOfRange(data, end + 1, data.length);
         Disk.Done done = error -> result.accept(error == null ? 0 : error == DiskError.FULL ? ENOSPC : EIO);
-        if (frame.first() > Integer.MAX_VALUE - rest.length) {
-            result.accept(EFBIG);
-            return;
-        }
         switch (frame.type()) {
             case WRITE -> disk.give(path, frame.first(), rest, frame.second() == 0 ? done : thenSync(path, done));
             case TRUNCATE -> disk.truncate(path, frame.first(), done);
             case DELETE -> disk.delete(path, done);
             case RENAME -> rename(path, new String(rest, StandardCharsets.UTF_8), done);
             case SYNC -> sync(path, done);
+            case ATTRIBUTES -> disk.setAttributes(nameOf(path), rest);
             default -> throw new IllegalStateException("unexpected frame " + frame.type());
         }
     }
@@ -147,11 +192,11 @@ final class StoredFiles {
     }
 
     private void rename(String from, String to, Disk.Done done) {
-        List<Consumer<Disk.Done>> steps = new ArrayList<>();
-        for (String path : from.endsWith("/") ? paths(from) : List.of(from)) {
-            steps.add(each -> disk.rename(path, to + path.substring(from.length()), each));
+        if (from.endsWith("/")) {
+            disk.renameAll(from, to, done);
+        } else {
+            disk.rename(from, to, done);
         }
-        all(steps, done);
     }
 
     private void sync(String path, Disk.Done done) {

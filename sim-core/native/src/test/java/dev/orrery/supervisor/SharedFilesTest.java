@@ -84,7 +84,11 @@ final class SharedFilesTest extends BothConfinements {
     private List<String> importAfterChangeAt(FileTime time) throws Exception {
         Machines.command(PYTHON);
         Path source = Files.setLastModifiedTime(project.resolve("src/app.py"), COMPILED);
-        assertEquals(0, new ProcessBuilder(PYTHON, "-Em", "py_compile", source.toString()).start().waitFor());
+        assertEquals(
+                0,
+                new ProcessBuilder(PYTHON, "-Em", "py_compile", source.toString())
+                        .start()
+                        .waitFor());
         Files.setLastModifiedTime(write("src/app.py", "print('new')\n"), time);
         return output(inProject(PYTHON + " -c 'import src.app'"));
     }

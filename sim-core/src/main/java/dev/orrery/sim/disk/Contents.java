@@ -20,6 +20,7 @@ final class Contents {
     /** The number of bytes that reach the platter atomically. */
     int sectorBytes = 1;
 
+    private StoredFile root = new StoredFile();
     private long used;
     private int unsynced;
 
@@ -42,6 +43,11 @@ final class Contents {
     @Nullable
     StoredFile file(String name) {
         return directory.file(name);
+    }
+
+    @Nullable
+    StoredFile fileOrRoot(String name) {
+        return name.equals(FileSystemDisk.ROOT) ? root : file(name);
     }
 
     List<String> names() {
@@ -79,6 +85,10 @@ final class Contents {
     void rename(String from, StoredFile file, String to) {
         StoredFile replaced = directory.rename(from, file, to);
         used -= replaced == null ? 0 : replaced.length();
+    }
+
+    void renameAll(String fromPrefix, String toPrefix) {
+        used -= directory.renameAll(fromPrefix, toPrefix);
     }
 
     void remove(String name, StoredFile file) {
@@ -130,6 +140,7 @@ final class Contents {
     String wipe() {
         String done = "wiped " + directory.count() + " files of " + used + " bytes";
         directory.clear();
+        root = new StoredFile();
         reservations.clear();
         unsynced = 0;
         used = 0;

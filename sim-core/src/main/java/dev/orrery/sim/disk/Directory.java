@@ -1,8 +1,10 @@
 package dev.orrery.sim.disk;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -23,11 +25,18 @@ final class Directory {
 
     private @Nullable StoredFile latestFile;
 
-    /** A change of names: {@code name} now refers to {@code file}, or to no file, and {@code gone} does not exist any more. */
-    record Change(
+    /** A step of a change: {@code name} now refers to {@code file}, or to no file, and {@code gone} does not exist any more. */
+    record Step(
             String name,
             @Nullable StoredFile file,
             @Nullable String gone) {}
+
+    /** An atomic change of names, which a trace shows under {@code name}. */
+    record Change(String name, List<Step> steps) {
+        Change(String name, @Nullable StoredFile file, @Nullable String gone) {
+            this(name, List.of(new Step(name, file, gone)));
+        }
+    }
 
     @Nullable
     StoredFile file(String name) {
@@ -65,6 +74,24 @@ final class Directory {
         names.remove(from);
         file.name(record(new Change(to, file, from)));
         return names.put(to, file);
+    }
+
+    /** Replaces a prefix of names in one change, and returns the size of the replaced files in bytes. */
+    long renameAll(String fromPrefix, String toPrefix) {
+        List<Step> steps = new ArrayList<>();
+        long change = record(new Change(toPrefix, steps));
+        long replacedBytes = 0;
+        for (String from : names()) {
+            if (from.startsWith(fromPrefix)) {
+                String to = toPrefix + from.substring(fromPrefix.length());
+                StoredFile file = Objects.requireNonNull(names.remove(from));
+                file.name(change);
+                steps.add(new Step(to, file, from));
+                StoredFile replaced = names.put(to, file);
+                replacedBytes += replaced == null ? 0 : replaced.length();
+            }
+        }
+        return replacedBytes;
     }
 
     void remove(String name) {
@@ -108,11 +135,15 @@ final class Directory {
 
     /** Makes a change durable; returns the number of unsynced changes of data in a file that was deleted by it. */
     int commit(Change change) {
-        if (change.gone != null) {
-            durable.remove(change.gone);
+        int gone = 0;
+        for (Step step : change.steps) {
+            if (step.gone != null) {
+                durable.remove(step.gone);
+            }
+            StoredFile before = step.file == null ? durable.remove(step.name) : durable.put(step.name, step.file);
+            gone += before == null || before == step.file ? 0 : before.unsyncedCount();
         }
-        StoredFile before = change.file == null ? durable.remove(change.name) : durable.put(change.name, change.file);
-        return before == null || before == change.file ? 0 : before.unsyncedCount();
+        return gone;
     }
 
     /** Drops the cache: reads now see the names on the platter. */
@@ -127,8 +158,10 @@ final class Directory {
     void clear() {
         durable.values().forEach(StoredFile::dropCache);
         for (Change change : journal) {
-            if (change.file != null) {
-                change.file.dropCache();
+            for (Step step : change.steps) {
+                if (step.file != null) {
+                    step.file.dropCache();
+                }
             }
         }
         durable.clear();

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The disk of one incarnation: accepts operations, decides their fate, and completes them in order. */
-final class OpenDisk implements Disk {
+final class OpenDisk implements FileSystemDisk {
     private static final byte[] NOTHING = {};
 
     private final DiskConfig config;
@@ -116,7 +116,17 @@ final class OpenDisk implements Disk {
     }
 
     private boolean hasSpace(long growth) {
-        return !faults.full() && growth <= config.capacityBytes() - contents.used();
+        return growth <= freeBytes();
+    }
+
+    @Override
+    public long freeBytes() {
+        return faults.full() ? 0 : Math.max(0, config.capacityBytes() - contents.used());
+    }
+
+    @Override
+    public long usedBytes() {
+        return contents.used();
     }
 
     @Override
@@ -203,6 +213,30 @@ final class OpenDisk implements Disk {
         }
         DiskError error = target == null ? DiskError.NO_SUCH_FILE : null;
         end(config.write(), Choice.NAME_LATENCY, ordinals.namings++, done, error);
+    }
+
+    @Override
+    public void renameAll(String fromPrefix, String toPrefix, Done done) {
+        if (closed) {
+            return;
+        }
+        contents.renameAll(fromPrefix, toPrefix);
+        port.happened("rename", toPrefix, 0, 0);
+        end(config.write(), Choice.NAME_LATENCY, ordinals.namings++, done, null);
+    }
+
+    @Override
+    public void setAttributes(String file, byte[] attributes) {
+        StoredFile target = closed ? null : contents.fileOrRoot(file);
+        if (target != null) {
+            target.attributes = attributes;
+        }
+    }
+
+    @Override
+    public byte[] attributes(String file) {
+        StoredFile target = closed ? null : contents.fileOrRoot(file);
+        return target == null ? NOTHING : target.attributes;
     }
 
     @Override

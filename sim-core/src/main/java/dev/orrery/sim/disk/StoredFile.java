@@ -21,6 +21,9 @@ final class StoredFile {
     private long changes;
     private long named;
 
+    /** See {@link FileSystemDisk#setAttributes}. */
+    byte[] attributes = NOTHING;
+
     /** Returns the length in bytes as a read sees it. */
     int length() {
         return length;
