@@ -219,6 +219,8 @@ void require_spare_files(void);
 extern char tree_root[32];
 void create_tree(void);
 void remove_tree(void);
+// Deletes a file, or a directory with its content.
+void remove_entry(int parent, const char *name);
 void confine_to_tree(void);
 Outcome use_unix_socket(Thread *t);
 Outcome working_directory(Thread *t);

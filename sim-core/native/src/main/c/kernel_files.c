@@ -1,6 +1,8 @@
 // The files in /proc and /sys. They describe the simulated machine, on which nothing uses CPU time and the use of memory never changes.
 #include "supervisor.h"
 
+#include <dirent.h>
+
 #define CPU "/sys/devices/system/cpu/"
 #define MOUNTS "/dev/root / ext4 rw,noatime 0 0\n/dev/data " DATA " ext4 rw,noatime 0 0\n"
 
@@ -162,6 +164,36 @@ int descriptor_in(const char *path) {
     return has_number && !path[length] ? file : -1;
 }
 
+static bool read_descriptor_link(const Thread *process, int descriptor, char path[PATH_MAX]) {
+    struct stat status;
+    int copy = open_descriptor(process, descriptor);
+    if (copy < 0) return false;
+    MUST(fstat(copy, &status));
+    close(copy);
+    visible_path_of(process, descriptor, path);
+    // The name of a file without a path contains its real inode number.
+    const char *kind = S_ISFIFO(status.st_mode) ? "pipe" : S_ISSOCK(status.st_mode) ? "socket" : !status.st_nlink ? "deleted" : NULL;
+    if (kind) snprintf(path, PATH_MAX, "%s:[%lu]", kind, inode_of(&status)->number);
+    return true;
+}
+
+// Creates a directory with a link for each file descriptor of a process, and gets its path.
+static void list_descriptors(const Thread *process, char path[PATH_MAX]) {
+    char directory[PATH_MAX], link[PATH_MAX], target[PATH_MAX];
+    snprintf(path, PATH_MAX, "/proc/.descriptors-%d", visible_id(process->id));
+    join(directory, tree_root, path, "");
+    remove_entry(AT_FDCWD, directory);
+    MUST(mkdir(directory, 0755));
+    snprintf(link, sizeof link, "%d/fd", process->real_id);
+    DIR *real = fdopendir(MUST(openat(real_proc, link, O_RDONLY)));
+    if (!real) fail("%s: %s", link, strerror(errno));
+    for (const struct dirent *each; (each = readdir(real));) {
+        join(link, directory, "/", each->d_name);
+        if (*each->d_name != '.' && read_descriptor_link(process, atoi(each->d_name), target)) MUST(symlink(target, link));
+    }
+    closedir(real);
+}
+
 // Points a link in /proc/self to where it points for a process.
 static void update_link(const Thread *process, const char *path) {
     char link[PATH_MAX], target[PATH_MAX] = "";
@@ -183,6 +215,7 @@ const Thread *select_process(const Thread *t, char path[PATH_MAX]) {
         join(path, "/proc/self", path + length, "");
     }
     if (!strcmp(path, "/proc/self/exe") || !strcmp(path, "/proc/self/cwd")) update_link(process, path);
+    if (!strcmp(path, "/proc/self/fd") || !strcmp(path, "/proc/self/fd/")) list_descriptors(process, path);
     return process;
 }
 
@@ -218,15 +251,7 @@ Outcome read_symbolic_link(Thread *t) {
     const Thread *process = select_process(t, path);
     int descriptor = descriptor_in(path);
     if (descriptor < 0) return respond(t, perform(t, SYS_readlinkat, (uint64_t[6]){AT_FDCWD, pass_path(path), buffer, size}));
-    struct stat status;
-    int copy = open_descriptor(process, descriptor);
-    if (copy < 0) return respond(t, -ENOENT);
-    MUST(fstat(copy, &status));
-    close(copy);
-    visible_path_of(process, descriptor, path);
-    // The name of a file without a path contains its real inode number.
-    const char *kind = S_ISFIFO(status.st_mode) ? "pipe" : S_ISSOCK(status.st_mode) ? "socket" : !status.st_nlink ? "deleted" : NULL;
-    if (kind) snprintf(path, sizeof path, "%s:[%lu]", kind, inode_of(&status)->number);
+    if (!read_descriptor_link(process, descriptor, path)) return respond(t, -ENOENT);
     if (size > (int)strlen(path)) size = strlen(path);
     poke(t, buffer, path, size);
     return respond(t, size);

@@ -22,7 +22,7 @@ void create_tree(void) {
     MUST(chdir(tree_root));
 }
 
-static void remove_entry(int parent, const char *name) {
+void remove_entry(int parent, const char *name) {
     if (!unlinkat(parent, name, 0) || errno != EISDIR) return;
     // The program may have made the directory unreadable or read-only.
     fchmodat(parent, name, 0700, 0);

@@ -31,6 +31,11 @@ final class MachineTest extends BothConfinements {
     }
 
     @Test
+    void processListsItsDescriptors() {
+        assertEquals(List.of("0 1 2 7"), output(bash("exec 7> f; ls /proc/$$/fd > list; xargs < list")));
+    }
+
+    @Test
     void missingKernelFileIsLogged() {
         assertEquals(
                 List.of("orrery: /proc/net/tcp is not simulated, so the call fails"),
