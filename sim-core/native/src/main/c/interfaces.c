@@ -58,7 +58,8 @@ static void describe_interface(Message *message, int index) {
         append(message, &link, sizeof link);
         add_attribute(message, IFLA_IFNAME, name, strlen(name) + 1);
         add_attribute(message, IFLA_ADDRESS, hardware, sizeof hardware);
-        add_attribute(message, IFLA_MTU, &(uint32_t){is_local ? 65536 : 1500}, sizeof(uint32_t));
+        uint32_t packet_bytes = is_local ? 65536 : 1500;
+        add_attribute(message, IFLA_MTU, &packet_bytes, sizeof packet_bytes);
     } else {
         struct ifaddrmsg subnet = {AF_INET, is_local ? 8 : 16, IFA_F_PERMANENT, is_local ? RT_SCOPE_HOST : RT_SCOPE_UNIVERSE, index};
         append(message, &subnet, sizeof subnet);

@@ -9,7 +9,8 @@
 static const struct {
     const char *path, *content;
 } FIXED[] = {
-    {"/proc/cpuinfo", "processor\t: 0\nmodel name\t: Orrery\ncpu MHz\t\t: 1000.000\nphysical id\t: 0\nsiblings\t: 1\ncore id\t\t: 0\ncpu cores\t: 1\n\n"},
+    {"/proc/cpuinfo", "processor\t: 0\nmodel name\t: Orrery\ncpu MHz\t\t: 1000.000\n"
+                      "physical id\t: 0\nsiblings\t: 1\ncore id\t\t: 0\ncpu cores\t: 1\n\n"},
     {"/proc/diskstats", ""},
     {"/proc/filesystems", "\text4\n"},
     {"/proc/loadavg", "0.00 0.00 0.00 1/1 1\n"},

@@ -85,7 +85,9 @@ Outcome describe_machine(Thread *t) {
     case SYS_times:
         poke_zeros(t, arg[0], sizeof(struct tms));
         return respond(t, read_clock() / TICK);
-    case SYS_getrandom: return respond(t, (unsigned)arg[2] & ~(GRND_NONBLOCK | GRND_RANDOM | GRND_INSECURE) ? -EINVAL : poke_random(t, arg[0], arg[1]));
+    case SYS_getrandom:
+        if ((unsigned)arg[2] & ~(GRND_NONBLOCK | GRND_RANDOM | GRND_INSECURE)) return respond(t, -EINVAL);
+        return respond(t, poke_random(t, arg[0], arg[1]));
     case SYS_getrusage: poke_zeros(t, arg[1], RUSAGE_BYTES); break;
     case SYS_getcpu:
         poke_zeros(t, arg[0], sizeof(int));

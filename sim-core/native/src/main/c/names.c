@@ -75,7 +75,8 @@ static Outcome create_or_truncate(Thread *t, int directory, char path[PATH_MAX],
     }
     long result = perform_open(t, directory, path, flags, mode);
     if (result < 0) return respond(t, result);
-    if (name.file.exists) return (flags & O_TRUNC) && S_ISREG(name.file.status.st_mode) ? store_truncation(t, result, &name.file, 0) : respond(t, result);
+    if ((flags & O_TRUNC) && S_ISREG(name.file.status.st_mode)) return store_truncation(t, result, &name.file, 0);
+    if (name.file.exists) return respond(t, result);
     if (is_link) visible_path_of(t, result, path);
     resolve_path(t, directory, path, &name);
     return store_creation(t, result, &name);
