@@ -66,6 +66,9 @@ static void await_turn(void) {
 
 int main(void) {
     signal(SIGPIPE, SIG_IGN);
+    // A boot sends thousands of frames, and the default buffer has only 1 KB.
+    static char input[1 << 16];
+    setvbuf(stdin, input, _IOFBF, sizeof input);
     // The encoding of file names.
     setlocale(LC_CTYPE, "C.UTF-8");
     // Ctrl-C is for the simulator, which then closes the channel. It also keeps the program's signals away from the simulator's process group.
