@@ -205,7 +205,10 @@ void deliver_connection(Frame frame, const char *data) {
     Endpoint local = {frame.first, frame.second};
     Socket *listener = choose_listener(local);
     if (!listener) listener = choose_listener((Endpoint){INADDR_ANY, local.port});
-    if (!listener) fail("a connection has arrived at port %u, which has no listener", local.port);
+    if (!listener) {
+        send_frame((Frame){.type = CLOSE, .id = frame.id, .first = ECONNRESET}, NULL);
+        return;
+    }
     Socket *s = add_socket();
     s->phase = ESTABLISHED;
     s->listener = listener;
