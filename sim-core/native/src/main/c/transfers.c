@@ -124,8 +124,14 @@ static Outcome receive_tcp(Thread *t, Socket *s, int copy) {
     if (message_flags(t) & MSG_ERRQUEUE) return respond(t, -EAGAIN);
     if ((t->number == SYS_read || t->number == SYS_readv) && !next_part(t).iov_len) return RUNS;
     if (s->phase == UNCONNECTED || s->phase == LISTENING) return complete(t, s->error ? -take_error(s, copy) : -ENOTCONN);
+    if (s->phase != BROKEN) return transfer_bytes(t, s, copy, POLLIN);
     int unread = 0;
-    if (s->phase != BROKEN || (!ioctl(copy, FIONREAD, &unread) && unread)) return transfer_bytes(t, s, copy, POLLIN);
+    if (!ioctl(copy, FIONREAD, &unread) && unread) {
+        if (t->transferred || !(message_flags(t) & MSG_WAITALL)) return transfer_bytes(t, s, copy, POLLIN);
+        // No more bytes will arrive, and looking for them would clear POLLERR.
+        t->arg[has_header(t) ? 2 : 3] &= ~MSG_WAITALL;
+        return respond(t, perform_without_name(t, copy, message_name(t)));
+    }
     // After the end of the stream, only a write reports the error.
     if (s->error && !s->has_peer_ended && !t->transferred) return respond(t, -take_error(s, copy));
     return_no_name(t);
