@@ -5,10 +5,11 @@
 #include <sys/ioctl.h>
 #include <sys/prctl.h>
 
-// From linux/fs.h and linux/prctl.h, which conflict with the C library's headers.
+// From the kernel's headers, which conflict with the C library's headers.
 #define CLONE_FILE 0x40049409
 #define CLONE_FILE_RANGE 0x4020940d
 #define GET_FILE_FLAGS 0x80086601
+#define ETHTOOL 0x8946
 #define NAME_MEMORY 0x53564d41
 #define GET_AUXILIARY_VECTOR 0x41555856
 
@@ -43,8 +44,8 @@ Outcome control_device(Thread *t) {
     switch (command) {
     case FIONBIO: case FIOASYNC: case FIOCLEX: case FIONCLEX: return RUNS;
     case FIONREAD: return control_socket(t);
-    // Many file systems lack these features.
-    case CLONE_FILE: case CLONE_FILE_RANGE: return reject_file(t, EOPNOTSUPP);
+    // Many file systems and network devices lack these features.
+    case CLONE_FILE: case CLONE_FILE_RANGE: case ETHTOOL: return reject_file(t, EOPNOTSUPP);
     case GET_FILE_FLAGS: return reject_file(t, ENOTTY);
     }
     bool is_for_terminal = (command >> 8 & 0xFF) == 'T' && command != TIOCOUTQ && command != FIOQSIZE;
