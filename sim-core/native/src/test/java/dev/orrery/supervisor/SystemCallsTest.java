@@ -63,7 +63,9 @@ final class SystemCallsTest extends BothConfinements {
 
     private static NativeProgram python(String script) {
         return Machines.command(
-                PYTHON, "-uc", "import ctypes, fcntl, os, time\nfrom socket import *\n" + script + "\ntime.sleep(1e6)");
+                PYTHON,
+                "-Suc",
+                "import ctypes, fcntl, os, time\nfrom socket import *\n" + script + "\ntime.sleep(1e6)");
     }
 
     /** Returns how a client's read ends. The server responds after 20 s without reading, and a partition starts at 0.5 s. */
@@ -96,16 +98,22 @@ final class SystemCallsTest extends BothConfinements {
     }
 
     @Test
+    @Tag("long")
+    @Tag("servers")
     void userTimeoutSparesAnIdleConnection() {
         assertEquals(List.of("b'x' at 20"), readAfter("pass", 10));
     }
 
     @Test
+    @Tag("long")
+    @Tag("servers")
     void userTimeoutEndsAWaitForRoom() {
         assertEquals(List.of("Connection timed out at 5"), readAfter("s.sendall(bytes(2000000))", 0));
     }
 
     @Test
+    @Tag("long")
+    @Tag("servers")
     void userTimeoutReplacesTheNumberOfKeepAliveProbes() {
         String steps =
                 "s.setsockopt(IPPROTO_TCP, TCP_KEEPIDLE, 1); s.setsockopt(IPPROTO_TCP, TCP_KEEPINTVL, 1); s.setsockopt(SOL_SOCKET, SO_KEEPALIVE, 1)";
@@ -120,7 +128,7 @@ final class SystemCallsTest extends BothConfinements {
                     python("s = create_server(('', 80)).accept()[0]; time.sleep(2); print(len(s.makefile().read()))"));
             machines.add(
                     "client",
-                    python("time.sleep(0.1); create_connection(('server', 80)).sendall(bytes(150000)); exit()"));
+                    python("time.sleep(0.1); create_connection(('server', 80)).sendall(bytes(150000)); os._exit(0)"));
             assertEquals(List.of("orrery: the program has exited with status 0", "150000"), machines.run(ofSeconds(5)));
         }
     }
@@ -176,6 +184,8 @@ final class SystemCallsTest extends BothConfinements {
     }
 
     @Test
+    @Tag("long")
+    @Tag("servers")
     void pythonServesHttpOnItsDefaultAddress() {
         assertEquals(List.of("200"), Machines.output(python("""
                 import subprocess, sys, urllib.request
