@@ -37,7 +37,7 @@ static const unsigned HARMLESS[] = {
 static const unsigned CONTAINED[] = {
     SYS_shmget, SYS_shmat, SYS_socketpair,
     // Paths and permissions.
-    SYS_access, SYS_faccessat, SYS_faccessat2, SYS_readlink, SYS_readlinkat, SYS_getcwd, SYS_chdir,
+    SYS_access, SYS_faccessat, SYS_faccessat2, SYS_getcwd, SYS_chdir,
     SYS_chown, SYS_fchown, SYS_lchown, SYS_fchownat,
     // Processes and users.
     SYS_set_tid_address, SYS_getpid, SYS_getppid, SYS_gettid, SYS_getpgid, SYS_getpgrp, SYS_setpgid, SYS_getsid, SYS_setsid,
@@ -188,7 +188,7 @@ Outcome dispatch(Thread *t) {
     case SYS_prctl: return control_process(t);
     case SYS_clone:
         return t->arg[0] & (CLONE_UNTRACED | CLONE_NEWUSER | CLONE_PIDFD) ? refuse(t, "clone with a namespace or a pidfd", EINVAL) : RUNS;
-    case SYS_execve: return has_other_threads(t) && t->id != t->process ? refuse(t, "execve in a second thread", EAGAIN) : RUNS;
+    case SYS_execve: return has_other_threads(t) && t->id != t->process ? refuse(t, "execve in a second thread", EAGAIN) : execute_file(t);
     case SYS_exit:
         // The kernel would not report this exit before the other threads have ended, so the thread waits for them instead.
         if (t->id != t->process || !has_other_threads(t)) return RUNS;

@@ -22,3 +22,11 @@ typedef struct {
 
 // Returns whether an ID is CLOCK_REALTIME, CLOCK_REALTIME_COARSE or CLOCK_TAI.
 static inline bool is_wall_clock(int id) { return id == 0 || id == 5 || id == 11; }
+
+// Returns whether an ID is CLOCK_PROCESS_CPUTIME_ID, CLOCK_THREAD_CPUTIME_ID or the clock of a given process or thread.
+static inline bool is_cpu_time(int id) { return id < 0 || id == 2 || id == 3; }
+
+// Only reading a clock takes CPU time, so that a loop that waits for CPU time ends.
+static inline int64_t time_on(const Clock *clock, int id) {
+    return is_cpu_time(id) ? (int64_t)clock->reads * CLOCK_READ_TIME : clock->monotonic + (is_wall_clock(id) ? clock->offset : 0);
+}

@@ -37,7 +37,6 @@ long poke_random(Thread *t, uint64_t address, size_t bytes);
 Outcome describe_machine(Thread *t);
 Outcome resource_limit(Thread *t);
 Outcome set_alarm(Thread *t);
-Outcome use_timer(Thread *t);
 
 // --- interfaces.c
 
@@ -63,8 +62,6 @@ typedef struct {
     dev_t device;
     ino_t real_number, number;
     Times times;
-    // For a socket: whether keep-alive is on, the idle time and the interval in seconds, and the number of probes.
-    int32_t keep_alive[4];
 } Inode;
 
 Inode *inode_of(const struct stat *status);
@@ -158,6 +155,7 @@ typedef struct {
 // Creates the files below the working directory.
 void create_kernel_files(void);
 Outcome open_kernel_file(Thread *t, char path[PATH_MAX], int flags);
+Outcome execute_file(Thread *t);
 Outcome read_symbolic_link(Thread *t);
 // Returns the process that a path refers to. It replaces /proc/ID by /proc/self, and makes a link at that path valid for this process.
 const Thread *select_process(const Thread *t, char path[PATH_MAX]);

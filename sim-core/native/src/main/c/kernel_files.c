@@ -152,6 +152,8 @@ static void create(const char *path, const char *content) {
 void create_kernel_files(void) {
     for (int i = 0; FIXED[i].path; i++) create(FIXED[i].path, FIXED[i].content);
     for (int i = 0; GENERATED[i].path; i++) create(GENERATED[i].path, "");
+    // The link gets its real target when a process uses it.
+    MUST(symlink(".", "proc/self/exe"));
 }
 
 int descriptor_in(const char *path) {
@@ -241,6 +243,13 @@ Outcome open_kernel_file(Thread *t, char path[PATH_MAX], int flags) {
     // Programs expect that other files depend on the kernel's configuration.
     bool exists_on_linux = is_below(path, "/proc/self") || is_below(path, "/proc/net");
     return result == -ENOENT && exists_on_linux ? refuse(t, path, ENOENT) : respond(t, result);
+}
+
+// A program may start itself again through /proc/self/exe.
+Outcome execute_file(Thread *t) {
+    char path[PATH_MAX];
+    if (peek_path(t, t->arg[0], path)) select_process(t, path);
+    return RUNS;
 }
 
 Outcome read_symbolic_link(Thread *t) {

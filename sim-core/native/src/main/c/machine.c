@@ -65,7 +65,9 @@ long poke_random(Thread *t, uint64_t address, size_t bytes) {
 }
 
 static int64_t time_of(clockid_t clock) {
-    return read_clock() + (is_wall_clock(clock) ? wall_offset : 0);
+    read_clock();
+    if (is_cpu_time(clock)) scratch->clock.reads++;
+    return time_on(&scratch->clock, clock);
 }
 
 Outcome describe_machine(Thread *t) {
@@ -126,7 +128,7 @@ Outcome resource_limit(Thread *t) {
     struct rlimit wanted;
     bool would_have_effect = resource == RLIMIT_AS || resource == RLIMIT_DATA || resource == RLIMIT_FSIZE || resource == RLIMIT_NPROC;
     if (would_have_effect && wanted_at && peek(t, wanted_at, &wanted, sizeof wanted) && wanted.rlim_cur != RLIM_INFINITY) {
-        return refuse(t, "a limit on memory, file size or processes", EPERM);
+        report_ignored("a limit on memory, file size or processes");
     }
     poke(t, current_at, &(struct rlimit){RLIM_INFINITY, RLIM_INFINITY}, sizeof wanted);
     return respond(t, 0);
@@ -154,26 +156,5 @@ Outcome set_alarm(Thread *t) {
         leader->alarm_at = delay && delay != FOREVER ? now + delay : FOREVER;
         leader->alarm_interval = interval == FOREVER ? 0 : interval;
     }
-    return respond(t, 0);
-}
-
-// The only POSIX timer is one that sends SIGALRM, as timeout(1) creates it. It replaces the process's alarm.
-Outcome use_timer(Thread *t) {
-    if (t->number == SYS_timer_create) {
-        struct {
-            uint64_t value;
-            int signal, notify;
-        } event = {0, SIGALRM, SIGEV_SIGNAL};
-        if (t->arg[1]) peek(t, t->arg[1], &event, sizeof event);
-        if (event.signal != SIGALRM || event.notify != SIGEV_SIGNAL) return refuse(t, "timer_create for anything but SIGALRM", ENOSYS);
-        poke_zeros(t, t->arg[2], sizeof(int));
-        return respond(t, 0);
-    }
-    bool sets = t->number == SYS_timer_settime;
-    if (sets && (t->arg[1] || t->arg[3])) return refuse(t, "timer_settime with an absolute time or a result", EINVAL);
-    Thread *leader = find_thread(t->process);
-    int64_t delay = sets ? peek_time(t, t->arg[2] + sizeof(struct timespec), 1) : 0, interval = sets ? peek_time(t, t->arg[2], 1) : 0;
-    leader->alarm_at = delay && delay != FOREVER ? now + delay : FOREVER;
-    leader->alarm_interval = interval == FOREVER ? 0 : interval;
     return respond(t, 0);
 }

@@ -30,8 +30,9 @@ int take_error(Socket *s, int copy) {
 Outcome open_socket(Thread *t) {
     int domain = t->arg[0], type = t->arg[1] & 0xF, protocol = t->arg[2];
     if (domain == AF_UNIX) return RUNS;
-    // The node has neither IPv6 nor netlink. Programs try both and do without.
-    if (domain == AF_INET6 || domain == AF_NETLINK) return respond(t, -EAFNOSUPPORT);
+    if (domain == AF_NETLINK) return open_netlink(t);
+    // The node has no IPv6. Programs try it and do without.
+    if (domain == AF_INET6) return respond(t, -EAFNOSUPPORT);
     if (domain != AF_INET) return refuse(t, describe("the address family %d", domain), EAFNOSUPPORT);
     bool is_udp = type == SOCK_DGRAM && (!protocol || protocol == IPPROTO_UDP);
     if (type != SOCK_STREAM && !is_udp) return refuse(t, describe("the socket type %d with the protocol %d", type, protocol), EPROTONOSUPPORT);
@@ -333,6 +334,7 @@ static Outcome control_udp_socket(Thread *t, Socket *s) {
 
 static Outcome control_copy(Thread *t, int copy) {
     Socket *s = use_socket(t, copy);
+    if (!s && is_netlink(copy)) return use_netlink(t, copy);
     if (t->number == SYS_setsockopt) return set_socket_option(t, s);
     if (t->number == SYS_getsockopt) return get_socket_option(t, s, copy);
     if (s && s->phase == DATAGRAM) return control_udp_socket(t, s);

@@ -177,8 +177,6 @@ Outcome park(Thread *t);
 void resume(Thread *t);
 // Lets the kernel execute the current call with redirected paths, if it has any.
 void redirect_call(Thread *t);
-// Opens a path as the thread would, with O_PATH.
-int locate(Thread *t, int directory, const char *path);
 // Writes the time until the deadline, for the calls that return it.
 void return_time_left(Thread *t);
 void interrupt_parked_call(Thread *t);

@@ -78,6 +78,7 @@ static void release_vfork_parent(Thread *t) {
 
 static _Noreturn void finish(int status) {
     while (pump_streams()) {}
+    store_mapped_files();
     int code = WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
     send_frame((Frame){.type = EXITED, .id = code, .second = call_hash}, NULL);
     flush_frames();

@@ -49,8 +49,6 @@ static void remove_timer(Timer *timer) {
     free(timer);
 }
 
-static bool is_cpu_time(clockid_t clock) { return clock < 0 || clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID; }
-
 // Returns the next expiration on the monotonic clock.
 static int64_t due_time(const Timer *timer) { return timer->at != FOREVER && timer->is_wall ? timer->at - wall_offset : timer->at; }
 

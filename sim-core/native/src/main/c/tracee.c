@@ -46,16 +46,6 @@ void poke_time(Thread *t, uint64_t address, int64_t time, int64_t unit) {
     poke(t, address, parts, sizeof parts);
 }
 
-int locate(Thread *t, int directory, const char *path) {
-    char link[64], real[PATH_MAX];
-    snprintf(link, sizeof link, "%d/cwd", find_thread(t->process)->real_id);
-    snprintf(real, sizeof real, "%s", path);
-    to_real_path(real);
-    int base = directory == AT_FDCWD ? openat(real_proc, link, O_PATH) : borrow(t, directory), file = openat(base, real, O_PATH);
-    close(base);
-    return file;
-}
-
 static void set_registers(Thread *t, const Registers *registers) {
     t->changed_registers = *registers;
     t->has_changed_registers = true;
@@ -255,11 +245,4 @@ void prepare_executable(Thread *t) {
         if (entry.a_type == AT_HWCAP2) poke(t, at + sizeof word, &word, sizeof word);
         if (entry.a_type == AT_RANDOM) poke_random(t, entry.a_un.a_val, 16);
     }
-    // The dynamic loader finds libraries next to the executable through this link.
-    char link[64], path[PATH_MAX] = "";
-    snprintf(link, sizeof link, "%d/exe", find_thread(t->process)->real_id);
-    MUST(readlinkat(real_proc, link, path, sizeof path - 1));
-    to_visible_path(path);
-    unlink("../proc/self/exe");
-    symlink(path, "../proc/self/exe");
 }

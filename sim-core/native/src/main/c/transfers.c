@@ -178,6 +178,7 @@ static Outcome transfer_copy(Thread *t, short events, int copy) {
     }
     struct stat status;
     MUST(fstat(copy, &status));
+    if (!status.st_nlink && is_netlink(copy)) return use_netlink(t, copy);
     bool is_random = S_ISCHR(status.st_mode) && (status.st_rdev == makedev(1, 8) || status.st_rdev == makedev(1, 9));
     if (is_random && events == POLLIN) return read_random(t);
     if (S_ISREG(status.st_mode)) return events == POLLOUT ? write_file(t, copy, &status) : RUNS;

@@ -26,7 +26,7 @@ static int64_t read_clock(int id) {
     Clock *clock = (Clock *)(VDSO_ADDRESS + VDSO_BYTES);
     if (++clock->reads % READS_PER_CALL == 0) stop();
     clock->monotonic += CLOCK_READ_TIME;
-    return clock->monotonic + (is_wall_clock(id) ? clock->offset : 0);
+    return time_on(clock, id);
 }
 
 int __vdso_clock_gettime(int id, int64_t *result) {

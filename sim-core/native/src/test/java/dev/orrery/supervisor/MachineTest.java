@@ -53,6 +53,30 @@ final class MachineTest extends BothConfinements {
     }
 
     @Test
+    void processFindsItsExecutableAfterAnotherHasStarted() {
+        assertEquals(List.of("True", "again"), python("""
+                os.system('true')
+                print(os.readlink('/proc/self/exe') == os.path.realpath('/usr/bin/python3'))
+                os.system('readlink /proc/self/exe > /dev/null')
+                os.spawnl(os.P_WAIT, '/proc/self/exe', '/usr/bin/python3', '-Sc', 'print("again")')"""));
+    }
+
+    @Test
+    void descriptorIsALinkToItsFile() {
+        assertEquals(List.of("/data/f"), output(bash("readlink /proc/self/fd/5 5> f")));
+    }
+
+    @Test
+    void sleepingTakesNoCpuTime() {
+        assertEquals(List.of("0.0"), python("time.sleep(5); print(round(time.process_time(), 2))"));
+    }
+
+    @Test
+    void nodeListsItsNetworkAddress() {
+        assertEquals(List.of("198.18.0.1"), output(bash("echo $(hostname -I)")));
+    }
+
+    @Test
     void randomBytesAreNotCutShort() {
         assertEquals(
                 List.of("65536 65536"),

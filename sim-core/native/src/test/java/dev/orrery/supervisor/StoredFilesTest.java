@@ -126,6 +126,11 @@ final class StoredFilesTest extends BothConfinements {
     }
 
     @Test
+    void exitKeepsAWriteThroughMmap() {
+        assertEquals(List.of("new"), output(bash("cat mapped").preparedBy("/bin/sh", "-c", "exec " + python(MAP))));
+    }
+
+    @Test
     void mappingOfALargeFileIsLogged() {
         assertEquals(
                 List.of(
