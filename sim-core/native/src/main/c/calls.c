@@ -129,7 +129,7 @@ Outcome refuse_by_name(Thread *t) {
     return refuse(t, has_name ? describe("the system call %s", NAMES[t->number]) : describe("the system call %ld", t->number), ENOSYS);
 }
 
-static bool has_other_threads(const Thread *t) {
+bool has_other_threads(const Thread *t) {
     for (const Thread *each = threads; each; each = each->next) {
         if (each != t && each->process == t->process) return true;
     }

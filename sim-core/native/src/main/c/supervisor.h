@@ -267,5 +267,6 @@ const char *describe(const char *format, ...) __attribute__((format(printf, 1, 2
 // Tells the limit for calls that virtual time has had a chance to pass, and returns whether the program had reached that limit.
 bool reset_call_budget(void);
 Outcome refuse_by_name(Thread *t);
+bool has_other_threads(const Thread *t);
 
 #include "files.h"

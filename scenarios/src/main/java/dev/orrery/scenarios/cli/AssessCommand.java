@@ -144,6 +144,10 @@ final class AssessCommand implements Callable<Integer> {
         if (argument == null) {
             return ExitCode.USAGE;
         }
+        if (argument.subject().scenario().system().hasServices()) {
+            throw new ParameterException(
+                    spec.commandLine(), "assess measures built-in clients, which services do not have: use sweep");
+        }
         Product product = Product.of(Profile.product(file.text(), overrides), specifiesCpu(file, overrides))
                 .voidedBy(override.configuration().voids().keySet());
         Timing timing = Timing.of(argument.subject().scenario());

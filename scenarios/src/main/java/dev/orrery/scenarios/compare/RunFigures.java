@@ -59,6 +59,7 @@ record RunFigures(boolean isComplete, Verdict verdict, Map<ComparedMeasure, Doub
         OperationCounts operations = result.operations();
         for (Kind kind : List.of(Kind.THROUGHPUT, Kind.UNAVAILABLE, Kind.FAILED, Kind.UNKNOWN)) {
             requests.value(kind.measure())
+                    .filter(value -> !result.hasServices())
                     .ifPresent(value -> values.put(ComparedMeasure.of(kind), value.doubleValue()));
         }
         for (String zone : history.zones().size() > 1 ? history.zones() : List.<String>of()) {

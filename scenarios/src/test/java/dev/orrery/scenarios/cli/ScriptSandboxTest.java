@@ -65,6 +65,10 @@ final class ScriptSandboxTest {
     @Test
     void scriptUsesOnlyItsOwnFiles() throws IOException {
         String out = run("""
+                def send_datagram_to_self():
+                    own = socket.socket(type=socket.SOCK_DGRAM)
+                    own.bind(("127.0.0.1", 0))
+                    own.sendto(b"x", own.getsockname())
                 attempt(
                     source=lambda: open(__file__).read(),
                     own=lambda: open("data", "w").write("x"),
@@ -82,7 +86,7 @@ final class ScriptSandboxTest {
                     child=lambda: subprocess.run(["/bin/cat", letter], env={}, check=True, stderr=subprocess.DEVNULL),
                     delete=lambda: os.remove(letter),
                     beside=lambda: open(__file__ + ".new", "w"),
-                    datagrams=lambda: socket.socket(type=socket.SOCK_DGRAM))
+                    datagrams=send_datagram_to_self)
                 """);
         assertTrue(out.contains("succeeded: source own move temporary pair."), out);
         assertEquals("private", Files.readString(outside.resolve("letter.txt")));

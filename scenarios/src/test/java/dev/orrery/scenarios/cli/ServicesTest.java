@@ -2,6 +2,7 @@ package dev.orrery.scenarios.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -115,6 +116,7 @@ final class ServicesTest {
             1 # command: 'echo up; sleep 5', ready: {log: up} # ``
             0 # command: 'echo up; sleep 5', ready: {log: up}, restart: always # ``
             1 # command: 'sleep 5; exit 1' # ``
+            1 # command: 'sleep 5; orrery-missing', restart: always # ``
             0 # command: 'sleep 5; exit 1', restart: on-failure # ``
             1 # command: 'sleep 1.5; exit 1', restart: on-failure # ``
             1 # command: 'sleep 5; kill -SEGV $$', restart: on-failure # ``
@@ -126,6 +128,10 @@ final class ServicesTest {
             1 # command: ON_SECOND_BOOT sleep 999; sleep 5; exit 1 # {pause: own, at: 3s, for: 2s}
             1 # command: 'mkdir /data/lock && sleep 999; sleep 8; exit 1', restart: on-failure # {stop: own, at: 9s}
             0 # command: 'sleep 8; exit 1', restart: on-failure # {stop: own, at: 1s}
+            1 # command: 'mkdir /data/lock && sleep 999; sleep 8; exit 1' # {stop: own, at: 9s}
+            1 # command: 'mkdir /data/lock || exit 0; sleep 999' # {stop: own, at: 1s, for: 1s}
+            0 # command: sleep 5 # {stop: own, at: 1s, for: 1s}
+            3 # command: exit 0, ready: {exit: 0} # {stop: own, at: 1s, for: 1s}
             1 # command: 'mkdir /data/lock; sleep 999' # {stop: own, at: 9s}
             0 # command: 'trap "sleep 3; exit 0" TERM; echo up; sleep 999 & wait', ready: {log: up} # {stop: own, at: 1s, for: 1s}
             """)
@@ -163,6 +169,22 @@ final class ServicesTest {
         run(1, "idle: {command: sleep 999}", "verify: 'echo broken; false'", "{kill: idle, at: 5s}");
 
         assertEquals(without, Signature.of(result()));
+    }
+
+    @Test
+    void expectedFailureMustNeedTheFaults() throws Exception {
+        run(3, FORGETFUL.replace("sh worker.sh", "sleep 999").replace("'true'", "sh missing.sh") + "expect: test");
+        writeForgetfulWorker(".");
+        run(0, FORGETFUL + "expect: programs-run");
+    }
+
+    @Test
+    void assertionsWithoutOutputHaveDifferentSignatures() throws Exception {
+        run(1, "idle: {command: sleep 999}", "run: '[ 1 = 2 ]; [ 3 = 3 ]'", "");
+        Optional<Signature> first = Signature.of(result());
+        run(1, "idle: {command: sleep 999}", "run: '[ 1 = 1 ]; [ 3 = 4 ]'", "");
+
+        assertNotEquals(first, Signature.of(result()));
     }
 
     @Test

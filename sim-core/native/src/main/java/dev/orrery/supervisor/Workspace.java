@@ -1,6 +1,7 @@
 package dev.orrery.supervisor;
 
 import dev.orrery.sim.service.Service;
+import dev.orrery.sim.service.ServiceHost;
 import dev.orrery.sim.system.SetupException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +19,11 @@ import org.jspecify.annotations.Nullable;
 /** The mounts of a service or a test, and the shell commands that run in them. A mount keeps its real path, because virtualenvs contain that path. */
 final class Workspace {
     private static final String BASH = "/bin/bash";
+
+    /** Without pipefail, "pytest | tee log" would pass whatever pytest finds. The trap identifies an assertion that prints nothing. */
+    private static final String BASH_SETTINGS = "set -o pipefail; trap 'printf \"\\n" + ServiceHost.FAILED_COMMAND
+            + "%s\\n\" \"${BASH_COMMAND%%[[:cntrl:]]*}\" >&2' ERR; ";
+
     private static final Pattern QUOTED = Pattern.compile("'[^']*'|\"[^\"]*\"|\\d?>&\\d");
     private static final Pattern SINGLE_COMMAND =
             Pattern.compile("((?:\\w+=[^\\s;&|()]* +)*)([\\w./+-]+)( [^;&|\\n]*)?");
@@ -81,8 +87,8 @@ final class Workspace {
     }
 
     private String inDirectory(String script) {
-        // Without pipefail, "pytest | tee log" would pass whatever pytest finds.
-        String start = (shell().equals(BASH) ? "set -o pipefail; " : "")
+
+        String start = (shell().equals(BASH) ? BASH_SETTINGS : "")
                 + (directory == null ? "" : "cd '" + directory.toString().replace("'", "'\\''") + "'; ");
         Matcher single = SINGLE_COMMAND.matcher(QUOTED.matcher(script.strip()).replaceAll("''"));
         if (!single.matches() || BUILT_IN.contains(single.group(2))) {

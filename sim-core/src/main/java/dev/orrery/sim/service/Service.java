@@ -25,7 +25,7 @@ public record Service(
         @Nullable List<String> dependsOn,
         Restart restart) {
     /**
-     * What a program gets besides its command.
+     * The inputs of a program, besides its command.
      *
      * @param mounts the real files and directories that it can read, relative to the project directory
      * @param files the content of its initial files, by their paths in {@code /data}

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The means to run services on this machine, which {@link java.util.ServiceLoader} discovers. Directories are absolute paths. */
 public interface ServiceHost {
+    /** The start of the line with which a shell script reports the command that ended it. */
+    String FAILED_COMMAND = "orrery: the script stopped at: ";
+
     /** A program that is prepared, and can boot any number of times. */
     interface Launcher {
         /**

@@ -109,6 +109,10 @@ public record CaseReplay(
         List<String> reasons = missing(run);
         if (run.result().outcome().verdict() != Verdict.PASS) {
             reasons.add("the saved run is inconclusive");
+            run.result().checks().stream()
+                    .filter(check -> run.result().hasServices() && check.verdict() == Verdict.INCONCLUSIVE)
+                    .limit(1)
+                    .forEach(check -> reasons.add(check.brief()));
         }
         // A fix often changes the messages that a case pins, but the original scenario still tests the bug.
         boolean isFixed = (reasons.isEmpty() || similar.hasOriginPassed()) && !similar.isUndecided();

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
 /**
- * What explains a failing run: its log, and the results of {@code orrery shrink} and {@code orrery explain}.
+ * The evidence about a failing run: its log, and the results of {@code orrery shrink} and {@code orrery explain}.
  *
  * @param shrunk the sizes of the run before and after shrinking; null if it was not shrunk
  * @param likelihood the probability of the failure over time; null if the run was not explained

@@ -3,6 +3,7 @@ package dev.orrery.scenarios.result;
 import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.result.RunResult.SystemFacts;
 import dev.orrery.scenarios.result.RunResult.Threshold;
+import dev.orrery.sim.service.ServiceHost;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -75,10 +76,18 @@ public record Signature(String check, String shape) implements Comparable<Signat
 
     /** Returns the shape of a message that ends with a program's output. Collections and IDs in it differ between runs, so they are removed. */
     public static String shapeOfOutput(String message, List<String> nodes) {
-        return MessageShape.of(
-                message.replaceFirst("(?<=[ =(])(\\[(?!Errno|ERR_)|\\{).*", "[]")
-                        .replaceAll("(?=[\\w-]{0,40}\\d)\\b\\p{XDigit}[\\p{XDigit}-]{5,}\\b", "0"),
-                nodes);
+        String plain = message.replaceFirst("\\A(.*?[ =(])(\\[(?!Errno|ERR_)|\\{).*", "$1[]")
+                .replaceAll("(?=[\\w-]{0,40}\\d)\\b\\p{XDigit}[\\p{XDigit}-]{5,}\\b", "0")
+                .replace("n't ", "n’t ");
+        // A script's command is the same in each run, so all of it counts.
+        String command = message.lines()
+                .skip(1)
+                .limit(1)
+                .filter(line -> ("orrery: " + line).startsWith(ServiceHost.FAILED_COMMAND))
+                .map(line -> "; " + line)
+                .findFirst()
+                .orElse("");
+        return MessageShape.of(plain, nodes) + command;
     }
 
     private static List<String> names(SystemFacts system) {

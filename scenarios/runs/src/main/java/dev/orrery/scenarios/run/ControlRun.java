@@ -35,9 +35,9 @@ record ControlRun(Scenario scenario, Seed seed, boolean isDifferent, Progress pr
                 .findFirst();
     }
 
-    /** Returns whether a node exits with an error in the control run. */
-    boolean crashes(NodeId node) {
-        return run().exits().stream().anyMatch(exit -> exit.node().equals(node) && exit.status() != 0);
+    /** Returns whether a node exits in the control run. */
+    boolean exits(NodeId node) {
+        return run().exits().stream().anyMatch(exit -> exit.node().equals(node));
     }
 
     // An equal system that was read again may have other mounted files.

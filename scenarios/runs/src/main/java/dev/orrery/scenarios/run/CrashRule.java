@@ -6,6 +6,7 @@ import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.fault.FaultInjector;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.ProcessExit;
+import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -22,9 +23,18 @@ final class CrashRule {
     /** The maximum time between the crashes of a loop, including the second before each restart. */
     private static final long LOOP_NANOS = 3_000_000_000L;
 
-    /** The statuses of signals that show a bug in the program, whatever happened around it. */
-    private static final Map<Integer, String> FATAL_SIGNALS = Map.of(
-            132, "illegal instruction", 135, "bus error", 136, "arithmetic exception", 139, "segmentation fault");
+    /** The statuses that show a bug in the program, whatever happened around it. */
+    private static final Map<Integer, String> FATAL = Map.of(
+            127,
+            "command not found",
+            132,
+            "illegal instruction",
+            135,
+            "bus error",
+            136,
+            "arithmetic exception",
+            139,
+            "segmentation fault");
 
     /** A crash that breaks the rule. */
     record Breach(ProcessExit exit, boolean isLoop) {
@@ -32,7 +42,10 @@ final class CrashRule {
         String describe() {
             return isLoop
                     ? exit.node() + " keeps crashing with " + status(exit) + ", although no fault is active"
-                    : exit.node() + " crashed with " + status(exit) + ", and no fault explains it";
+                    : exit.node() + " crashed with " + status(exit)
+                            + (FATAL.containsKey(exit.status())
+                                    ? ", which no fault explains"
+                                    : ", and no fault affected it in the " + Durations.format(GRACE_NANOS) + " before");
         }
 
         /** Describes the crash, with the program's last lines. */
@@ -50,8 +63,8 @@ final class CrashRule {
     }
 
     static String status(ProcessExit exit) {
-        String signal = FATAL_SIGNALS.get(exit.status());
-        return "status " + exit.status() + (signal == null ? "" : " (" + signal + ")");
+        String meaning = FATAL.get(exit.status());
+        return "status " + exit.status() + (meaning == null ? "" : " (" + meaning + ")");
     }
 
     /** Returns the exits with an error so far. */
@@ -75,10 +88,11 @@ final class CrashRule {
         if (earlier.stream().anyMatch(fault -> fault.corrupts() && fault.nodes().contains(crash.node()))) {
             return false;
         }
-        return FATAL_SIGNALS.containsKey(crash.status()) || (!crash.isByDesign() && !isAffected(crash, GRACE_NANOS));
+        return FATAL.containsKey(crash.status()) || (!crash.isByDesign() && !isAffected(crash, GRACE_NANOS));
     }
 
-    private boolean isAffected(ProcessExit crash, long graceNanos) {
+    /** Returns whether a fault that concerns the node was active at an exit, or at most some nanoseconds earlier. */
+    boolean isAffected(ProcessExit crash, long graceNanos) {
         List<NodeId> peers = peers(crash.node());
         return faults.effective().stream()
                 .anyMatch(fault -> fault.at() <= crash.at()

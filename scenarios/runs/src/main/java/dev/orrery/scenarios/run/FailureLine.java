@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.run;
 
+import dev.orrery.sim.service.ServiceHost;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -10,7 +11,7 @@ final class FailureLine {
     private static final int MAX_LENGTH = 300;
     private static final int MAX_LINES = 400;
 
-    /** What interpreters and test runners print after the reason: stack frames, details and totals. */
+    /** The lines that interpreters and test runners print after the reason: stack frames, details and totals. */
     private static final Pattern TRAILER = Pattern.compile(
             "\\s.*|[}\\])]+|=+ .* =+|\\d+ (failed|errors?).* in .*|FAILED \\(.*|FAIL(\\s.*)?|exit status \\d+|Node\\.js v.*|# .*|(DETAIL|HINT|CONTEXT): .*|npm (ERR!|error).*|Ran all test.*");
 
@@ -28,6 +29,10 @@ final class FailureLine {
         if (output.isEmpty()) {
             return "";
         }
+        String last = output.get(output.size() - 1);
+        if (last.startsWith(ServiceHost.FAILED_COMMAND)) {
+            return suffix(output.subList(0, output.size() - 1)) + "\n" + last.substring(NodeLog.REMARK.length());
+        }
         List<String> latestFirst =
                 new ArrayList<>(output.subList(Math.max(0, output.size() - MAX_LINES), output.size()));
         Collections.reverse(latestFirst);
@@ -36,6 +41,13 @@ final class FailureLine {
             line = REASONS.stream()
                     .flatMap(reason -> latestFirst.stream()
                             .filter(each -> reason.matcher(each).matches()))
+                    .findFirst()
+                    .orElse(line);
+        }
+        if (line.equals("AssertionError")) {
+            // Python shows an assertion without a message only in its traceback.
+            line = latestFirst.stream()
+                    .filter(each -> each.strip().startsWith("assert "))
                     .findFirst()
                     .orElse(line);
         }

@@ -9,6 +9,7 @@ import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.ProcessExit;
+import dev.orrery.sim.service.ServiceHost;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -76,7 +77,7 @@ public final class NodeLog implements Observer {
                         && line.at() <= exit.at()
                         && line.at() > exit.at() - LAST_WORDS_NANOS)
                 .map(Line::text)
-                .filter(text -> !text.startsWith(REMARK))
+                .filter(text -> !text.startsWith(REMARK) || text.startsWith(ServiceHost.FAILED_COMMAND))
                 .toList();
     }
 
@@ -85,7 +86,11 @@ public final class NodeLog implements Observer {
         List<Line> all = new ArrayList<>();
         for (ExecutedFault fault : faults) {
             String name = fault.id() + " " + fault.planned().fault().kind();
-            all.add(new Line(fault.at(), FAULT, name + ": " + fault.what()));
+            // A heal also restarts a node that was killed without a restart.
+            String what = fault.until() == ExecutedFault.NEVER
+                    ? fault.what()
+                    : fault.what().replace(" for good", "");
+            all.add(new Line(fault.at(), FAULT, name + ": " + what));
             if (fault.until() > fault.at()) {
                 all.add(new Line(fault.until(), FAULT, name + " ends"));
             }

@@ -320,7 +320,11 @@ public final class Runs {
         List<CheckVerdict> checks = new ArrayList<>();
         SimulationException broken = stage.broken();
         if (broken != null) {
-            checks.add(verdicts.of(StandingCheck.NO_EXCEPTION.text(), broken));
+            CheckVerdict thrown = verdicts.of(StandingCheck.NO_EXCEPTION.text(), broken);
+            // Only one thread of a native program runs at a time, so a correct spin lock looks like an infinite loop.
+            boolean maySpin =
+                    scenario.system().isNative() && thrown.message().contains("spin until another thread acts");
+            checks.add(maySpin ? Verdicts.unknown(StandingCheck.PROGRAMS_RUN.text(), thrown.message()) : thrown);
         }
         for (Check check : scenario.checks()) {
             if (check instanceof Check.OnNodes onNodes) {

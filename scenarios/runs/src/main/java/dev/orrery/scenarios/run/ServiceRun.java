@@ -80,8 +80,10 @@ final class ServiceRun {
 
     /** Runs the phases. Each returns whether the run continues. */
     RunEnd play() {
-        hasTestPassed = startServices() && runDuringFaults() && recover() && verify();
-        isComplete = hasTestPassed && staysUp();
+        if (startServices() && runDuringFaults() && recover() && verify()) {
+            hasTestPassed = true;
+            isComplete = staysUp();
+        }
         return isInterrupted ? RunEnd.INTERRUPTED : isComplete ? RunEnd.REACHED : RunEnd.STOPPED;
     }
 
@@ -142,8 +144,8 @@ final class ServiceRun {
 
     private boolean staysUp() {
         int earlier = rule.crashes().size();
-        // Services that have crashed are watched until they stay up, or until a slow loop shows.
-        for (int round = 0, seen = 0;
+        // Services are watched until they stay up, or until a slow loop shows.
+        for (int round = 0, seen = -1;
                 round < CrashRule.LOOP_CRASHES && seen < rule.crashes().size();
                 round++) {
             seen = rule.crashes().size();
@@ -231,6 +233,7 @@ final class ServiceRun {
             fail(StandingCheck.TEST, "the " + command + " command exited with " + CrashRule.status(exit), exit);
         } else if (command.equals("run")) {
             ranUntil = exit.at();
+            hasTestPassed = system.test().verify() == null;
         }
     }
 

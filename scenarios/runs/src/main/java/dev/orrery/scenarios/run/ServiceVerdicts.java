@@ -30,7 +30,14 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
         } else if (run.readyAt < 0) {
             return List.of(Verdicts.unknown(PROGRAMS, failure.message()), Verdicts.unknown(TEST, "it did not start"));
         }
-        CheckVerdict failed = verdicts.failure(failure.check().text(), compared(failure, control), failure.at());
+        String message = compared(failure, control);
+        // A missing script would otherwise count as the known bug.
+        boolean isOtherBug = hasFaults()
+                && message.startsWith(ControlRun.WITHOUT_FAULTS)
+                && scenario.expectedFailure().equals(Optional.of(failure.check().text()));
+        CheckVerdict failed = isOtherBug
+                ? Verdicts.unknown(failure.check().text(), message)
+                : verdicts.failure(failure.check().text(), message, failure.at());
         return failure.check() == StandingCheck.TEST
                 ? List.of(failed)
                 : List.of(
@@ -67,6 +74,9 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
         if (seen == 0 && test.verify() == null && endedEarly()) {
             return Verdicts.unknown(TEST, "no fault occurred during the test, because " + earlyEnd());
         }
+        if (seen == 0 && hasFaults() && scenario.faults().nemesis() == null) {
+            return Verdicts.unknown(TEST, "none of the planned faults occurred before the test finished");
+        }
         String commands = test.run() == null ? "verify" : test.verify() == null ? "run" : "run and verify";
         return new CheckVerdict(
                 TEST,
@@ -97,11 +107,22 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
                         PROGRAMS, without.get().message(), excused.get(0).at());
             }
         }
+        CrashRule rule = new CrashRule(setup.simulation(), setup.faults());
+        for (ProcessExit exit : exits) {
+            boolean isDown = exit.status() == 0 && setup.simulation().hasFinished(exit.node());
+            if (isDown && rule.isAffected(exit, scenario.duration()) && !control.exits(exit.node())) {
+                return verdicts.failure(
+                        PROGRAMS,
+                        exit.node() + " exited with status 0 after a fault, and stays down"
+                                + FailureLine.suffix(setup.log.outputBefore(exit)),
+                        exit.at());
+            }
+        }
         for (ProcessExit crash : run.lateCrashes) {
             long times = run.lateCrashes.stream()
                     .filter(other -> other.node().equals(crash.node()))
                     .count();
-            if (times >= CrashRule.LOOP_CRASHES && control.isDifferent() && !control.crashes(crash.node())) {
+            if (times >= CrashRule.LOOP_CRASHES && control.isDifferent() && !control.exits(crash.node())) {
                 return verdicts.failure(
                         PROGRAMS,
                         new CrashRule.Breach(crash, true).describe()
@@ -114,7 +135,9 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
                 exit.node()
                         + (exit.isByDesign()
                                 ? " exited by design"
-                                : exit.status() == 0 ? " finished" : " crashed after a fault"),
+                                : exit.status() == 0
+                                        ? " exited with status 0 and stayed down"
+                                        : " crashed after a fault"),
                 1L,
                 Long::sum));
         String message = counts.entrySet().stream()

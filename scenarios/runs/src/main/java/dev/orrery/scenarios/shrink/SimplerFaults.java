@@ -22,7 +22,7 @@ final class SimplerFaults implements Reduction {
 
     @Override
     public Scenario reduce(Scenario scenario, Oracle oracle) {
-        Scenario least = allEarlier(scenario, oracle);
+        Scenario least = scenario.system().hasServices() ? scenario : allEarlier(scenario, oracle);
         for (int fault = 0; fault < scenario.faults().faults().size(); fault++) {
             least = simplify(least, fault, oracle);
         }
@@ -58,12 +58,15 @@ final class SimplerFaults implements Reduction {
             return fails;
         };
         fewerNodes(current[0], accepts);
-        // A simpler kill is also more severe, so even fixed services could fail their test.
-        if (!scenario.system().hasServices()) {
+        if (scenario.system().hasServices()) {
+            // A simpler kill is more severe, and an earlier fault may hit the test's set-up, so even fixed services
+            // could fail.
+            acceptFirst(shorter(current[0]), accepts);
+        } else {
             acceptFirst(simpler(current[0]), accepts);
+            acceptFirst(shorter(current[0]), accepts);
+            acceptFirst(earlier(current[0]), accepts);
         }
-        acceptFirst(shorter(current[0]), accepts);
-        acceptFirst(earlier(current[0]), accepts);
         acceptFirst(rounder(current[0]), accepts);
         return with(scenario, fault, current[0]);
     }

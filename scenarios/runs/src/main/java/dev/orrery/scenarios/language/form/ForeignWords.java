@@ -139,6 +139,7 @@ final class ForeignWords {
             service  | ports expose networks links | every node reaches every port of a service by the service's name: remove this key
             service  | volumes working_dir working-dir | write mount: DIRECTORY for read-only files and the working directory, and keep data in /data
             service  | healthcheck | write ready: {port: 8080} or ready: {log: listening}
+            service  | env_file | write the variables under environment, or start the command with: set -a; . ./.env;
             service  | deploy | write replicas directly in the service
             scenario | nemesis-interval | random faults have no interval: write nemesis: {intensity: 30%}, or a fault with every: 10s
             scenario | test-count | a scenario is one run: remove the key, and use orrery sweep --seeds N
