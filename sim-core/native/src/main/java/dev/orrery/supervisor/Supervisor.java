@@ -36,6 +36,7 @@ final class Supervisor implements AutoCloseable {
     private static final Kind[] TYPES = Kind.values();
 
     private static @Nullable Path executable;
+    private static @Nullable String hash;
 
     private static final Map<Boolean, String> OBSTACLES = new HashMap<>();
 
@@ -97,10 +98,13 @@ final class Supervisor implements AutoCloseable {
     }
 
     /** Describes the supervisor and its confinement, which a run also depends on. */
-    static Binary identity() {
+    static synchronized Binary identity() {
         try {
+            if (hash == null) {
+                hash = Executables.sha256(executable());
+            }
             String mode = usesNamespaces() ? "with namespaces" : "without namespaces, as with " + NAMESPACES + "=false";
-            return new Binary("supervisor", mode, Executables.sha256(executable()));
+            return new Binary("supervisor", mode, hash);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
