@@ -12,6 +12,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMetho
 
 import com.sun.net.httpserver.HttpServer;
 import dev.orrery.junit.SimulationTest;
+import dev.orrery.programs.ActiveFault;
 import dev.orrery.programs.Expect;
 import dev.orrery.programs.Node;
 import dev.orrery.programs.Program;
@@ -229,11 +230,11 @@ public final class SimVerdictTrials {
     @Test
     void exitsAreCounted() {
         FinishedRun run = Sim.run(new Seed(0), sim -> {
-            sim.start("a", () -> System.exit(3));
-            sim.sleep(ofMillis(2500));
+            sim.start("a", Program.of(() -> System.exit(3)).exitsByDesign());
+            sim.sleep(ofMillis(1500));
         });
         assertEquals(
-                List.of("a 3"),
+                List.of("a 2"),
                 run.result().metrics().counters().stream()
                         .filter(counter -> counter.name().equals("node"))
                         .map(counter -> counter.label() + " " + counter.value())
@@ -257,7 +258,10 @@ public final class SimVerdictTrials {
     void exceptionInMainAfterAFaultRestartsTheProcess() {
         assertPasses(sim -> {
             Node a = sim.start("a", SimVerdictTrials::crashLater);
-            sim.isolate(a);
+            sim.sleep(ofSeconds(4));
+            ActiveFault pause = sim.pause(a);
+            sim.sleep(ofSeconds(2));
+            pause.close();
             sim.await(() -> !a.isUp());
             sim.eventually(ofSeconds(2), a::isUp);
         });

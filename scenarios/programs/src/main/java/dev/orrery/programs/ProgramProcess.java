@@ -124,7 +124,7 @@ final class ProgramProcess implements Server {
 
     /** Ends the run if the main method throws before any fault. A later exception only ends the main thread. */
     private void fail(Throwable thrown) {
-        if (thrown instanceof AssertionError || !isBeforeFaults.getAsBoolean()) {
+        if (thrown instanceof AssertionError || program.isExitingByDesign || !isBeforeFaults.getAsBoolean()) {
             machine.hasMainFailed = true;
             machine.threads.handle(Thread.currentThread(), thrown);
             return;

@@ -203,7 +203,8 @@ final class ExplainCommand implements Callable<Integer> {
             }
             if (explanation.isEmpty()) {
                 return reportPassed(argument.subject().scenario().name() + " with seed "
-                        + argument.seed().brief() + " has neither a failure nor an outage");
+                        + argument.seed().brief() + " has neither a failure nor an outage"
+                        + (argument.subject().scenario().system().hasServices() ? " with the current files" : ""));
             }
             if (argument.folder() != null) {
                 OutputFile.write(

@@ -66,7 +66,10 @@ final class SavedCaseReplay {
                 SavedCase saved = Corpus.read(file);
                 ProgressDisplay display = output.progress();
                 CaseReplay replay = CaseReplay.of(
-                        saved, similarRuns(saved), interruption.cancelling(display.ofShortJob("similar runs")));
+                        saved,
+                        similarRuns(saved),
+                        interruption.cancelling(
+                                isSlow(saved) ? display.ofSearch("similar runs") : display.ofShortJob("similar runs")));
                 display.end();
                 if (interruption.isRequested()) {
                     return null;
@@ -154,9 +157,11 @@ final class SavedCaseReplay {
         if (similarRuns != null) {
             return similarRuns;
         }
+        return isSlow(saved) ? SIMILAR_RUNS_OF_A_PROGRAM : SimilarRuns.DEFAULT_RUNS;
+    }
+
+    private static boolean isSlow(SavedCase saved) {
         Subject subject = saved.subject();
-        return subject != null && subject.scenario().system().isExternal()
-                ? SIMILAR_RUNS_OF_A_PROGRAM
-                : SimilarRuns.DEFAULT_RUNS;
+        return subject != null && subject.scenario().system().isExternal();
     }
 }

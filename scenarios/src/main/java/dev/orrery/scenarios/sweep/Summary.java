@@ -273,4 +273,12 @@ public final class Summary {
     public RequestCounts requests() {
         return tally().sums().requests();
     }
+
+    /** Returns the number of seeds in which a test of services passed without meeting a fault. */
+    public long seedsWithoutFaults() {
+        return tally().faultWarnings.rows().stream()
+                .filter(row -> row.warning().key().equals(FaultWarning.NO_FAULT))
+                .mapToLong(FaultWarnings.Row::runs)
+                .sum();
+    }
 }

@@ -202,7 +202,8 @@ final class MaelstromCommandTest {
         assertEquals(0, shrunk.exitCode(), shrunk::toString);
 
         Files.writeString(
-                scenario, Files.readString(smaller).replace("options:\n", "options:\n    arguments: store\n"));
+                scenario,
+                Files.readString(smaller).replace("options: {program", "options: {arguments: store, program"));
         Outcome stores = orrery(run);
         assertEquals(0, stores.exitCode(), stores::toString);
     }

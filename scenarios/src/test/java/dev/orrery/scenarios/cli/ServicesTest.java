@@ -94,7 +94,6 @@ final class ServicesTest {
             1 # run: sleep 31
             1 # verify: sleep 21
             0 # run: echo once >> /data/ran, verify: 'test "$(cat /data/ran)" = once'
-            0 # run: [test, a b, '=', a b]
             0 # run: 'A="x y" printenv A B', environment: [B=1]
             0 # run: test -f own.yaml
             1 # run: test -f own.yaml, mount: []
@@ -111,6 +110,7 @@ final class ServicesTest {
     @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
             3 # command: exit 1 # ``
             3 # command: exit 0 # ``
+            0 # command: [test, a b, '=', a b], ready: {exit: 0} # ``
             3 # command: sleep 999, ready: {port: 80} # ``
             0 # command: exit 0, ready: {exit: 0} # ``
             1 # command: 'echo up; sleep 5', ready: {log: up} # ``
@@ -132,6 +132,10 @@ final class ServicesTest {
             1 # command: 'mkdir /data/lock || exit 0; sleep 999' # {stop: own, at: 1s, for: 1s}
             0 # command: sleep 5 # {stop: own, at: 1s, for: 1s}
             3 # command: exit 0, ready: {exit: 0} # {stop: own, at: 1s, for: 1s}
+            1 # command: 'mkdir /data/lock || exit 0; sleep 999', restart: always # {stop: own, at: 1s, for: 1s}
+            1 # command: 'trap "kill -SEGV $$" TERM; sleep 999 & wait' # {stop: own, at: 1s, for: 1s}
+            1 # command: 'trap "exit 1" TERM; sleep 999 & wait', restart: no # {stop: own, at: 1s, for: 1s}
+            0 # command: sleep 999, restart: no # {stop: own, at: 1s, for: 1s}
             1 # command: 'mkdir /data/lock; sleep 999' # {stop: own, at: 9s}
             0 # command: 'trap "sleep 3; exit 0" TERM; echo up; sleep 999 & wait', ready: {log: up} # {stop: own, at: 1s, for: 1s}
             """)

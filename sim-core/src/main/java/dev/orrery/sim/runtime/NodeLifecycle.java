@@ -26,6 +26,9 @@ public final class NodeLifecycle {
     /** The number of nodes whose data no longer fits into the cache of a processor. */
     private static final int PREFETCH_FROM = 1000;
 
+    /** The statuses of a program that stops as it was asked to: success, SIGINT and SIGTERM. */
+    private static final List<Integer> CLEAN_STOPS = List.of(0, 130, 143);
+
     private final HostServices services;
     private final NodeTable nodes;
     private final EventLoop loop;
@@ -150,6 +153,10 @@ public final class NodeLifecycle {
     /** Ends a process by its own wish, and boots the node again after a delay unless it is taken down or booted before. */
     void exit(Node node, long restartNanos, String reason) {
         if (node.isStopping) {
+            ProcessExit exit = new ProcessExit(node.id, loop.now(), reason);
+            if (!CLEAN_STOPS.contains(exit.status())) {
+                exits.add(exit);
+            }
             boolean restarts = node.restartsAfterStop;
             node.stopDisk();
             end(node, "stop", /* isMachineUp= */ true);

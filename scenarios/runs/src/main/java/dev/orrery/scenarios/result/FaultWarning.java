@@ -18,6 +18,10 @@ public record FaultWarning(String key, String fault, boolean fired, String reaso
     @API(status = API.Status.INTERNAL)
     public static final String SHORT_TEST = "test.run";
 
+    /** The key of the warning that a test of services met no random fault. */
+    @API(status = API.Status.INTERNAL)
+    public static final String NO_FAULT = "nemesis";
+
     /** Returns the warning in one line, without a full stop. */
     public String text() {
         return text("");

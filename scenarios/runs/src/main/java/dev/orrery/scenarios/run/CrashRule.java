@@ -41,7 +41,8 @@ final class CrashRule {
         /** Describes the crash, without the program's output. */
         String describe() {
             return isLoop
-                    ? exit.node() + " keeps crashing with " + status(exit) + ", although no fault is active"
+                    ? exit.node() + (exit.status() == 0 ? " keeps exiting with " : " keeps crashing with ")
+                            + status(exit) + ", although no fault is active"
                     : exit.node() + " crashed with " + status(exit)
                             + (FATAL.containsKey(exit.status())
                                     ? ", which no fault explains"

@@ -19,6 +19,7 @@ final class FailureLine {
     private static final List<Pattern> REASONS = List.of(
             Pattern.compile("E +[\\w.]*[A-Z]\\w*: .*"),
             Pattern.compile("E +assert .*"),
+            Pattern.compile(" +error: '.+'"),
             Pattern.compile("(panic|fatal error): .*|\\s+\\w+_test\\.go:\\d+: .+|\\s*not ok \\d.*"),
             Pattern.compile("\\s*([\\w.]*(Error|Exception)|[\\w.]+\\.errors\\.\\w+)( \\[\\w+])?(: .*)?"));
 
@@ -51,7 +52,9 @@ final class FailureLine {
                     .findFirst()
                     .orElse(line);
         }
-        line = line.replaceFirst("^E +", "").strip();
+        line = line.replaceFirst("^E +", "")
+                .replaceFirst("^ +error: '(.+)'$", "$1")
+                .strip();
         return ": " + (line.length() > MAX_LENGTH ? line.substring(0, MAX_LENGTH) + "…" : line);
     }
 }

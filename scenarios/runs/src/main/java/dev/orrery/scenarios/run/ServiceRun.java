@@ -29,7 +29,7 @@ final class ServiceRun {
     /** The interval at which the run looks at its programs. */
     private static final long POLL_NANOS = 100_000_000;
 
-    /** The time without a crash after which a service has recovered. */
+    /** The time without an exit after which a service has recovered. */
     private static final long WATCH_NANOS = 12_000_000_000L;
 
     /** The reason why the run ended early. */
@@ -64,8 +64,8 @@ final class ServiceRun {
     /** Whether all phases have succeeded. */
     boolean isComplete;
 
-    /** The crashes after the test had passed. */
-    List<ProcessExit> lateCrashes = List.of();
+    /** The exits after the test had passed. */
+    List<ProcessExit> lateExits = List.of();
 
     ServiceRun(Scenario scenario, ServiceCluster cluster, RunSetup setup) {
         this.scenario = scenario;
@@ -143,17 +143,17 @@ final class ServiceRun {
     }
 
     private boolean staysUp() {
-        int earlier = rule.crashes().size();
+        int earlier = simulation.exits().size();
         // Services are watched until they stay up, or until a slow loop shows.
         for (int round = 0, seen = -1;
-                round < CrashRule.LOOP_CRASHES && seen < rule.crashes().size();
+                round < CrashRule.LOOP_CRASHES && seen < simulation.exits().size();
                 round++) {
-            seen = rule.crashes().size();
+            seen = simulation.exits().size();
             if (!pass(WATCH_NANOS)) {
                 return false;
             }
         }
-        lateCrashes = rule.crashes().stream().skip(earlier).toList();
+        lateExits = simulation.exits().stream().skip(earlier).toList();
         rule.loop().ifPresent(loop -> fail(StandingCheck.PROGRAMS_RUN, loop.describe(), loop.exit()));
         return awaitReady(services.keySet(), "did not recover");
     }

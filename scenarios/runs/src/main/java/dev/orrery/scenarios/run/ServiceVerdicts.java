@@ -10,6 +10,7 @@ import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.node.ProcessExit;
 import dev.orrery.sim.time.Durations;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -118,8 +119,8 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
                         exit.at());
             }
         }
-        for (ProcessExit crash : run.lateCrashes) {
-            long times = run.lateCrashes.stream()
+        for (ProcessExit crash : run.lateExits) {
+            long times = run.lateExits.stream()
                     .filter(other -> other.node().equals(crash.node()))
                     .count();
             if (times >= CrashRule.LOOP_CRASHES && control.isDifferent() && !control.exits(crash.node())) {
@@ -147,13 +148,19 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
                 PROGRAMS, Verdict.PASS, message.isEmpty() ? "no service crashed" : message, null, null, List.of());
     }
 
-    /** Returns a warning if the test had finished during most of the faults. Computing takes no virtual time, so this happens easily. */
+    /** Returns warnings if the test missed most or all of the faults. Computing takes no virtual time, so this happens easily. */
     List<FaultWarning> warnings() {
+        String untested = run.isComplete ? passedTest().notExercised() : null;
+        List<FaultWarning> warnings = new ArrayList<>();
+        if (untested != null) {
+            warnings.add(new FaultWarning(FaultWarning.NO_FAULT, "the random faults", true, untested));
+        }
         boolean missesFaults = scenario.faults().nemesis() != null
                 || setup.faults().executed().stream().anyMatch(fault -> fault.at() >= run.ranUntil);
-        return run.isComplete && endedEarly() && missesFaults
-                ? List.of(new FaultWarning(FaultWarning.SHORT_TEST, "the test", true, earlyEnd()))
-                : List.of();
+        if (run.isComplete && endedEarly() && missesFaults) {
+            warnings.add(new FaultWarning(FaultWarning.SHORT_TEST, "the test", true, earlyEnd()));
+        }
+        return warnings;
     }
 
     private boolean hasFaults() {

@@ -16,6 +16,7 @@ final class FailureLineTest {
             E   assert 1 == 2|t.py:2: AssertionError|=== 1 failed in 0.01s === # assert 1 == 2
             AssertionError: 1 != 2|Ran 1 test in 0.000s|FAILED (failures=1) # AssertionError: 1 != 2
             AssertionError [ERR_ASSERTION]: twice|    at main (t.js:1:1) {|}|Node.js v20.20.2 # AssertionError [ERR_ASSERTION]: twice
+            not ok 1 - a|  error: 'money lost'|  code: 'ERR_ASSERTION'|  ... # money lost
             --- FAIL: TestLock (0.00s)|    lock_test.go:9: two holders|FAIL # lock_test.go:9: two holders
             panic: two holders|goroutine 1 [running]:|main.main()|    main.go:4 +0x25 # panic: two holders
             """)

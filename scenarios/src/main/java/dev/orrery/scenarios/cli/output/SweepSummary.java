@@ -86,6 +86,11 @@ public final class SweepSummary {
                 Numbers.count(summary.seeds()) + " run: " + Numbers.count(summary.passed()) + " passed, "
                         + Numbers.count(summary.failed()) + " failed, " + Numbers.count(summary.inconclusive())
                         + " inconclusive");
+        if (summary.seedsWithoutFaults() > 0) {
+            addField(
+                    "untested",
+                    Numbers.count(summary.seedsWithoutFaults(), "seed") + " passed without any fault during the test");
+        }
         if (summary.expectsFailure()) {
             addField("expected", summary.expect() + " failed in " + shown(summary));
         }

@@ -12,16 +12,17 @@ import java.util.List;
 final class TestKeys {
     private static final String A_COMMAND = "run: ./test.sh";
 
+    // The commands cannot be lists of words, because a list of scripts would run only its first script, and pass.
     private static final Key<TestSpec, String> RUN = Key.<TestSpec, String>of(
                     "run",
-                    ProgramKeys.COMMAND,
+                    ProgramKeys.SCRIPT,
                     TestSpec::run,
                     "The command that runs during the faults. It starts when all services are ready.")
             .defaultDescription("none")
             .examples("python3 place_orders.py", "node load.js");
     private static final Key<TestSpec, String> VERIFY = Key.<TestSpec, String>of(
                     "verify",
-                    ProgramKeys.COMMAND,
+                    ProgramKeys.SCRIPT,
                     TestSpec::verify,
                     "The command that runs after all faults have ended and the services are ready again. It can read the files that 'run' wrote to /data.")
             .defaultDescription("none")
