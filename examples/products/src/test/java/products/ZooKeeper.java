@@ -35,6 +35,8 @@ final class ZooKeeper {
     static void serve(String self, List<String> servers) throws Exception {
         StringBuilder settings = new StringBuilder(
                 "tickTime=500\ninitLimit=10\nsyncLimit=4\ndataDir=data\nclientPort=2181\nadmin.enableServer=false\n");
+        // A power cut can lose the first snapshot, which is empty. Without this setting, the server then never starts again.
+        settings.append("snapshot.trust.empty=true\n");
         for (String server : servers) {
             settings.append("server." + server.substring(1) + "=" + server + ":2888:3888\n");
         }
