@@ -192,6 +192,17 @@ final class ServicesTest {
     }
 
     @Test
+    void killBetweenTwoMessagesIsAnOrdinaryFault() throws Exception {
+        run(
+                0,
+                "a: {command: sleep 999}, b: {command: sleep 999}, own: {command: 'sleep 3; for peer in a b a; do (: > /dev/tcp/$peer/80) & done; sleep 999'}",
+                "verify: 'true'",
+                "{kill: {node: own, moment: mid-broadcast, restart-after: 1s}, at: 1s}");
+
+        assertEquals(List.of(), result().plan().warnings());
+    }
+
+    @Test
     void preparationCreatesTheInitialFiles() throws Exception {
         run(
                 0,

@@ -154,7 +154,7 @@ final class RealServersTest {
                 "");
         orrery(0, List.of("shrink", "own.yaml", "--seed", "1", "--out", "small.yaml", "--budget", "20"));
 
-        assertContains("EXPECTED FAILURE", orrery(0, List.of("run", "small.yaml")));
+        assertContains("still fails linearizable", orrery(1, List.of("replay", "small.yaml")));
     }
 
     @Test

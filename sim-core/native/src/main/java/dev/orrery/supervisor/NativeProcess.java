@@ -199,11 +199,18 @@ public final class NativeProcess implements Server {
             Frame last = supervisor.receive();
             for (; last.type() != Kind.IDLE && last.type() != Kind.EXITED; last = supervisor.receive()) {
                 handle(last);
+                // A kill at a crash point ends the node in the middle of its turn.
+                if (supervisor == null) {
+                    return;
+                }
             }
             if (program.get().isHashingCalls()) {
                 host.note("system-calls", "hash", last.second());
             }
             streams.exchange();
+            if (supervisor == null) {
+                return;
+            }
             if (terminal != null) {
                 if (last.type() == Kind.EXITED) {
                     throw terminal.exited(last.id());
