@@ -337,7 +337,7 @@ public final class Runs {
             checks.addAll(new ServiceVerdicts(scenario, stage.services, stage).checks(control(), verdicts));
             return checks;
         }
-        if (scenario.system().isNative() || !stage.simulation().exits().isEmpty()) {
+        if (scenario.system().isNative() || stage.simulation().exits().stream().anyMatch(exit -> exit.status() != 0)) {
             new ProgramFailures(
                             scenario.system(), stage.simulation(), new CrashRule(stage.simulation(), stage.faults()))
                     .verdict(control(), verdicts)

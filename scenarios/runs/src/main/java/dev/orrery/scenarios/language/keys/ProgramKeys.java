@@ -3,8 +3,6 @@ package dev.orrery.scenarios.language.keys;
 import dev.orrery.scenarios.language.Problem;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
-import dev.orrery.scenarios.language.form.ByKind;
-import dev.orrery.scenarios.language.form.Converted;
 import dev.orrery.scenarios.language.form.Definitions;
 import dev.orrery.scenarios.language.form.Entries;
 import dev.orrery.scenarios.language.form.Form;
@@ -24,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * The keys that a service and the test share: {@code mount}, {@code environment} and {@code files}.
@@ -38,13 +35,6 @@ final class ProgramKeys<R> {
             ProgramKeys::script,
             text -> text,
             Definitions.object("type", "string"));
-
-    static final Form<String> COMMAND = new ByKind<>(
-            "a shell command, or a list of words",
-            SCRIPT,
-            new Converted<>(
-                    new ListForm<>("a shell command, or a list of words", Scalars.TEXT, 1, false), ProgramKeys::joined),
-            command -> SCRIPT);
 
     static final Form<Map<String, String>> FILES = new Entries<>(
             "a mapping from relative paths to strings",
@@ -97,12 +87,6 @@ final class ProgramKeys<R> {
             throw new IllegalArgumentException("a command must not be empty or contain a zero byte");
         }
         return text;
-    }
-
-    private static String joined(List<String> words) {
-        return words.stream()
-                .map(word -> word.matches("[\\w./+:,@%-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
-                .collect(Collectors.joining(" "));
     }
 
     Shape<R> addTo(Shape<R> shape) {

@@ -2,7 +2,9 @@ package dev.orrery.scenarios.language.keys;
 
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.form.Alias;
+import dev.orrery.scenarios.language.form.ByKind;
 import dev.orrery.scenarios.language.form.Choice;
+import dev.orrery.scenarios.language.form.Converted;
 import dev.orrery.scenarios.language.form.Form;
 import dev.orrery.scenarios.language.form.Key;
 import dev.orrery.scenarios.language.form.ListForm;
@@ -16,6 +18,7 @@ import dev.orrery.sim.service.Service.Ready;
 import dev.orrery.sim.service.Service.Restart;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /** Keys of a service: {@code api: {command: ./api, replicas: 2, ready: {port: 8080}}}. */
 final class ServiceKeys {
@@ -24,6 +27,13 @@ final class ServiceKeys {
     private static final String A_TEST = "\ntest: {run: ./test.sh}";
     private static final Form<List<String>> LINES =
             new OneOrList<>(new ListForm<>("a list of lines", Scalars.TEXT, 0, false));
+
+    private static final Form<String> SCRIPT_OR_WORDS = new ByKind<>(
+            "a shell command, or a list of words",
+            ProgramKeys.SCRIPT,
+            new Converted<>(
+                    new ListForm<>("a shell command, or a list of words", Scalars.TEXT, 1, false), ServiceKeys::joined),
+            command -> ProgramKeys.SCRIPT);
 
     private static final Key<Postgres, List<String>> SQL = Key.<Postgres, List<String>>of(
                     "sql",
@@ -73,7 +83,7 @@ final class ServiceKeys {
 
     private static final Key<Service, String> COMMAND = Key.<Service, String>of(
                     "command",
-                    ProgramKeys.COMMAND,
+                    SCRIPT_OR_WORDS,
                     Service::command,
                     "The command that runs the service in the foreground. {self} stands for the node's name and {address} for its IP address.")
             .examples(".venv/bin/python -m shop", "[node, server.js]");
@@ -89,7 +99,7 @@ final class ServiceKeys {
     private static final ProgramKeys<Service> INPUTS = new ProgramKeys<>(Service::inputs, A_COMMAND);
     private static final Key<Service, String> PREPARE = Key.<Service, String>of(
                     "prepare",
-                    ProgramKeys.COMMAND,
+                    SCRIPT_OR_WORDS,
                     Service::prepare,
                     "A command that creates the initial files in /data. It runs once for all seeds, and cannot reach other services.")
             .defaultDescription("none")
@@ -160,6 +170,12 @@ final class ServiceKeys {
                     values.get(RESTART)));
 
     private ServiceKeys() {}
+
+    private static String joined(List<String> words) {
+        return words.stream()
+                .map(word -> word.matches("[\\w./+:,@%-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
+                .collect(Collectors.joining(" "));
+    }
 
     private static void checkReplicas(Values values, Scope scope) {
         if (values.has(POSTGRES) && Objects.requireNonNullElse(values.find(REPLICAS), 1) > 1) {
