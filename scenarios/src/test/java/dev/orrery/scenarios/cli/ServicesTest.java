@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -259,8 +260,8 @@ final class ServicesTest {
         Files.move(directory.resolve("first"), directory.resolve("second"));
         assertEquals(
                 1,
-                Corpus.read(directory.resolve("second/cases/lock.yaml"))
-                        .subject()
+                Objects.requireNonNull(Corpus.read(directory.resolve("second/cases/lock.yaml"))
+                                .subject())
                         .scenario()
                         .faults()
                         .faults()
