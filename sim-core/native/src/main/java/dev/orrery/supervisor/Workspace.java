@@ -22,7 +22,7 @@ final class Workspace {
 
     /** Without pipefail, "pytest | tee log" would pass whatever pytest finds. The trap identifies an assertion that prints nothing. */
     private static final String BASH_SETTINGS = "set -o pipefail; trap 'printf \"\\n" + ServiceHost.FAILED_COMMAND
-            + "%s\\n\" \"${BASH_COMMAND%%[[:cntrl:]]*}\" >&2' ERR; ";
+            + "%s\\n\" \"${BASH_COMMAND%%[[:cntrl:]]*}${PIPESTATUS[1]:+, the end of a pipeline with the statuses ${PIPESTATUS[*]}}\" >&2' ERR; ";
 
     private static final Pattern QUOTED = Pattern.compile("'[^']*'|\"[^\"]*\"|\\d?>&\\d");
     private static final Pattern SINGLE_COMMAND =

@@ -4,6 +4,7 @@ import dev.orrery.sim.service.ServiceHost;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The choice of the line that says why a program failed. It labels and groups failures, and never decides a verdict. */
@@ -21,7 +22,11 @@ final class FailureLine {
             Pattern.compile("E +assert .*"),
             Pattern.compile(" +error: '.+'"),
             Pattern.compile("(panic|fatal error): .*|\\s+\\w+_test\\.go:\\d+: .+|\\s*not ok \\d.*"),
-            Pattern.compile("\\s*([\\w.]*(Error|Exception)|[\\w.]+\\.errors\\.\\w+)( \\[\\w+])?(: .*)?"));
+            Pattern.compile(
+                    "\\s*([\\w.]*(Error|Exception)|[\\w.]+\\.errors\\.\\w+)( \\[\\w+])?(: .*)?|(psql:.*: )?ERROR:  .*"));
+
+    /** The line at whose end Python's unittest prints the message of an assertion that compares collections or strings. */
+    private static final Pattern END_OF_DIFF = Pattern.compile("(?:[-+? ] .*|Diff is .*)? : (.+)");
 
     private FailureLine() {}
 
@@ -42,6 +47,14 @@ final class FailureLine {
             line = REASONS.stream()
                     .flatMap(reason -> latestFirst.stream()
                             .filter(each -> reason.matcher(each).matches()))
+                    .findFirst()
+                    .orElse(line);
+        }
+        if (last.startsWith("FAILED (")) {
+            line = latestFirst.subList(0, latestFirst.indexOf(line)).stream()
+                    .map(END_OF_DIFF::matcher)
+                    .filter(Matcher::matches)
+                    .map(diff -> "AssertionError: " + diff.group(1))
                     .findFirst()
                     .orElse(line);
         }

@@ -15,6 +15,9 @@ final class FailureLineTest {
             E   AssertionError: twice|E   assert not [21]|FAILED t.py::test_a|1 failed, 2 passed in 0.05s # AssertionError: twice
             E   assert 1 == 2|t.py:2: AssertionError|=== 1 failed in 0.01s === # assert 1 == 2
             AssertionError: 1 != 2|Ran 1 test in 0.000s|FAILED (failures=1) # AssertionError: 1 != 2
+            AssertionError: Lists differ: [1] != [2]|- [1]|+ [2] : twice|Ran 1 test in 0.000s|FAILED (failures=1) # AssertionError: twice
+            psql:a.sql:1: ERROR:  order lost|CONTEXT:  PL/pgSQL function inline_code_block line 1 at ASSERT # psql:a.sql:1: ERROR:  order lost
+            ERROR:  relation "t" does not exist|LINE 1: table t|              ^ # ERROR:  relation "t" does not exist
             AssertionError [ERR_ASSERTION]: twice|    at main (t.js:1:1) {|}|Node.js v20.20.2 # AssertionError [ERR_ASSERTION]: twice
             not ok 1 - a|  error: 'money lost'|  code: 'ERR_ASSERTION'|  ... # money lost
             --- FAIL: TestLock (0.00s)|    lock_test.go:9: two holders|FAIL # lock_test.go:9: two holders
