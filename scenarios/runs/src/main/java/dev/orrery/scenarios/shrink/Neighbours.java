@@ -29,6 +29,9 @@ public final class Neighbours {
     private static final long MICROSECOND = 1_000;
     private static final long MAX_TIMEOUT_NANOS = 1_000_000_000;
 
+    /** The delays of all faults for services, whose timing changes by seconds, and which get too few neighbours to leave that to chance. */
+    private static final long[] SERVICE_DELAY_NANOS = {500_000_000, 2_000_000_000, 4_000_000_000L, 8_000_000_000L};
+
     private final Scenario base;
     private final RandomStream random;
 
@@ -55,7 +58,11 @@ public final class Neighbours {
         if (number == 0) {
             return longer;
         }
-        Scenario changed = new Neighbours(longer, random).change();
+        Neighbours neighbours = new Neighbours(longer, random);
+        if (scenario.system().hasServices() && number <= SERVICE_DELAY_NANOS.length) {
+            return neighbours.withMovedFaults(0, SERVICE_DELAY_NANOS[number - 1]);
+        }
+        Scenario changed = neighbours.change();
         return number % 2 == 0 ? changed : changed.withSeed(new Seed(random.next()));
     }
 
