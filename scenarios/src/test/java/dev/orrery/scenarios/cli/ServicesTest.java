@@ -3,13 +3,16 @@ package dev.orrery.scenarios.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.orrery.scenarios.corpus.CaseReplay;
 import dev.orrery.scenarios.corpus.Corpus;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
+import dev.orrery.sim.Progress;
 import dev.orrery.sim.system.SetupException;
 import dev.orrery.supervisor.NativeProgram;
 import java.io.IOException;
@@ -129,6 +132,10 @@ final class ServicesTest {
             1 # command: ON_SECOND_BOOT sleep 999; sleep 5; exit 1 # {pause: own, at: 3s, for: 2s}
             1 # command: 'mkdir /data/lock && sleep 999; sleep 8; exit 1', restart: on-failure # {stop: own, at: 9s}
             0 # command: 'sleep 8; exit 1', restart: on-failure # {stop: own, at: 1s}
+            1 # command: 'mkdir /data/tried && exit 1; mkdir /data/lock && sleep 999; sleep 3; exit 1', restart: on-failure # {stop: own, at: 3s}
+            0 # command: 'mkdir /data/tried && exit 1; sleep 999', restart: on-failure # {stop: own, at: 3s}
+            1 # command: 'mkdir /data/lock || { sleep 3; exit 1; }; sleep 5; rmdir /data/lock', restart: always # {stop: own, at: 2s}
+            0 # command: 'mkdir -p /data/lock; sleep 5; rmdir /data/lock', restart: always # {stop: own, at: 2s}
             1 # command: 'mkdir /data/lock && sleep 999; sleep 8; exit 1' # {stop: own, at: 9s}
             1 # command: 'mkdir /data/lock || exit 0; sleep 999' # {stop: own, at: 1s, for: 1s}
             0 # command: sleep 5 # {stop: own, at: 1s, for: 1s}
@@ -181,6 +188,37 @@ final class ServicesTest {
         run(3, FORGETFUL.replace("sh worker.sh", "sleep 999").replace("'true'", "sh missing.sh") + "expect: test");
         writeForgetfulWorker(".");
         run(0, FORGETFUL + "expect: programs-run");
+    }
+
+    @Test
+    void crashThatOnlyCoincidesWithAFaultIsNotTheExpectedFailure() throws Exception {
+        Files.writeString(directory.resolve("worker.sh"), "sleep 3.5; mkdir /data/tried && sync && exit 1; sleep 999");
+        run(3, FORGETFUL + "expect: programs-run");
+    }
+
+    @Test
+    void passShowsTheErrorThatCountsAsByDesign() throws Exception {
+        assertTrue(run(0, "own: {command: 'sleep 5; echo E42; exit 1', restart: on-failure}", "verify: 'true'", "")
+                .contains(": E42"));
+    }
+
+    @Test
+    void membersOfAPipelineHaveDifferentSignatures() throws Exception {
+        run(1, "idle: {command: sleep 999}", "run: 'false | true | cat'", "");
+        Optional<Signature> first = Signature.of(result());
+        run(1, "idle: {command: sleep 999}", "run: 'true | false | cat'", "");
+        assertNotEquals(first, Signature.of(result()));
+    }
+
+    @Test
+    void slowerStartDoesNotFixACase() throws Exception {
+        writeForgetfulWorker(".");
+        Files.writeString(directory.resolve("own.yaml"), FORGETFUL);
+        orrery(0, "shrink", file("own.yaml"), "--seed", "1", "--out", file("lock.yaml"), "--budget", "8");
+        Path worker = directory.resolve("worker.sh");
+        Files.writeString(worker, "sleep 9; " + Files.readString(worker));
+        assertNotNull(CaseReplay.of(Corpus.read(directory.resolve("lock.yaml")), 10, Progress.NONE)
+                .similar());
     }
 
     @Test

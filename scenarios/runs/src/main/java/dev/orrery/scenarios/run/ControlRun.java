@@ -5,7 +5,6 @@ import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.fault.FaultPlan;
-import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.ProcessExit;
 import dev.orrery.sim.random.Seed;
 import java.util.List;
@@ -35,9 +34,12 @@ record ControlRun(Scenario scenario, Seed seed, boolean isDifferent, Progress pr
                 .findFirst();
     }
 
-    /** Returns whether a node exits in the control run. */
-    boolean exits(NodeId node) {
-        return run().exits().stream().anyMatch(exit -> exit.node().equals(node));
+    /** Returns how often the same node exits with the same status in the control run, from a time in nanoseconds on. */
+    long exitsLike(ProcessExit exit, long from) {
+        return run().exits().stream()
+                .filter(other ->
+                        other.at() >= from && other.node().equals(exit.node()) && other.status() == exit.status())
+                .count();
     }
 
     // An equal system that was read again may have other mounted files.

@@ -31,14 +31,7 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
         } else if (run.readyAt < 0) {
             return List.of(Verdicts.unknown(PROGRAMS, failure.message()), Verdicts.unknown(TEST, "it did not start"));
         }
-        String message = compared(failure, control);
-        // A missing script would otherwise count as the known bug.
-        boolean isOtherBug = hasFaults()
-                && message.startsWith(ControlRun.WITHOUT_FAULTS)
-                && scenario.expectedFailure().equals(Optional.of(failure.check().text()));
-        CheckVerdict failed = isOtherBug
-                ? Verdicts.unknown(failure.check().text(), message)
-                : verdicts.failure(failure.check().text(), message, failure.at());
+        CheckVerdict failed = failed(failure.check().text(), compared(failure, control), failure.at(), verdicts);
         return failure.check() == StandingCheck.TEST
                 ? List.of(failed)
                 : List.of(
@@ -46,6 +39,14 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
                         run.hasTestPassed
                                 ? passedTest()
                                 : Verdicts.unknown(TEST, "the run ended before it could finish"));
+    }
+
+    private CheckVerdict failed(String check, String message, long at, Verdicts verdicts) {
+        // A missing script would otherwise count as the known bug.
+        boolean isOtherBug = hasFaults()
+                && message.startsWith(ControlRun.WITHOUT_FAULTS)
+                && scenario.expectedFailure().equals(Optional.of(check));
+        return isOtherBug ? Verdicts.unknown(check, message) : verdicts.failure(check, message, at);
     }
 
     /** Returns a failure's message, with the result of the same seed without faults. */
@@ -104,14 +105,13 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
             Optional<CheckVerdict> without =
                     control.objection().filter(check -> check.name().equals(PROGRAMS));
             if (without.isPresent()) {
-                return verdicts.failure(
-                        PROGRAMS, without.get().message(), excused.get(0).at());
+                return failed(PROGRAMS, without.get().message(), excused.get(0).at(), verdicts);
             }
         }
         CrashRule rule = new CrashRule(setup.simulation(), setup.faults());
         for (ProcessExit exit : exits) {
             boolean isDown = exit.status() == 0 && setup.simulation().hasFinished(exit.node());
-            if (isDown && rule.isAffected(exit, scenario.duration()) && !control.exits(exit.node())) {
+            if (isDown && rule.isAffected(exit, scenario.duration()) && control.exitsLike(exit, 0) == 0) {
                 return verdicts.failure(
                         PROGRAMS,
                         exit.node() + " exited with status 0 after a fault, and stays down"
@@ -119,11 +119,16 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
                         exit.at());
             }
         }
-        for (ProcessExit crash : run.lateExits) {
-            long times = run.lateExits.stream()
+        // An exit during the start, a single exit or an exit with another status does not show that a loop is by
+        // design.
+        List<ProcessExit> unusual = run.lateExits.stream()
+                .filter(exit -> control.isDifferent() && control.exitsLike(exit, run.readyAt) < 2)
+                .toList();
+        for (ProcessExit crash : unusual) {
+            long times = unusual.stream()
                     .filter(other -> other.node().equals(crash.node()))
                     .count();
-            if (times >= CrashRule.LOOP_CRASHES && control.isDifferent() && !control.exits(crash.node())) {
+            if (times >= CrashRule.LOOP_CRASHES) {
                 return verdicts.failure(
                         PROGRAMS,
                         new CrashRule.Breach(crash, true).describe()
@@ -131,6 +136,11 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
                         crash.at());
             }
         }
+        return new CheckVerdict(PROGRAMS, Verdict.PASS, describe(exits), null, null, List.of());
+    }
+
+    /** Describes exits that break no rule. Only the reader can judge whether the last error is really by design. */
+    private String describe(List<ProcessExit> exits) {
         Map<String, Long> counts = new LinkedHashMap<>();
         exits.forEach(exit -> counts.merge(
                 exit.node()
@@ -144,8 +154,16 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
         String message = counts.entrySet().stream()
                 .map(each -> each.getKey() + (each.getValue() > 1 ? " " + Counted.times(each.getValue()) : ""))
                 .collect(Collectors.joining(", "));
-        return new CheckVerdict(
-                PROGRAMS, Verdict.PASS, message.isEmpty() ? "no service crashed" : message, null, null, List.of());
+        String lastError = run.lateExits.stream()
+                .filter(exit -> exit.status() != 0)
+                .reduce((earlier, later) -> later)
+                .map(exit -> "; after the test, " + exit.node() + " exited with " + CrashRule.status(exit)
+                        + FailureLine.suffix(setup.log.outputBefore(exit))
+                                .lines()
+                                .findFirst()
+                                .orElse(""))
+                .orElse("");
+        return message.isEmpty() ? "no service crashed" : message + lastError;
     }
 
     /** Returns warnings if the test missed most or all of the faults. Computing takes no virtual time, so this happens easily. */
