@@ -15,7 +15,6 @@ import dev.orrery.sim.time.Durations;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 
@@ -350,14 +349,10 @@ public final class IndexPage {
             row.open("td").element("code", beside).close();
             page.number(Integer.toString(comparison.seeds()));
             page.cell(comparison.what());
-            page.number(times(comparison.ratio()));
-            page.number(times(comparison.low()) + " – " + times(comparison.high()));
+            page.number(Format.twoDecimals(comparison.ratio()));
+            page.number(Format.twoDecimals(comparison.low()) + " – " + Format.twoDecimals(comparison.high()));
             page.endRow();
         }
-    }
-
-    private static String times(double ratio) {
-        return String.format(Locale.ROOT, "%.2f", ratio);
     }
 
     private void studies() {

@@ -54,7 +54,7 @@ record LogTables(LogAnalysis log, int maxRows) {
         return List.of(
                 group.name(),
                 Format.count(group.requests()),
-                Double.isNaN(server.load()) ? "-" : String.format(Locale.ROOT, "%.2fx", server.load()),
+                Double.isNaN(server.load()) ? "-" : Format.times(server.load()),
                 log.total.latency() == null ? "-" : number(log.concurrency(group)),
                 Format.count(group.errors()),
                 group.text(LatencyFigures::p50),

@@ -19,6 +19,7 @@ final class FormatTest {
     void countOfOneThingIsSingular() {
         assertEquals("1 node", Format.count(1, "node"));
         assertEquals("0 nodes", Format.count(0, "node"));
+        assertEquals("10,000 nodes", Format.count(10_000, "node"));
     }
 
     @Test
@@ -49,5 +50,12 @@ final class FormatTest {
         assertEquals("100\u202F%", Format.percent(7, 7));
         assertEquals("99.9\u202F%", Format.percent(99_999, 100_000));
         assertEquals("0.1\u202F%", Format.percent(1, 100_000));
+    }
+
+    @Test
+    void speedIsAFactorOfRealTime() {
+        assertEquals("143x", Format.speed(60_000_000_000L, 420_000_000L));
+        assertEquals("1.5x", Format.speed(15, 10));
+        assertEquals("6,000x", Format.speed(60_000_000_000L, 10_000_000L));
     }
 }

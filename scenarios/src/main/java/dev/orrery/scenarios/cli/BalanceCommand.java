@@ -11,6 +11,7 @@ import dev.orrery.reports.balance.SimulationInput;
 import dev.orrery.reports.balance.SimulationReport;
 import dev.orrery.reports.balance.Threshold;
 import dev.orrery.reports.balance.TrafficReader;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.cli.options.ChosenPlacement;
 import dev.orrery.scenarios.cli.options.KeyOptions;
 import dev.orrery.scenarios.cli.options.LogFormatOption;
@@ -22,7 +23,6 @@ import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.BalanceSummary;
 import dev.orrery.scenarios.cli.output.Browser;
 import dev.orrery.scenarios.cli.output.CommandOutput;
-import dev.orrery.scenarios.cli.output.Numbers;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.cli.output.Reproduction;
 import dev.orrery.scenarios.folder.FolderException;
@@ -215,8 +215,8 @@ final class BalanceCommand implements Callable<Integer> {
 
     private static void checkSize(@Nullable Placement placement) {
         if (placement != null && placement.members().size() > BalanceInput.MAX_NODES) {
-            throw new IllegalArgumentException("a report supports at most " + Numbers.count(BalanceInput.MAX_NODES)
-                    + " nodes, not " + Numbers.count(placement.members().size()) + "; orrery place has no such limit");
+            throw new IllegalArgumentException("a report supports at most " + Format.count(BalanceInput.MAX_NODES)
+                    + " nodes, not " + Format.count(placement.members().size()) + "; orrery place has no such limit");
         }
     }
 

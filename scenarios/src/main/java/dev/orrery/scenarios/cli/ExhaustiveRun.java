@@ -1,11 +1,11 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.Report;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.cli.options.ExhaustiveOptions;
 import dev.orrery.scenarios.cli.options.ScenarioArgument;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.ExhaustiveSummary;
-import dev.orrery.scenarios.cli.output.Numbers;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.cli.output.Reproduction;
 import dev.orrery.scenarios.cli.output.RunOutput;
@@ -146,7 +146,7 @@ final class ExhaustiveRun {
         Search search = new Search(model, bounds, options.order());
         try (Interruption interruption = Interruption.watch()) {
             return search.run(interruption.cancelling((states, maxStates) -> {
-                display.setDetail("depth " + Numbers.count(search.depth()));
+                display.setDetail("depth " + Format.count(search.depth()));
                 progress.report(states, maxStates);
             }));
         } finally {

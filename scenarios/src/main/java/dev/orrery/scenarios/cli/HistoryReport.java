@@ -7,7 +7,7 @@ import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.series.HistoryFaults;
 import dev.orrery.reports.series.HistoryPlots;
-import dev.orrery.scenarios.cli.output.Numbers;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.cli.output.TextLayout;
 import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
@@ -100,7 +100,7 @@ final class HistoryReport {
         return zeros == 0
                 ? Optional.empty()
                 : Optional.of(
-                        Numbers.count(zeros, "operation") + " took less than one tick of the clock. The charts show"
+                        Format.count(zeros, "operation") + " took less than one tick of the clock. The charts show"
                                 + " a latency of 0 at the lower end of the axis");
     }
 
@@ -115,21 +115,21 @@ final class HistoryReport {
     }
 
     private String extent() {
-        return Numbers.count(history.size(), "operation") + " in " + Durations.brief(history.lastAt());
+        return Format.count(history.size(), "operation") + " in " + Durations.brief(history.lastAt());
     }
 
     private String outcomes(String separator) {
         OperationCounts counts = OperationCounts.of(history);
         long unknown = counts.info() + counts.open();
-        return Numbers.count(counts.ok()) + " ok"
-                + (counts.fail() > 0 ? separator + Numbers.count(counts.fail()) + " failed" : "")
-                + (unknown > 0 ? separator + Numbers.count(unknown) + " unknown" : "");
+        return Format.count(counts.ok()) + " ok"
+                + (counts.fail() > 0 ? separator + Format.count(counts.fail()) + " failed" : "")
+                + (unknown > 0 ? separator + Format.count(unknown) + " unknown" : "");
     }
 
     private List<List<String>> rows() {
         List<List<String>> rows = new ArrayList<>();
         for (LatencyFigures each : latencies) {
-            List<String> row = new ArrayList<>(List.of(each.f(), Numbers.count(each.count())));
+            List<String> row = new ArrayList<>(List.of(each.f(), Format.count(each.count())));
             LongStream.of(each.p50(), each.p90(), each.p99(), each.p999(), each.max(), each.mean())
                     .forEach(nanos -> row.add(Durations.brief(nanos)));
             rows.add(row);

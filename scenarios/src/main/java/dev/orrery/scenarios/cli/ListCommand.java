@@ -1,9 +1,9 @@
 package dev.orrery.scenarios.cli;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.cli.options.Listing;
 import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.ListingDetails;
-import dev.orrery.scenarios.cli.output.Numbers;
 import dev.orrery.scenarios.cli.output.Suggestions;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.cli.output.TextLayout;
@@ -189,7 +189,7 @@ final class ListCommand implements Runnable {
             out.println();
         }
         String command = ("orrery list " + CAMPAIGN + " " + String.join(" ", words)).strip();
-        Terminal.printFitted(Numbers.count(hidden, "campaign scenario") + " not shown; see: " + command, out);
+        Terminal.printFitted(Format.count(hidden, "campaign scenario") + " not shown; see: " + command, out);
     }
 
     private static boolean mentions(Map<String, Object> item, List<String> words) {

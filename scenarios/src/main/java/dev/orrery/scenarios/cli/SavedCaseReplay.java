@@ -1,8 +1,8 @@
 package dev.orrery.scenarios.cli;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.cli.output.CommandOutput;
-import dev.orrery.scenarios.cli.output.Numbers;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.cli.output.ReplayReport;
 import dev.orrery.scenarios.cli.output.Reproduction;
@@ -97,7 +97,7 @@ final class SavedCaseReplay {
             case INCONCLUSIVE -> symbols.uncertain("UNKNOWN");
             case PASS -> symbols.success("PASSED");
         };
-        output.print(List.of(heading + "  " + Numbers.count(cases, "case") + ": " + failing
+        output.print(List.of(heading + "  " + Format.count(cases, "case") + ": " + failing
                 + (failing == 1 ? " still fails, " : " still fail, ") + fixed + " fixed, " + inapplicable
                 + (inapplicable == 1 ? " no longer applies" : " no longer apply")));
     }

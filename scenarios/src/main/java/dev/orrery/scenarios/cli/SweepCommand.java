@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.OutputOptions;
 import dev.orrery.scenarios.cli.options.OverrideOption;
@@ -9,7 +10,6 @@ import dev.orrery.scenarios.cli.options.SchedulerOptions;
 import dev.orrery.scenarios.cli.options.Shard;
 import dev.orrery.scenarios.cli.options.SweepEngineOptions;
 import dev.orrery.scenarios.cli.options.VersionProvider;
-import dev.orrery.scenarios.cli.output.Numbers;
 import dev.orrery.scenarios.cli.output.PctGuarantee;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.cli.output.Reproduction;
@@ -218,8 +218,8 @@ final class SweepCommand implements Callable<Integer> {
         SweepOutput output = new SweepOutput(outputOptions.of(spec.commandLine(), json));
         output.begin(argument.subject(), plan);
         if (!resume && folder.earlier() > 0 && folder.earlier() < plan.range().count()) {
-            output.printNote("an earlier sweep already ran " + Numbers.count(folder.earlier()) + " of these "
-                    + Numbers.count(plan.range().count(), "seed") + "; use --resume to continue it");
+            output.printNote("an earlier sweep already ran " + Format.count(folder.earlier()) + " of these "
+                    + Format.count(plan.range().count(), "seed") + "; use --resume to continue it");
         }
         if (argument.subject().scenario().schedule() instanceof Schedule.Pct pct) {
             long chains = firstRun(argument.subject()).result().scheduler().chains();
@@ -251,7 +251,7 @@ final class SweepCommand implements Callable<Integer> {
             output.printPath("summary", folder.summary());
         } else {
             output.printNote("this sweep ran fewer seeds than an earlier one, so " + folder.summary()
-                    + " still covers the first " + Numbers.count(folder.earlier(), "seed")
+                    + " still covers the first " + Format.count(folder.earlier(), "seed")
                     + "; use --resume to continue from there");
         }
         writeJUnit(summary, reproduction, pace);
@@ -319,7 +319,7 @@ final class SweepCommand implements Callable<Integer> {
 
                 @Override
                 public void failed(long runs) {
-                    display.setDetail(Numbers.count(runs) + " failed");
+                    display.setDetail(Format.count(runs) + " failed");
                 }
 
                 @Override

@@ -4,8 +4,8 @@ import static dev.orrery.scenarios.cli.CommandLineRun.orrery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
-import dev.orrery.scenarios.cli.output.Numbers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,8 +50,8 @@ final class SchedulerOptionsTest {
         long chains = result().path("scheduler").path("chains").asLong();
         assertTrue(
                 outcome.out()
-                        .contains("pct finds a bug of depth 2 in at least 1 of " + Numbers.count(chains * 900)
-                                + " runs on average: n·k^1, n = " + Numbers.count(chains, "chain")
+                        .contains("pct finds a bug of depth 2 in at least 1 of " + Format.count(chains * 900)
+                                + " runs on average: n·k^1, n = " + Format.count(chains, "chain")
                                 + ", k = 900 events"),
                 outcome::out);
     }

@@ -16,9 +16,9 @@ public final class Counted {
     }
 
     /** A number such as {@code 24,028}. Every check of a sweep calls this, and a formatter would be too slow. */
-    private static String grouped(long count) {
+    public static String grouped(long count) {
         StringBuilder digits = new StringBuilder().append(count);
-        for (int comma = digits.length() - 3; comma > 0; comma -= 3) {
+        for (int comma = digits.length() - 3; comma > (count < 0 ? 1 : 0); comma -= 3) {
             digits.insert(comma, ',');
         }
         return digits.toString();

@@ -1,7 +1,7 @@
 package dev.orrery.reports.balance;
 
-import static dev.orrery.reports.balance.Figures.percent;
-import static dev.orrery.reports.balance.Figures.times;
+import static dev.orrery.reports.text.Format.percent;
+import static dev.orrery.reports.text.Format.times;
 
 import dev.orrery.reports.balance.BalanceAnalysis.WhatIf;
 import dev.orrery.reports.figure.Figure;

@@ -1,7 +1,7 @@
 package dev.orrery.reports.balance;
 
-import static dev.orrery.reports.balance.Figures.percent;
-import static dev.orrery.reports.balance.Figures.times;
+import static dev.orrery.reports.text.Format.percent;
+import static dev.orrery.reports.text.Format.times;
 
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.reports.balance.BalanceAnalysis.WhatIf;
@@ -62,7 +62,7 @@ record Findings(BalanceAnalysis analysis) {
                                         ? "Only a part of each key is hashed, so keys stay together in "
                                                 + Format.count(keys.size(), "group") + ". The hottest group, "
                                         : "The hottest key, ")
-                                + Figures.key(keys.text(hottest)) + ", gets "
+                                + Format.key(keys.text(hottest)) + ", gets "
                                 + percent((double) keys.requests(hottest) / keys.requests()) + " of all requests.",
                 "With these keys, even an ideal hash function gives " + times(skew.low()) + " to " + times(skew.high())
                         + " (90% of trials).",
@@ -124,7 +124,7 @@ record Findings(BalanceAnalysis analysis) {
         }
         List<String> backups = analysis.input.rules().backups();
         if (!backups.isEmpty()) {
-            lines.add("Backup servers (" + Figures.key(String.join(", ", backups))
+            lines.add("Backup servers (" + Format.key(String.join(", ", backups))
                     + ") get requests only when the balancer finds all other servers down.");
         }
         analysis.untriedFailures.forEach(

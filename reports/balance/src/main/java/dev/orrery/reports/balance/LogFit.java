@@ -105,7 +105,7 @@ final class LogFit {
             long own = durations(request -> request.server().equals(server)).median();
             LatencyDistribution others = durations(request -> !request.server().equals(server));
             if (others.count() >= MIN_PER_SERVER && own > SLOWER * others.median() + MILLISECOND) {
-                warnings.add(Figures.key(server) + " is slower than the other servers in the log (p50 "
+                warnings.add(Format.key(server) + " is slower than the other servers in the log (p50 "
                         + Durations.brief(own) + " against " + Durations.brief(others.median())
                         + "). Simulated servers are equally fast, so a policy that avoids it may gain more than shown");
             }
@@ -113,6 +113,6 @@ final class LogFit {
     }
 
     private static String busiest(Load load) {
-        return load.mostLoaded() + " at " + Figures.times(load.maxOverMean());
+        return load.mostLoaded() + " at " + Format.times(load.maxOverMean());
     }
 }

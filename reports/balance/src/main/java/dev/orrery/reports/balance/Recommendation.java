@@ -1,7 +1,7 @@
 package dev.orrery.reports.balance;
 
-import static dev.orrery.reports.balance.Figures.percent;
-import static dev.orrery.reports.balance.Figures.times;
+import static dev.orrery.reports.text.Format.percent;
+import static dev.orrery.reports.text.Format.times;
 
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.Members;
@@ -174,7 +174,7 @@ final class Recommendation {
                                 + times(analysis.skew.high()) + " on these keys";
         return "Spread the hot keys instead of changing the algorithm, because " + cause + ": "
                 + (analysis.hasGroups()
-                        ? "split, cache or replicate groups such as " + Figures.key(keys.text(hottest))
+                        ? "split, cache or replicate groups such as " + Format.key(keys.text(hottest))
                         : "cache or replicate them")
                 + loadBound()
                 + " to take " + percent(analysis.usage().requests().excessOver(target))

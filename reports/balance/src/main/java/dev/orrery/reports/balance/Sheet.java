@@ -38,13 +38,13 @@ final class Sheet<T> {
             }
             return switch (this) {
                 case TEXT -> value.toString();
-                case KEY -> Figures.key(value.toString());
+                case KEY -> Format.key(value.toString());
                 case COUNT -> Format.count(((Number) value).longValue());
                 case NUMBER -> Format.number((Double) value);
-                case BYTES -> Figures.bytes((Long) value);
+                case BYTES -> Format.bytes((Long) value);
                 case DURATION -> Durations.brief((Long) value);
-                case FRACTION -> Figures.percent((Double) value);
-                case RATIO -> Figures.times((Double) value);
+                case FRACTION -> Format.percent((Double) value);
+                case RATIO -> Format.times((Double) value);
             };
         }
     }

@@ -72,7 +72,7 @@ public final class SimulationReport {
     private String failures(Result result) {
         return result.errors() == 0
                 ? "no request fails"
-                : Figures.percent((double) result.errors() / comparison.entries.size()) + " of requests fail";
+                : Format.percent((double) result.errors() / comparison.entries.size()) + " of requests fail";
     }
 
     private List<Result> under(String condition) {

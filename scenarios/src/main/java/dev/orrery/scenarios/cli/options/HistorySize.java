@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.cli.options;
 
-import dev.orrery.scenarios.cli.output.Numbers;
+import dev.orrery.reports.text.Format;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +59,7 @@ public record HistorySize(long operations, long neededBytes) {
         long least = Math.max(neededBytes + neededBytes / 4, heapBytes + heapBytes / 2);
         String what = operations == 0
                 ? "this history needs"
-                : "roughly " + Numbers.count(rounded(operations)) + " operations need";
+                : "roughly " + Format.count(rounded(operations)) + " operations need";
         return what + " about " + gigabytes(least) + " of memory, but the JVM heap is limited to "
                 + gigabytes(heapBytes)
                 + "; increase it, for example with JAVA_TOOL_OPTIONS=-Xmx" + (long) Math.ceil(least / GIGA)

@@ -5,6 +5,7 @@ import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.BarPlot;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.assess.Assessment;
 import dev.orrery.scenarios.assess.Finding;
@@ -133,11 +134,11 @@ public record AssessmentReport(
             settings.add(cluster.description());
         }
         settings.add("The system is " + cluster.system().provider().name() + ", with "
-                + Numbers.count(cluster.system().serverCount(), "server") + ".");
+                + Format.count(cluster.system().serverCount(), "server") + ".");
         settings.addAll(notes);
         settings.add("Long faults last " + Durations.format(assessment.timing().fault()) + ".");
         settings.add("Each result is the mean of "
-                + Numbers.count(assessment.baseline().samples().size(), "run") + ", except for the worst outage.");
+                + Format.count(assessment.baseline().samples().size(), "run") + ", except for the worst outage.");
         settings.add("Outage: the longest time in which no request succeeded, or no write. Writes lost: acknowledged"
                 + " writes that the cluster no longer has at the end. Errors: operations that failed or have an unknown"
                 + " outcome, in excess of the baseline.");

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.assess.Assessment;
 import dev.orrery.scenarios.assess.FailureMode.Evidence;
@@ -32,8 +33,8 @@ public record AssessmentSummary(Assessment assessment, Function<Finding, String>
         Scenario scenario = cluster.scenario();
         return symbols.strong(scenario.name()) + "  "
                 + (like.isEmpty() ? scenario.system().provider().name() : like) + ", "
-                + Numbers.count(scenario.system().serverCount(), "server") + ", "
-                + Numbers.count(scenario.workload().load().clients(), "client") + ", seeds " + seeds;
+                + Format.count(scenario.system().serverCount(), "server") + ", "
+                + Format.count(scenario.workload().load().clients(), "client") + ", seeds " + seeds;
     }
 
     /**
@@ -77,7 +78,7 @@ public record AssessmentSummary(Assessment assessment, Function<Finding, String>
             lines.add("");
             lines.add(TextLayout.INDENT + symbols.fail() + " " + text.when(breach) + ", in "
                     + breach.failures().size() + " of "
-                    + Numbers.count(breach.samples().size(), "seed"));
+                    + Format.count(breach.samples().size(), "seed"));
             breach.failures().get(0).violations().values().forEach(reason -> lines.add(TextLayout.field("", reason)));
             lines.add(TextLayout.field("reproduce", reproduction.apply(breach)));
         }

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.assess.Assessment;
 import dev.orrery.scenarios.assess.FailureMode.Evidence;
 import dev.orrery.scenarios.assess.Finding;
@@ -61,9 +62,7 @@ record AssessmentText(Assessment assessment) {
         if (isPartial && finding.broken().stream().anyMatch(Sample::isLoss)) {
             return "some";
         }
-        return isPartial || Double.isNaN(mean)
-                ? "unknown"
-                : Numbers.count(Math.max(mean > 0 ? 1 : 0, Math.round(mean)));
+        return isPartial || Double.isNaN(mean) ? "unknown" : Format.count(Math.max(mean > 0 ? 1 : 0, Math.round(mean)));
     }
 
     private static String duration(double nanos) {
@@ -80,7 +79,7 @@ record AssessmentText(Assessment assessment) {
     String change(Effect effect) {
         Finding without = effect.without();
         Finding with = effect.with();
-        String ofRuns = " of " + Numbers.count(with.samples().size(), "run");
+        String ofRuns = " of " + Format.count(with.samples().size(), "run");
         return switch (effect.metric()) {
             case GUARANTEES ->
                 effect.isGain()
@@ -113,8 +112,8 @@ record AssessmentText(Assessment assessment) {
 
     /** Returns the words for a mitigation without a cost. They include the number of seeds, because few seeds can miss a rare cost. */
     String noCost() {
-        return "nothing in " + Numbers.count(assessment.tested().size(), "failure mode") + " with "
-                + Numbers.count(assessment.baseline().samples().size(), "seed") + " each";
+        return "nothing in " + Format.count(assessment.tested().size(), "failure mode") + " with "
+                + Format.count(assessment.baseline().samples().size(), "seed") + " each";
     }
 
     /** Returns a clause such as {@code if the leader loses power}. */
@@ -135,7 +134,7 @@ record AssessmentText(Assessment assessment) {
         if (!breaches.isEmpty()) {
             int others = breaches.size() - 1;
             parts.add("guarantees violated " + when(breaches.get(0))
-                    + (others == 0 ? "" : ", and in " + Numbers.count(others, "more failure mode")));
+                    + (others == 0 ? "" : ", and in " + Format.count(others, "more failure mode")));
             if (!voids.isEmpty()) {
                 parts.add("not simulated: " + voids);
             }
@@ -152,13 +151,13 @@ record AssessmentText(Assessment assessment) {
             parts.add("no run failed, but some had no verdict");
         } else {
             long validated = count(Evidence.VALIDATED);
-            parts.add("all guarantees held in " + Numbers.count(known.size(), "failure mode")
+            parts.add("all guarantees held in " + Format.count(known.size(), "failure mode")
                     + (count(Evidence.MODELLED) > 0
                             ? " (" + (validated == 0 ? "none" : validated) + " validated)"
                             : ""));
         }
         if (count(Evidence.CANNOT_SAY) > 0) {
-            parts.add("cannot say for " + Numbers.count(count(Evidence.CANNOT_SAY), "failure mode"));
+            parts.add("cannot say for " + Format.count(count(Evidence.CANNOT_SAY), "failure mode"));
         }
         known.stream()
                 .filter(finding -> breaches.isEmpty() && finding.worst(Sample::lost) > 0)

@@ -75,7 +75,7 @@ public record BalanceSummary(BalanceReport report, CommandOutput output) {
         lines.addAll(TextLayout.table(nodes.columns(), nodes.rows(), 1));
         if (nodes.rows().size() < report.nodeCount()) {
             lines.add(TextLayout.INDENT + "and "
-                    + Numbers.count(report.nodeCount() - nodes.rows().size())
+                    + Format.count(report.nodeCount() - nodes.rows().size())
                     + " with less load; --verbose lists them");
         }
         lines.add("");

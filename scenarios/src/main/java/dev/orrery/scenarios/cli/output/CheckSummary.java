@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.Outage;
@@ -57,8 +58,8 @@ final class CheckSummary {
             long untested = folded.size() - passed;
             String noun = listed.isEmpty() ? "check" : "other check";
             String counts = passed == 0
-                    ? symbols.notExercised() + " " + Numbers.count(untested, noun) + " not exercised"
-                    : symbols.pass() + " " + Numbers.count(passed, noun) + " passed"
+                    ? symbols.notExercised() + " " + Format.count(untested, noun) + " not exercised"
+                    : symbols.pass() + " " + Format.count(passed, noun) + " passed"
                             + (untested == 0 ? "" : ", " + untested + " not exercised");
             lines.add(INDENT + counts + " (-v lists them)");
         }

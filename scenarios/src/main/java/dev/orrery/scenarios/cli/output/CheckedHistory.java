@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.history.DefaultLevel;
 import dev.orrery.scenarios.history.HistoryFile;
@@ -63,7 +64,7 @@ public record CheckedHistory(
         History history = file.history();
         List<String> lines = new ArrayList<>();
         lines.add(symbols.strong(ControlCharacters.escape(name)) + "  "
-                + file.format().text() + ", " + Numbers.count(history.size(), "operation") + " from " + processes()
+                + file.format().text() + ", " + Format.count(history.size(), "operation") + " from " + processes()
                 + keys());
         lines.add(TextLayout.field("model", model + (origin.isEmpty() ? "" : ", " + origin)));
         if (history.reading() != null) {
@@ -89,8 +90,8 @@ public record CheckedHistory(
         OperationCounts counts = OperationCounts.of(history);
         lines.add(TextLayout.field(
                 "operations",
-                Numbers.count(counts.ok()) + " ok" + Numbers.countIfAny(counts.fail(), "failed")
-                        + Numbers.countIfAny(counts.info() + counts.open(), "unknown")));
+                Format.count(counts.ok()) + " ok" + countIfAny(counts.fail(), "failed")
+                        + countIfAny(counts.info() + counts.open(), "unknown")));
         lines.add(verdictLine(symbols));
         return lines;
     }
@@ -108,7 +109,7 @@ public record CheckedHistory(
 
     /** Returns the last line: the verdict. */
     public String verdictLine(StatusSymbols symbols) {
-        String time = Numbers.wallTime(nanos);
+        String time = Format.wallTime(nanos);
         List<String> names = results.stream()
                 .filter(result -> Verdict.of(result.outcome()) == verdict() && result.notExercised() == null)
                 .map(CheckResult::name)
@@ -185,7 +186,7 @@ public record CheckedHistory(
                 .map(operation -> file.history().sessionOf(operation.process()))
                 .distinct()
                 .count();
-        return Numbers.count(count) + (count == 1 ? " process" : " processes");
+        return Format.count(count) + (count == 1 ? " process" : " processes");
     }
 
     private String keys() {
@@ -194,6 +195,11 @@ public record CheckedHistory(
                 .filter(Objects::nonNull)
                 .distinct()
                 .count();
-        return keys == 0 ? "" : " on " + Numbers.count(keys, "key");
+        return keys == 0 ? "" : " on " + Format.count(keys, "key");
+    }
+
+    /** Returns a number and a word after two spaces, to continue a line; empty if the number is 0. */
+    private static String countIfAny(long count, String word) {
+        return count == 0 ? "" : "  " + Format.count(count) + " " + word;
     }
 }

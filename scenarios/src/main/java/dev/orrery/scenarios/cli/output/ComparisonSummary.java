@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.compare.ComparedMeasure;
 import dev.orrery.scenarios.compare.Comparison;
 import dev.orrery.scenarios.compare.Comparison.Certainty;
@@ -38,12 +39,12 @@ public final class ComparisonSummary {
     /** Returns the first line, which is known before the runs. */
     public static String heading(List<Variant> variants, SeedRange seeds, StatusSymbols symbols) {
         return RunSummary.heading(variants.get(0).subject(), "seeds " + seeds, symbols) + ", "
-                + Numbers.count(variants.size(), "variant");
+                + Format.count(variants.size(), "variant");
     }
 
     /** Returns a variant that failed, and in how many seeds. */
     public static String failure(Comparison.Failure failure) {
-        return failure.variant().name() + ", in " + Numbers.count(failure.seeds(), "seed");
+        return failure.variant().name() + ", in " + Format.count(failure.seeds(), "seed");
     }
 
     /**
@@ -92,7 +93,7 @@ public final class ComparisonSummary {
         List<String> lines = new ArrayList<>();
         for (Result result : comparison.results()) {
             lines.add(styled(result) + "  " + result.variant().name() + ", in "
-                    + Numbers.count(comparison.done(), "seed"));
+                    + Format.count(comparison.done(), "seed"));
             add(lines, "better", result.better());
             add(lines, "worse", result.worse());
             add(lines, "other", result.other());

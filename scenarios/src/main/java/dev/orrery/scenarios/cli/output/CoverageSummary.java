@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.coverage.Holes.Hole;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,7 @@ final class CoverageSummary {
             }
         }
         if (holes.size() > MAX_SHOWN) {
-            lines.add(TextLayout.INDENT + Numbers.count(holes.size() - MAX_SHOWN, "more group")
+            lines.add(TextLayout.INDENT + Format.count(holes.size() - MAX_SHOWN, "more group")
                     + " in the summary file, under \"holes\"");
         }
         return lines;

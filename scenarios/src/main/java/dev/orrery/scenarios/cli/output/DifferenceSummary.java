@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.diff.ComparedEvent;
 import dev.orrery.scenarios.diff.ComparedRun.Latency;
 import dev.orrery.scenarios.diff.RunDifference;
@@ -41,7 +42,7 @@ public final class DifferenceSummary {
 
     private List<String> differences(StatusSymbols symbols, boolean quiet) {
         if (difference.isNone()) {
-            return List.of(symbols.success("SAME") + "  " + Numbers.count(difference.same(), "traced event"));
+            return List.of(symbols.success("SAME") + "  " + Format.count(difference.same(), "traced event"));
         }
         List<String> lines = new ArrayList<>();
         if (!quiet) {
@@ -63,10 +64,10 @@ public final class DifferenceSummary {
             lines.addAll(pairs(symbols.strong("Faults"), difference.faults(), text -> text));
             lines.addAll(pairs(symbols.strong("Latency"), difference.latency(), DifferenceSummary::latency));
         }
-        lines.add(symbols.failure("DIFFERENT") + "  " + Numbers.count(difference.same(), "identical event") + ", "
-                + Numbers.count(difference.later()) + " at different times, " + Numbers.count(difference.changed())
-                + " with different contents, " + Numbers.count(difference.onlyFirst()) + " only in a, "
-                + Numbers.count(difference.onlySecond()) + " only in b");
+        lines.add(symbols.failure("DIFFERENT") + "  " + Format.count(difference.same(), "identical event") + ", "
+                + Format.count(difference.later()) + " at different times, " + Format.count(difference.changed())
+                + " with different contents, " + Format.count(difference.onlyFirst()) + " only in a, "
+                + Format.count(difference.onlySecond()) + " only in b");
         return lines;
     }
 

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.document.ReleasedNames;
@@ -73,7 +74,7 @@ public final class ExhaustiveSummary {
         addPassed(found.stateInvariants(), violated, "in each state by itself", "no single state tests it");
         if (counterexample != null) {
             lines.add(INDENT + symbols.fail() + " " + violated + "  after "
-                    + Numbers.count(counterexample.way().size(), "step"));
+                    + Format.count(counterexample.way().size(), "step"));
             lines.add(INDENT.repeat(3) + counterexample.message());
         }
         List<String> onHistories = scenario.checks().stream()
@@ -105,9 +106,9 @@ public final class ExhaustiveSummary {
 
     private void addBounds() {
         List<String> limits = new ArrayList<>();
-        limits.add(bounds.depth() == Integer.MAX_VALUE ? "any depth" : Numbers.count(bounds.depth(), "step"));
+        limits.add(bounds.depth() == Integer.MAX_VALUE ? "any depth" : Format.count(bounds.depth(), "step"));
         limits.add(bounds.crashes() == 1 ? "1 crash" : bounds.crashes() + " crashes");
-        limits.add(Numbers.count(bounds.timers(), "timeout") + " per server");
+        limits.add(Format.count(bounds.timers(), "timeout") + " per server");
         limits.add(bounds.drops() + " dropped and " + bounds.duplicates() + " duplicated messages");
         bounds.states().forEach((name, highest) -> limits.add(name + " up to " + highest));
         add(
@@ -115,21 +116,21 @@ public final class ExhaustiveSummary {
                 String.join(", ", limits)
                         + (found.beyond() == 0
                                 ? ""
-                                : " (" + Numbers.count(found.beyond(), "step") + " beyond them not taken)"));
+                                : " (" + Format.count(found.beyond(), "step") + " beyond them not taken)"));
     }
 
     private void addStates() {
         double seconds = Math.max(1, nanos) / NANOS_PER_SECOND;
         add(
                 "states",
-                Numbers.count(found.states()) + ", with " + Numbers.count(found.steps(), "step")
+                Format.count(found.states()) + ", with " + Format.count(found.steps(), "step")
                         + " between them, depth "
-                        + found.depth() + "; composed of " + Numbers.count(found.nodeStates(), "node state") + " and "
-                        + Numbers.count(found.messages(), "message")
+                        + found.depth() + "; composed of " + Format.count(found.nodeStates(), "node state") + " and "
+                        + Format.count(found.messages(), "message")
                         + (found.symmetries() == 1 ? "" : ", under " + found.symmetries() + " symmetries"));
         lines.add(INDENT
-                + symbols.faint(Numbers.count(Math.round(found.states() / seconds)) + " states/s in "
-                        + Numbers.wallTime(nanos) + "; probability that a state was missed: below "
+                + symbols.faint(Format.count(Math.round(found.states() / seconds)) + " states/s in "
+                        + Format.wallTime(nanos) + "; probability that a state was missed: below "
                         + String.format(Locale.ROOT, "%.1e", found.omission())));
     }
 
@@ -159,12 +160,12 @@ public final class ExhaustiveSummary {
         }
         String searched = found.complete() == 0
                 ? ""
-                : "all paths of up to " + Numbers.count(found.complete(), "step") + " were searched; ";
+                : "all paths of up to " + Format.count(found.complete(), "step") + " were searched; ";
         String extent = switch (found.ending()) {
             case EXHAUSTED -> "all states within the bounds were visited";
             case DEPTH -> "all paths of up to " + bounds.depth() + " steps were searched; some are longer";
             case FULL ->
-                searched + "there are more than " + Numbers.count(bounds.maxStates())
+                searched + "there are more than " + Format.count(bounds.maxStates())
                         + " states: use smaller bounds, such as --timers 0, or increase --states";
             case INTERRUPTED -> searched + "interrupted before the end";
             case VIOLATED -> throw new IllegalStateException("a violation without a counterexample");

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.explain.Ablation;
@@ -96,7 +97,7 @@ public final class ExplanationSummary {
                     && explanation.runs() > 0
                     && !result.source().scenario().endsWith("-shrunk")) {
                 lines.add("");
-                lines.add("This run has " + Numbers.count(result.extent().events())
+                lines.add("This run has " + Format.count(result.extent().events())
                         + " events. A smaller run is easier to understand: run orrery shrink, then orrery explain"
                         + " again.");
             }
@@ -105,7 +106,7 @@ public final class ExplanationSummary {
                     explanation.runs() == 0
                             ? "a counterexample from an exhaustive search, which has no planned faults or random"
                                     + " choices"
-                            : "based on " + Numbers.count(explanation.runs(), "run")));
+                            : "based on " + Format.count(explanation.runs(), "run")));
             if (!explanation.skipped().isEmpty()) {
                 lines.add("skipped for lack of time: " + String.join(", ", explanation.skipped())
                         + ". Raise --budget to see them.");
@@ -168,7 +169,7 @@ public final class ExplanationSummary {
                 for (Request request : waiting.requests()) {
                     if (++shown == waiting.requests().size() && waiting.leftOut() > 0) {
                         lines.add(INDENT.repeat(3)
-                                + symbols.faint("… " + Numbers.count(waiting.leftOut(), "more request")));
+                                + symbols.faint("… " + Format.count(waiting.leftOut(), "more request")));
                     }
                     lines.add(INDENT
                             + String.format(
@@ -260,7 +261,7 @@ public final class ExplanationSummary {
         }
 
         private void addProbability(FailureProbability probability) {
-            addHeading("Failure probability (" + Numbers.count(probability.tries(), "rerun")
+            addHeading("Failure probability (" + Format.count(probability.tries(), "rerun")
                     + " with other random choices after a step)");
             if (verbose) {
                 addBars(probability);
@@ -284,7 +285,7 @@ public final class ExplanationSummary {
             lines.addAll(TextLayout.wrapAll(
                             INDENT + "the percentage that fail (by " + Durations.brief(probability.horizon())
                                     + ") of "
-                                    + Numbers.count(probability.tries(), "run")
+                                    + Format.count(probability.tries(), "run")
                                     + " with the same events up to each point, and different random choices after it:",
                             width)
                     .lines()
@@ -295,7 +296,7 @@ public final class ExplanationSummary {
                         Locale.ROOT,
                         "    %8s  step %9s  %s %s",
                         Durations.brief(point.at()),
-                        Numbers.count(point.event()),
+                        Format.count(point.event()),
                         symbols.bar(length, BAR_LENGTH),
                         percent(point.failing(), probability)));
             }

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.sim.exhibit.JobRuns;
 import dev.orrery.sim.exhibit.Leadership;
@@ -20,11 +21,11 @@ final class LockSummary {
         if (usage instanceof JobRuns job) {
             return List.of(TextLayout.field(
                     "job",
-                    Numbers.count(job.runs(), "run") + " started and " + job.completed() + " completed"
+                    Format.count(job.runs(), "run") + " started and " + job.completed() + " completed"
                             + (job.running() == 0 ? "" : " (" + job.running() + " still running)") + " in "
-                            + Numbers.count(job.periods().size(), "period") + ": "
-                            + Numbers.count(job.duplicates(), "duplicate run") + ", "
-                            + Numbers.count(job.missed(), "missed period")));
+                            + Format.count(job.periods().size(), "period") + ": "
+                            + Format.count(job.duplicates(), "duplicate run") + ", "
+                            + Format.count(job.missed(), "missed period")));
         }
         if (!(usage instanceof Leadership leaders)) {
             return List.of();

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.series.BackendTable;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.result.AttemptFigures;
 import dev.orrery.scenarios.result.CapacityFigures;
@@ -87,7 +88,7 @@ final class MetricSummary {
         if (longest.size() > MAX_LISTED) {
             addFigure(
                     "",
-                    "and " + Numbers.count(longest.size() - MAX_LISTED, "more outage") + " of at most "
+                    "and " + Format.count(longest.size() - MAX_LISTED, "more outage") + " of at most "
                             + Durations.brief(longest.get(MAX_LISTED).length()));
         }
     }
@@ -101,7 +102,7 @@ final class MetricSummary {
                 ? ""
                 : ", during "
                         + (faults.size() > MAX_LISTED
-                                ? Numbers.count(faults.size(), "fault")
+                                ? Format.count(faults.size(), "fault")
                                 : String.join(", ", faults));
         return Durations.brief(outage.length()) + " starting at " + Durations.brief(outage.from())
                 + (outage.isTotal() ? "" : " for " + outage.scope()) + during
@@ -112,7 +113,7 @@ final class MetricSummary {
         RequestFigures requests = result.requests();
         addFigure(
                 "requests",
-                Numbers.count(requests.counts().due())
+                Format.count(requests.counts().due())
                         + (requests.from() > 0 ? " due after the warm-up: " : " due: ")
                         + RequestFigures.describe(requests.counts()));
         Optional<String> latency = requests.latency(LatencyFigures.ALL).map(MetricSummary::percentiles);
@@ -134,10 +135,10 @@ final class MetricSummary {
             int worst = attempts.worstWindow();
             addFigure(
                     "attempts",
-                    Numbers.count(attempts.operations() + attempts.retries()) + ", of which " + attempts.retryPercent()
+                    Format.count(attempts.operations() + attempts.retries()) + ", of which " + attempts.retryPercent()
                             + "% were retries, peaking at " + attempts.retryPercent(worst) + "% around "
                             + Durations.brief(worst * attempts.windowNanos()) + "; up to "
-                            + Numbers.count(attempts.most()) + " per operation");
+                            + Format.count(attempts.most()) + " per operation");
         }
         if (!result.goals().isEmpty()) {
             addFigure("goals", result.goals().stream().map(MetricSummary::goal).collect(Collectors.joining(", ")));
@@ -186,7 +187,7 @@ final class MetricSummary {
                     "moved",
                     balance.movedPercent() + "% of " + balance.item()
                             + (balance.changes().size() == 1 ? " in " : ", summed over ")
-                            + Numbers.count(balance.changes().size(), "membership change")
+                            + Format.count(balance.changes().size(), "membership change")
                             + "; a balanced placement would move " + balance.minimumPercent() + "%");
         }
     }
@@ -199,12 +200,12 @@ final class MetricSummary {
             RequestCounts counts = zone.requests().counts();
             rows.add(List.of(
                     zone.zone(),
-                    Numbers.count(zone.clients()),
+                    Format.count(zone.clients()),
                     latency == null ? "-" : Durations.brief(latency.p50()),
                     latency == null ? "-" : Durations.brief(latency.p99()),
-                    Numbers.count(counts.ok()),
-                    Numbers.count(counts.failedOrLate()),
-                    Numbers.count(counts.unknown()),
+                    Format.count(counts.ok()),
+                    Format.count(counts.failedOrLate()),
+                    Format.count(counts.unknown()),
                     zone.longestOutage() == 0 ? "-" : Durations.brief(zone.longestOutage())));
         }
         List<String> heading = List.of("zone", "clients", "p50", "p99", "ok", "failed", "unknown", "unavailable");
@@ -222,7 +223,7 @@ final class MetricSummary {
         }
         long lost = capacity.servers().stream().mapToLong(ServerLoad::lost).sum();
         if (lost > 0) {
-            addFigure("queue full", Numbers.count(lost, "message") + " lost");
+            addFigure("queue full", Format.count(lost, "message") + " lost");
         }
         if (!capacity.hotKeys().isEmpty()) {
             addFigure(
@@ -245,7 +246,7 @@ final class MetricSummary {
         if (capacity.backends().size() > MAX_BACKENDS) {
             addFigure(
                     "",
-                    "and " + Numbers.count(capacity.backends().size() - MAX_BACKENDS, "more server")
+                    "and " + Format.count(capacity.backends().size() - MAX_BACKENDS, "more server")
                             + " in the HTML report");
         }
     }
@@ -259,13 +260,13 @@ final class MetricSummary {
         int others = servers.size() - listed;
         return first + " busy"
                 + (others > 0
-                        ? ", " + Numbers.count(others, "other server") + " at most "
+                        ? ", " + Format.count(others, "other server") + " at most "
                                 + servers.get(listed).busyPercent() + "%"
                         : "");
     }
 
     private static String goal(Goal goal) {
-        return goal.name() + (goal.seen() == 0 ? " not seen" : " " + Numbers.count(goal.seen()) + "x");
+        return goal.name() + (goal.seen() == 0 ? " not seen" : " " + Format.count(goal.seen()) + "x");
     }
 
     private void addFaults() {
@@ -276,7 +277,7 @@ final class MetricSummary {
             addFigure(
                     "faults",
                     kinds.entrySet().stream()
-                            .map(kind -> Numbers.count(kind.getValue()) + " " + kind.getKey())
+                            .map(kind -> Format.count(kind.getValue()) + " " + kind.getKey())
                             .collect(Collectors.joining(", ")));
         }
         result.atOnce()
@@ -292,7 +293,7 @@ final class MetricSummary {
     private void addSome(String name, List<String> faults) {
         faults.stream().limit(MAX_LISTED).forEach(fault -> addFigure(name, fault));
         if (faults.size() > MAX_LISTED) {
-            addFigure("", "and " + Numbers.count(faults.size() - MAX_LISTED) + " more");
+            addFigure("", "and " + Format.count(faults.size() - MAX_LISTED) + " more");
         }
     }
 
@@ -300,9 +301,9 @@ final class MetricSummary {
         Extent extent = result.extent();
         lines.add(INDENT
                 + symbols.faint(Durations.brief(extent.virtualNanos()) + " virtual in "
-                        + Numbers.wallTime(extent.wallNanos()) + " ("
-                        + Numbers.speed(extent.virtualNanos(), extent.wallNanos()) + "), "
-                        + Numbers.count(extent.events()) + " events, digest "
+                        + Format.wallTime(extent.wallNanos()) + " ("
+                        + Format.speed(extent.virtualNanos(), extent.wallNanos()) + "), "
+                        + Format.count(extent.events()) + " events, digest "
                         + Codec.hexadecimal(extent.digest())));
     }
 

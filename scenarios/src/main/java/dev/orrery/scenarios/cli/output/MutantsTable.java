@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.campaign.CampaignResult;
 import dev.orrery.scenarios.campaign.ChosenHoles;
 import dev.orrery.scenarios.campaign.MutantFamily;
@@ -145,7 +146,7 @@ public final class MutantsTable {
         Path withoutBug = saved.fileWithoutBug();
         if (withoutBug != null) {
             output.print(List.of(
-                    indent + "Not counted: " + Numbers.count(saved.result().unconfirmed(), "run")
+                    indent + "Not counted: " + Format.count(saved.result().unconfirmed(), "run")
                             + " also failed without the bug." + reproduce(withoutBug)));
         }
     }
@@ -162,7 +163,7 @@ public final class MutantsTable {
             output.print(CoverageSummary.lines("the campaign for " + family, holes));
             long chosen = names(all) - names(holes);
             if (chosen > 0) {
-                output.print(List.of("Intentional gaps: " + Numbers.count(chosen, "case") + " (--verbose lists them)"));
+                output.print(List.of("Intentional gaps: " + Format.count(chosen, "case") + " (--verbose lists them)"));
             }
         }
     }
@@ -191,9 +192,9 @@ public final class MutantsTable {
                         : failure.signature().check(),
                 failure == null ? "the family " + family : failure.profile(),
                 failure == null ? "" : failure.seed().brief(),
-                Numbers.count(finding.runs()),
-                Numbers.count(finding.events()),
-                shrunk == null ? "" : Numbers.count(shrunk.after().events()));
+                Format.count(finding.runs()),
+                Format.count(finding.events()),
+                shrunk == null ? "" : Format.count(shrunk.after().events()));
         List<String> lines = new ArrayList<>(List.of(line.stripTrailing()));
         if (failure != null && (output.verbose() || correct)) {
             lines.add("    " + failure.message());
@@ -202,7 +203,7 @@ public final class MutantsTable {
     }
 
     private static String runs(long number) {
-        return number == NOT_FOUND ? "not found" : Numbers.count(number, "run");
+        return number == NOT_FOUND ? "not found" : Format.count(number, "run");
     }
 
     /** Returns the median and the greatest of the numbers of runs, of which some may be {@link #NOT_FOUND}. */
@@ -228,21 +229,21 @@ public final class MutantsTable {
         } else {
             String result = correct
                     ? asExpected + " of " + rows.size() + " without a failure"
-                    : asExpected + " of " + Numbers.count(rows.size(), "bug") + " found";
+                    : asExpected + " of " + Format.count(rows.size(), "bug") + " found";
             if (!varied.isEmpty()) {
                 output.print(List.of("  seeds alone  " + summary(plain), "  with --hunt  " + summary(varied)));
             }
             if (unconfirmed > 0) {
                 output.print(
                         List.of(
-                                "warning: " + Numbers.count(unconfirmed, "run") + " also failed without a planted bug."
+                                "warning: " + Format.count(unconfirmed, "run") + " also failed without a planted bug."
                                         + " Either the algorithm has a real bug, or the scenario demands more than the algorithm guarantees."));
             }
-            output.print(List.of(verdict() + "  " + result + ", " + Numbers.count(runs, "run") + ", "
-                    + Numbers.count(events, "event")));
+            output.print(List.of(verdict() + "  " + result + ", " + Format.count(runs, "run") + ", "
+                    + Format.count(events, "event")));
         }
         if (!output.quiet()) {
-            output.report("in " + Numbers.wallTime(System.nanoTime() - startedAt));
+            output.report("in " + Format.wallTime(System.nanoTime() - startedAt));
         }
     }
 

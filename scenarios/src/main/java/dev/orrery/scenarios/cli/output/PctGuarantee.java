@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.sim.schedule.Schedule.Pct;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -21,13 +22,13 @@ public final class PctGuarantee {
                 .multiply(BigInteger.valueOf(pct.events()).pow(pct.depth() - 1));
         return "pct finds a bug of depth " + pct.depth() + " in at least 1 of " + brief(runs)
                 + " runs on average: n·k^"
-                + (pct.depth() - 1) + ", n = " + Numbers.count(chains, "chain") + ", k = "
-                + Numbers.count(pct.events(), "event");
+                + (pct.depth() - 1) + ", n = " + Format.count(chains, "chain") + ", k = "
+                + Format.count(pct.events(), "event");
     }
 
     private static String brief(BigInteger number) {
         return number.bitLength() < 34
-                ? Numbers.count(number.longValueExact())
+                ? Format.count(number.longValueExact())
                 : new BigDecimal(number).round(TWO_DIGITS).toString().replace("E+", "e");
     }
 }

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.time.Durations;
@@ -59,7 +60,7 @@ public final class ProgressDisplay {
         return (done, total) -> show(
                 done,
                 total,
-                nanos -> Numbers.count(done) + " of " + Numbers.count(total) + " " + steps + detail + speed(done, nanos)
+                nanos -> Format.count(done) + " of " + Format.count(total) + " " + steps + detail + speed(done, nanos)
                         + timeLeft(done, total, nanos));
     }
 
@@ -82,7 +83,7 @@ public final class ProgressDisplay {
         return (done, limit) -> show(
                 done,
                 limit,
-                nanos -> Numbers.count(done) + (limit == Integer.MAX_VALUE ? "" : " of at most " + Numbers.count(limit))
+                nanos -> Format.count(done) + (limit == Integer.MAX_VALUE ? "" : " of at most " + Format.count(limit))
                         + " " + steps + detail);
     }
 
@@ -141,9 +142,9 @@ public final class ProgressDisplay {
      */
     public synchronized void showReduction(String dimension, int runs, Scenario scenario) {
         setDetail("last reduced: " + dimension + "; " + Durations.brief(scenario.duration()) + ", "
-                + Numbers.count(scenario.faults().faults().size(), "fault"));
+                + Format.count(scenario.faults().faults().size(), "fault"));
         if (!terminal && !quiet) {
-            Terminal.printFitted("  after " + Numbers.count(runs, "run") + " reduced: " + dimension, err);
+            Terminal.printFitted("  after " + Format.count(runs, "run") + " reduced: " + dimension, err);
             err.flush();
         }
     }
@@ -182,12 +183,12 @@ public final class ProgressDisplay {
 
     private String speed(long done, long nanos) {
         long perSecond = Math.round(rate(done, nanos));
-        return perSecond == 0 ? "" : ", " + Numbers.count(perSecond) + "/s";
+        return perSecond == 0 ? "" : ", " + Format.count(perSecond) + "/s";
     }
 
     private String timeLeft(long done, long total, long nanos) {
         double rate = rate(done, nanos);
-        return rate == 0 ? "" : ", " + Numbers.wallTime((long) ((total - done) / rate * 1e9)) + " left";
+        return rate == 0 ? "" : ", " + Format.wallTime((long) ((total - done) / rate * 1e9)) + " left";
     }
 
     /** Erases the line. */

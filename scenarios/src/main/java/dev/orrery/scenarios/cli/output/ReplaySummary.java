@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.replay.LineDifference;
 import dev.orrery.scenarios.replay.Replay;
@@ -63,16 +64,16 @@ public final class ReplaySummary {
     private static List<String> lines(Replay replay, StatusSymbols symbols) {
         if (replay instanceof Replay.Same same) {
             Extent extent = same.result().extent();
-            return List.of(symbols.success("IDENTICAL") + "  " + Numbers.count(extent.events(), "event") + " until "
+            return List.of(symbols.success("IDENTICAL") + "  " + Format.count(extent.events(), "event") + " until "
                     + Durations.brief(extent.virtualNanos()) + ", digest " + Codec.hexadecimal(extent.digest()));
         }
         if (replay instanceof Replay.SamePath path) {
-            return List.of(symbols.success("IDENTICAL") + "  all " + Numbers.count(path.steps(), "step")
+            return List.of(symbols.success("IDENTICAL") + "  all " + Format.count(path.steps(), "step")
                     + " of the counterexample");
         }
         if (replay instanceof Replay.Truncated truncated) {
             return List.of(symbols.uncertain("TRUNCATED") + "  the trace is incomplete; its "
-                    + Numbers.count(truncated.events(), "event") + " are identical");
+                    + Format.count(truncated.events(), "event") + " are identical");
         }
         if (replay instanceof Replay.Different different) {
             List<String> lines = new ArrayList<>();

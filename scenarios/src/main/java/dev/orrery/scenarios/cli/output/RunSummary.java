@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.Overrides;
@@ -64,7 +65,7 @@ final class RunSummary {
                 + scenario.system().describeNodes() + ", "
                 + (scenario.system().hasServices()
                         ? ""
-                        : Numbers.count(scenario.workload().load().clients(), "client")
+                        : Format.count(scenario.workload().load().clients(), "client")
                                 + pairedRate(scenario.workload().load()) + ", ")
                 + Durations.format(scenario.duration()) + " virtual, " + seeds;
     }
@@ -155,13 +156,13 @@ final class RunSummary {
         int passed = result.checks().size() - untested;
         return passed == 0
                 ? "but no check was exercised"
-                : Numbers.count(passed, "check") + (untested == 0 ? "" : " (" + untested + " more not exercised)");
+                : Format.count(passed, "check") + (untested == 0 ? "" : " (" + untested + " more not exercised)");
     }
 
     /** Returns an addition to the verdict, so that a run with an outage does not look like one without. */
     private static String longestOutage(RunResult result) {
         if (result.lock() instanceof JobRuns job && job.missed() > 0) {
-            return ", " + Numbers.count(job.missed(), "missed period");
+            return ", " + Format.count(job.missed(), "missed period");
         }
         Optional<Outage> longest = result.outages().stream().max(Comparator.comparingLong(Outage::length));
         String words = longest.map(outage -> ", unavailable for up to " + Durations.brief(outage.length())

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.document.ReleasedNames;
@@ -28,7 +29,7 @@ public record ShrinkSummary(String scenario, ShrinkResult shrunk, Path file) {
      * @param seed the seed of the original run
      */
     public List<String> lines(Seed seed, StatusSymbols symbols, boolean quiet) {
-        String verdict = symbols.success("SHRUNK") + "  " + reduction() + ", in " + Numbers.count(shrunk.runs(), "run")
+        String verdict = symbols.success("SHRUNK") + "  " + reduction() + ", in " + Format.count(shrunk.runs(), "run")
                 + (shrunk.atFixedPoint() ? "" : "; the budget was exhausted, so a smaller case may exist");
         if (quiet) {
             return List.of(verdict);
@@ -53,10 +54,10 @@ public record ShrinkSummary(String scenario, ShrinkResult shrunk, Path file) {
 
     private String reduction() {
         return shrunk.run().result().hasServices()
-                ? Numbers.count(shrunk.before().faults(), "fault") + " to "
+                ? Format.count(shrunk.before().faults(), "fault") + " to "
                         + shrunk.after().faults()
-                : Numbers.count(shrunk.before().decisions(), "decision") + " to "
-                        + Numbers.count(shrunk.after().decisions());
+                : Format.count(shrunk.before().decisions(), "decision") + " to "
+                        + Format.count(shrunk.after().decisions());
     }
 
     private List<String> table(StatusSymbols symbols) {
@@ -88,7 +89,7 @@ public record ShrinkSummary(String scenario, ShrinkResult shrunk, Path file) {
     }
 
     private static List<String> row(String name, long before, long after) {
-        return row(name, Numbers.count(before), Numbers.count(after));
+        return row(name, Format.count(before), Format.count(after));
     }
 
     private static List<String> row(String name, String before, String after) {

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.run.Subject;
@@ -41,7 +42,7 @@ public final class SweepOutput {
 
     /** Prints what is merged. */
     public void beginMerge(SweepPlan plan, int parts) {
-        printDetail(plan.scenario() + "  seeds " + plan.seeds() + ", merged from " + Numbers.count(parts, "part"));
+        printDetail(plan.scenario() + "  seeds " + plan.seeds() + ", merged from " + Format.count(parts, "part"));
     }
 
     /** Prints what the scheduler guarantees. */
@@ -64,7 +65,7 @@ public final class SweepOutput {
                 output.print(SweepSummary.body(summary, output.symbols()));
             }
             if (coverage) {
-                output.print(CoverageSummary.lines(Numbers.count(summary.seeds(), "seed"), summary.holes()));
+                output.print(CoverageSummary.lines(Format.count(summary.seeds(), "seed"), summary.holes()));
             }
             output.print(output.symbols()
                     .warnings(summary.faultWarnings().stream()
@@ -73,8 +74,8 @@ public final class SweepOutput {
             output.print(List.of(SweepSummary.verdict(summary, output.symbols())));
         }
         if (pace != null && !output.quiet()) {
-            output.report(Numbers.count(pace.seeds(), "seed") + " in " + Numbers.wallTime(pace.nanos()) + " on "
-                    + Numbers.count(pace.jobs(), "thread") + ", " + Numbers.count(Math.round(pace.perSecond()))
+            output.report(Format.count(pace.seeds(), "seed") + " in " + Format.wallTime(pace.nanos()) + " on "
+                    + Format.count(pace.jobs(), "thread") + ", " + Format.count(Math.round(pace.perSecond()))
                     + "/s");
         }
     }

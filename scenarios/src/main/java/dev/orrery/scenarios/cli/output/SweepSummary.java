@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.scenarios.sweep.FaultTable;
@@ -52,8 +53,8 @@ public final class SweepSummary {
     public static String verdict(Summary summary, StatusSymbols symbols) {
         String words = String.join("; ", summary.reasons());
         if (summary.ending() == Ending.INTERRUPTED) {
-            return symbols.uncertain("INTERRUPTED") + INDENT + "after " + Numbers.count(summary.seeds()) + " of "
-                    + Numbers.count(summary.plan().range().count(), "seed") + (words.isEmpty() ? "" : "; " + words);
+            return symbols.uncertain("INTERRUPTED") + INDENT + "after " + Format.count(summary.seeds()) + " of "
+                    + Format.count(summary.plan().range().count(), "seed") + (words.isEmpty() ? "" : "; " + words);
         }
         String ending = summary.ending().words().isEmpty()
                 ? ""
@@ -72,24 +73,24 @@ public final class SweepSummary {
         int untested = summary.notExercised().size();
         return symbols.success("PASSED")
                 + INDENT
-                + Numbers.count(summary.seeds(), "seed")
-                + (untested == 0 ? "" : " (" + Numbers.count(untested, "check") + " not exercised)");
+                + Format.count(summary.seeds(), "seed")
+                + (untested == 0 ? "" : " (" + Format.count(untested, "check") + " not exercised)");
     }
 
     private static String shown(Summary summary) {
-        return Numbers.count(summary.shown()) + " of " + Numbers.count(summary.seeds(), "seed");
+        return Format.count(summary.shown()) + " of " + Format.count(summary.seeds(), "seed");
     }
 
     private void addCounts() {
         addField(
                 "seeds",
-                Numbers.count(summary.seeds()) + " run: " + Numbers.count(summary.passed()) + " passed, "
-                        + Numbers.count(summary.failed()) + " failed, " + Numbers.count(summary.inconclusive())
+                Format.count(summary.seeds()) + " run: " + Format.count(summary.passed()) + " passed, "
+                        + Format.count(summary.failed()) + " failed, " + Format.count(summary.inconclusive())
                         + " inconclusive");
         if (summary.seedsWithoutFaults() > 0) {
             addField(
                     "untested",
-                    Numbers.count(summary.seedsWithoutFaults(), "seed") + " passed without any fault during the test");
+                    Format.count(summary.seedsWithoutFaults(), "seed") + " passed without any fault during the test");
         }
         if (summary.expectsFailure()) {
             addField("expected", summary.expect() + " failed in " + shown(summary));
@@ -103,15 +104,15 @@ public final class SweepSummary {
     private void addRequests() {
         RequestCounts requests = summary.requests();
         if (requests.ok() < requests.decided()) {
-            addField("requests", Numbers.count(requests.due()) + " due: " + RequestFigures.describe(requests));
+            addField("requests", Format.count(requests.due()) + " due: " + RequestFigures.describe(requests));
         }
     }
 
     private void addGroups(List<Group> groups, String mark) {
         for (Group group : groups.subList(0, Math.min(MAX_SHOWN, groups.size()))) {
-            lines.add(INDENT + mark + " " + group.signature().check() + INDENT + Numbers.count(group.count(), "seed")
+            lines.add(INDENT + mark + " " + group.signature().check() + INDENT + Format.count(group.count(), "seed")
                     + ", smallest " + text(group.smallest()) + ", shortest run " + text(group.shortest()) + " with "
-                    + Numbers.count(group.events(), "event"));
+                    + Format.count(group.events(), "event"));
             String example = TextLayout.headline(group.message());
             lines.add(DEEP + group.signature().words());
             if (!example.equals(group.signature().words())) {
@@ -119,7 +120,7 @@ public final class SweepSummary {
             }
         }
         if (groups.size() > MAX_SHOWN) {
-            lines.add(INDENT + mark + " " + Numbers.count(groups.size() - MAX_SHOWN, "more signature"));
+            lines.add(INDENT + mark + " " + Format.count(groups.size() - MAX_SHOWN, "more signature"));
         }
     }
 
@@ -136,9 +137,9 @@ public final class SweepSummary {
     private void addThresholds(StatusSymbols symbols) {
         for (Summary.Threshold threshold : summary.thresholds()) {
             String missed = threshold.missed() == 0
-                    ? "met by " + Numbers.count(threshold.seeds(), "seed")
-                    : "missed by " + Numbers.count(threshold.missed()) + " of "
-                            + Numbers.count(threshold.seeds(), "seed");
+                    ? "met by " + Format.count(threshold.seeds(), "seed")
+                    : "missed by " + Format.count(threshold.missed()) + " of "
+                            + Format.count(threshold.seeds(), "seed");
             lines.add(INDENT + (threshold.missed() == 0 ? symbols.pass() : symbols.fail()) + " " + threshold.name()
                     + INDENT + missed + "; median " + threshold.median() + ", worst "
                     + Durations.brief(threshold.worst(), threshold.limit())
@@ -157,7 +158,7 @@ public final class SweepSummary {
         Tally.Goal goal = summary.goal(name);
         return goal.times() == 0
                 ? name + " not seen"
-                : name + " " + Numbers.count(goal.times()) + "x in " + Numbers.count(goal.runs(), "seed");
+                : name + " " + Format.count(goal.times()) + "x in " + Format.count(goal.runs(), "seed");
     }
 
     private void addFaults() {
@@ -188,7 +189,7 @@ public final class SweepSummary {
     }
 
     private static String seeds(FaultTable.Row row) {
-        return Numbers.count(row.runs()) + (row.failed() == 0 ? "" : " (" + Numbers.count(row.failed()) + " failed)");
+        return Format.count(row.runs()) + (row.failed() == 0 ? "" : " (" + Format.count(row.failed()) + " failed)");
     }
 
     private void addOutlook() {

@@ -5,6 +5,7 @@ import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.LinePlot;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.result.LatencyFigures;
@@ -44,9 +45,9 @@ public record SystemComparison(Scenario scenario, Seed seed, List<SystemResult> 
         return List.of(
                 result.system(),
                 result.verdict().word(),
-                Numbers.count(counts.ok()),
-                Numbers.count(counts.failedOrLate()),
-                Numbers.count(counts.unknown()),
+                Format.count(counts.ok()),
+                Format.count(counts.failedOrLate()),
+                Format.count(counts.unknown()),
                 Durations.brief(result.unavailable()),
                 latency == null ? "-" : Durations.brief(latency.p50()),
                 latency == null ? "-" : Durations.brief(latency.p99()),

@@ -6,8 +6,8 @@ import dev.orrery.reports.plot.LinePlot.Line;
 import dev.orrery.reports.plot.LinePlot.Point;
 import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.study.ParallelSteps;
-import dev.orrery.scenarios.study.TableNumbers;
 import dev.orrery.scenarios.study.lock.LockIncident.Damage;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.time.Durations;
@@ -76,9 +76,9 @@ record IncidentRisks(String name, String title, String what, List<Risk> all) {
                 all.stream()
                         .map(risk -> List.of(
                                 Durations.format(risk.size()),
-                                TableNumbers.oneDecimal(risk.holder()),
-                                TableNumbers.oneDecimal(risk.resource()),
-                                TableNumbers.oneDecimal(risk.fenced())))
+                                Format.oneDecimal(risk.holder()),
+                                Format.oneDecimal(risk.resource()),
+                                Format.oneDecimal(risk.fenced())))
                         .toList());
     }
 

@@ -7,8 +7,8 @@ import dev.orrery.reports.plot.LinePlot.Line;
 import dev.orrery.reports.plot.LinePlot.Point;
 import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.study.ParallelSteps;
-import dev.orrery.scenarios.study.TableNumbers;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.time.Durations;
 import java.util.List;
@@ -56,10 +56,10 @@ record LatencyEffect(List<Long> latencies, List<LockCost> costs) {
                 costs.stream()
                         .map(cost -> List.of(
                                 Durations.format(latencies.get(costs.indexOf(cost))),
-                                TableNumbers.oneDecimal(cost.wait(0.5) / MS),
-                                TableNumbers.oneDecimal(cost.wait(0.99) / MS),
-                                TableNumbers.oneDecimal(cost.throughput()),
-                                TableNumbers.oneDecimal(expected(latencies.get(costs.indexOf(cost))))))
+                                Format.oneDecimal(cost.wait(0.5) / MS),
+                                Format.oneDecimal(cost.wait(0.99) / MS),
+                                Format.oneDecimal(cost.throughput()),
+                                Format.oneDecimal(expected(latencies.get(costs.indexOf(cost))))))
                         .toList());
     }
 

@@ -4,10 +4,10 @@ import dev.orrery.algorithms.transaction.lock.DeadlockPolicy;
 import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.LinePlot;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.study.ParallelSteps;
 import dev.orrery.scenarios.study.Study;
 import dev.orrery.scenarios.study.StudyProvider;
-import dev.orrery.scenarios.study.TableNumbers;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
@@ -50,9 +50,8 @@ public final class LockContentionStudy implements StudyProvider {
     /** The outcomes for a number of transactions, in the order of the policies. */
     private record Row(long transactions, double contention, List<ContentionTrial.Outcome> outcomes) {
         List<String> cells(ToDoubleFunction<ContentionTrial.Outcome> figure) {
-            List<String> cells =
-                    new ArrayList<>(List.of(TableNumbers.twoDecimals(contention), String.valueOf(transactions)));
-            outcomes.forEach(outcome -> cells.add(TableNumbers.twoDecimals(figure.applyAsDouble(outcome))));
+            List<String> cells = new ArrayList<>(List.of(Format.twoDecimals(contention), String.valueOf(transactions)));
+            outcomes.forEach(outcome -> cells.add(Format.twoDecimals(figure.applyAsDouble(outcome))));
             return cells;
         }
     }

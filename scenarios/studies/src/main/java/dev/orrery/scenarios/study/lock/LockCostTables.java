@@ -8,8 +8,8 @@ import dev.orrery.reports.plot.LinePlot.Point;
 import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.study.ParallelSteps;
-import dev.orrery.scenarios.study.TableNumbers;
 import dev.orrery.sim.random.Seed;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,14 +80,14 @@ record LockCostTables(List<Integer> clients, List<LockCost> light, List<LockCost
     private static List<String> row(LockCost light, LockCost heavy) {
         return List.of(
                 heavy.algorithm().system().name(),
-                TableNumbers.oneDecimal(light.messages()),
-                TableNumbers.oneDecimal(heavy.messages()),
+                Format.oneDecimal(light.messages()),
+                Format.oneDecimal(heavy.messages()),
                 heavy.algorithm().messages().apply(heavy.clients()).toString(),
-                TableNumbers.oneDecimal(heavy.delay()),
-                TableNumbers.oneDecimal(heavy.wait(0.5) / MS),
-                TableNumbers.oneDecimal(heavy.wait(0.99) / MS),
-                TableNumbers.oneDecimal(heavy.throughput()),
-                TableNumbers.twoDecimals(heavy.fairness()));
+                Format.oneDecimal(heavy.delay()),
+                Format.oneDecimal(heavy.wait(0.5) / MS),
+                Format.oneDecimal(heavy.wait(0.99) / MS),
+                Format.oneDecimal(heavy.throughput()),
+                Format.twoDecimals(heavy.fairness()));
     }
 
     /** Returns the charts, all for heavy load. */

@@ -4,10 +4,10 @@ import dev.orrery.algorithms.transaction.lock.DeadlockPolicy;
 import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.LinePlot;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.study.ParallelSteps;
 import dev.orrery.scenarios.study.Study;
 import dev.orrery.scenarios.study.StudyProvider;
-import dev.orrery.scenarios.study.TableNumbers;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
@@ -72,8 +72,8 @@ public final class LockWaitStudy implements StudyProvider {
         List<String> cells() {
             return List.of(
                     String.valueOf(locks),
-                    TableNumbers.percent(waits),
-                    TableNumbers.percent(expectedWaits),
+                    Format.finePercent(waits),
+                    Format.finePercent(expectedWaits),
                     perMillion(deadlocks),
                     perMillion(expectedDeadlocks),
                     perMillion(deadlocksByGray));

@@ -10,10 +10,10 @@ import dev.orrery.reports.plot.LinePlot.Line;
 import dev.orrery.reports.plot.LinePlot.Point;
 import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.study.ParallelSteps;
 import dev.orrery.scenarios.study.Study;
 import dev.orrery.scenarios.study.StudyProvider;
-import dev.orrery.scenarios.study.TableNumbers;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.random.KeyDistribution;
 import dev.orrery.sim.random.RandomStream;
@@ -90,7 +90,7 @@ public final class BoundedLoadStudy implements StudyProvider {
                         Counted.of(members.size(), "node") + " with "
                                 + Counted.of(options.get(VNODES), "virtual node") + " each; "
                                 + Counted.of(requests.length, "request") + " in the same order",
-                        "without a bound, the maximum load is " + TableNumbers.threeDigits(unbounded.max())
+                        "without a bound, the maximum load is " + Format.threeDigits(unbounded.max())
                                 + " times the mean",
                         "moved: requests that go to a different node after a node leaves, divided by the"
                                 + " requests of the node that left"),
@@ -133,15 +133,12 @@ public final class BoundedLoadStudy implements StudyProvider {
         for (Effect effect : effects) {
             rows.add(List.of(
                     effect.percent + "%",
-                    TableNumbers.threeDigits(effect.max),
-                    TableNumbers.percent(effect.forwarded),
-                    TableNumbers.threeDigits(effect.moved)));
+                    Format.threeDigits(effect.max),
+                    Format.finePercent(effect.forwarded),
+                    Format.threeDigits(effect.moved)));
         }
-        rows.add(List.of(
-                "no bound",
-                TableNumbers.threeDigits(unbounded.max()),
-                TableNumbers.percent(0),
-                TableNumbers.threeDigits(1)));
+        rows.add(
+                List.of("no bound", Format.threeDigits(unbounded.max()), Format.finePercent(0), Format.threeDigits(1)));
         return new Table(
                 "bounds",
                 "Effect of the bound",

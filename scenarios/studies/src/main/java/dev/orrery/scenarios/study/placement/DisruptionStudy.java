@@ -10,10 +10,10 @@ import dev.orrery.reports.plot.LinePlot.Line;
 import dev.orrery.reports.plot.LinePlot.Point;
 import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.study.ParallelSteps;
 import dev.orrery.scenarios.study.Study;
 import dev.orrery.scenarios.study.StudyProvider;
-import dev.orrery.scenarios.study.TableNumbers;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Option;
@@ -111,9 +111,9 @@ public final class DisruptionStudy implements StudyProvider {
             double mean = sorted.stream().mapToDouble(ratio -> ratio).average().orElseThrow();
             rows.add(List.of(
                     algorithms.get(i).toString(),
-                    TableNumbers.threeDigits(sorted.get(0)),
-                    TableNumbers.threeDigits(mean),
-                    TableNumbers.threeDigits(sorted.get(sorted.size() - 1))));
+                    Format.threeDigits(sorted.get(0)),
+                    Format.threeDigits(mean),
+                    Format.threeDigits(sorted.get(sorted.size() - 1))));
         }
         return new Table(
                 "excess", "Keys moved, compared with the minimum", List.of("algorithm", "min", "mean", "max"), rows);

@@ -10,10 +10,10 @@ import dev.orrery.reports.plot.LinePlot.Line;
 import dev.orrery.reports.plot.LinePlot.Point;
 import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.study.ParallelSteps;
 import dev.orrery.scenarios.study.Study;
 import dev.orrery.scenarios.study.StudyProvider;
-import dev.orrery.scenarios.study.TableNumbers;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Option;
@@ -76,8 +76,8 @@ public final class HistoryDivergenceStudy implements StudyProvider {
                         IntStream.range(0, algorithms.size())
                                 .mapToObj(i -> List.of(
                                         algorithms.get(i).toString(),
-                                        TableNumbers.percent(shares.get(i).get(rounds / 2)),
-                                        TableNumbers.percent(shares.get(i).get(rounds - 1))))
+                                        Format.finePercent(shares.get(i).get(rounds / 2)),
+                                        Format.finePercent(shares.get(i).get(rounds - 1))))
                                 .toList())),
                 List.of(new LinePlot(
                         "disagreement",

@@ -9,11 +9,11 @@ import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.BarPlot;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.bench.PlacementSpeed;
 import dev.orrery.scenarios.study.ParallelSteps;
 import dev.orrery.scenarios.study.Study;
 import dev.orrery.scenarios.study.StudyProvider;
-import dev.orrery.scenarios.study.TableNumbers;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Option;
@@ -98,31 +98,31 @@ public final class PlacementTableStudy implements StudyProvider {
         return new Rows(
                 List.of(
                         name,
-                        TableNumbers.threeDigits(leave),
-                        TableNumbers.threeDigits(measurement.moveRatio(
+                        Format.threeDigits(leave),
+                        Format.threeDigits(measurement.moveRatio(
                                 members.leave(members.get(members.size() - 1).name()))),
-                        TableNumbers.threeDigits(join),
-                        TableNumbers.threeDigits(measurement.moveRatio(members.join(last))),
+                        Format.threeDigits(join),
+                        Format.threeDigits(measurement.moveRatio(members.join(last))),
                         text(measurement.moveRatioOfWeight()),
                         text(measurement.moveRatioOfReplicas(middle))),
                 List.of(
                         name,
                         leave < 2 ? "yes" : "no",
-                        TableNumbers.percent(measurement.dependenceOnHistory()),
-                        TableNumbers.percent(measurement.dependenceOnOrder()),
+                        Format.finePercent(measurement.dependenceOnHistory()),
+                        Format.finePercent(measurement.dependenceOnOrder()),
                         measurement.weightError().stream()
-                                .mapToObj(TableNumbers::percent)
+                                .mapToObj(Format::finePercent)
                                 .findFirst()
                                 .orElse("no weights"),
                         measurement.replicasDiffer()),
                 List.of(
                         name,
-                        TableNumbers.threeDigits(load.max()),
-                        TableNumbers.threeDigits(load.min()),
-                        TableNumbers.percent(load.deviation()),
-                        TableNumbers.threeDigits(
+                        Format.threeDigits(load.max()),
+                        Format.threeDigits(load.min()),
+                        Format.finePercent(load.deviation()),
+                        Format.threeDigits(
                                 load.deviation() / theory(measurement.algorithm(), members.size(), fairDeviation)),
-                        TableNumbers.threeDigits(measurement.bytesPerMember())),
+                        Format.threeDigits(measurement.bytesPerMember())),
                 leave,
                 join);
     }
@@ -146,7 +146,7 @@ public final class PlacementTableStudy implements StudyProvider {
     }
 
     private static String text(OptionalDouble figure) {
-        return TableNumbers.threeDigits(figure.orElse(Double.NaN));
+        return Format.threeDigits(figure.orElse(Double.NaN));
     }
 
     private static Table moves(List<List<String>> rows) {
@@ -190,7 +190,7 @@ public final class PlacementTableStudy implements StudyProvider {
             rows.addAll(steps.map(1, ignored -> {
                 List<String> row = new ArrayList<>(List.of(algorithm.toString()));
                 sizes.forEach(size -> row.add(lookup(algorithm, Math.toIntExact(size))));
-                row.add(TableNumbers.threeDigits(PlacementSpeed.change(algorithm.place(SampleCluster.of(changed)))));
+                row.add(Format.threeDigits(PlacementSpeed.change(algorithm.place(SampleCluster.of(changed)))));
                 return row;
             }));
         }
@@ -206,7 +206,7 @@ public final class PlacementTableStudy implements StudyProvider {
         } catch (IllegalArgumentException tooMany) {
             return "-";
         }
-        return TableNumbers.threeDigits(PlacementSpeed.lookup(placement));
+        return Format.threeDigits(PlacementSpeed.lookup(placement));
     }
 
     private static Plot moved(List<Algorithm> algorithms, List<Rows> rows) {

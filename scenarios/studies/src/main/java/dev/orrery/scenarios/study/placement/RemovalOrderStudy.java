@@ -7,10 +7,10 @@ import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.BarPlot;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.study.ParallelSteps;
 import dev.orrery.scenarios.study.Study;
 import dev.orrery.scenarios.study.StudyProvider;
-import dev.orrery.scenarios.study.TableNumbers;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Option;
@@ -113,8 +113,8 @@ public final class RemovalOrderStudy implements StudyProvider {
         for (int i = 0; i < algorithms.size(); i++) {
             List<String> row = new ArrayList<>(List.of(algorithms.get(i).toString()));
             List<Departures> some = all.subList(i * ORDERS.size(), (i + 1) * ORDERS.size());
-            some.forEach(departures -> row.add(TableNumbers.threeDigits(departures.moveRatio)));
-            some.forEach(departures -> row.add(TableNumbers.threeDigits(departures.max)));
+            some.forEach(departures -> row.add(Format.threeDigits(departures.moveRatio)));
+            some.forEach(departures -> row.add(Format.threeDigits(departures.max)));
             rows.add(row);
         }
         return new Table(

@@ -5,10 +5,10 @@ import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.BarPlot;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.study.ParallelSteps;
 import dev.orrery.scenarios.study.Study;
 import dev.orrery.scenarios.study.StudyProvider;
-import dev.orrery.scenarios.study.TableNumbers;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Option;
@@ -51,7 +51,7 @@ public final class StarvationStudy implements StudyProvider {
         return new Study(
                 List.of(
                         Counted.of(members.size(), "node") + ", " + Counted.of(keys.length, "key"),
-                        "the standard deviation with a random node for each key is " + TableNumbers.percent(deviation)),
+                        "the standard deviation with a random node for each key is " + Format.finePercent(deviation)),
                 List.of(new Table(
                         "extremes",
                         "Maximum and minimum node load relative to the mean",
@@ -59,9 +59,9 @@ public final class StarvationStudy implements StudyProvider {
                         IntStream.range(0, algorithms.size())
                                 .mapToObj(i -> List.of(
                                         algorithms.get(i).toString(),
-                                        TableNumbers.threeDigits(loads.get(i).max()),
-                                        TableNumbers.threeDigits(loads.get(i).min()),
-                                        TableNumbers.percent(loads.get(i).deviation())))
+                                        Format.threeDigits(loads.get(i).max()),
+                                        Format.threeDigits(loads.get(i).min()),
+                                        Format.finePercent(loads.get(i).deviation())))
                                 .toList())),
                 List.of(new BarPlot(
                         "shares",

@@ -10,10 +10,10 @@ import dev.orrery.reports.plot.LinePlot.Line;
 import dev.orrery.reports.plot.LinePlot.Point;
 import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.study.ParallelSteps;
 import dev.orrery.scenarios.study.Study;
 import dev.orrery.scenarios.study.StudyProvider;
-import dev.orrery.scenarios.study.TableNumbers;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Option;
@@ -148,12 +148,12 @@ public final class VnodeDilemmaStudy implements StudyProvider {
                 rows.stream()
                         .map(row -> List.of(
                                 Integer.toString(row.vnodes),
-                                TableNumbers.threeDigits(row.max),
-                                TableNumbers.threeDigits(row.helpers),
-                                TableNumbers.threeDigits(expectedHelpers(nodes, row.vnodes, replicas)),
-                                TableNumbers.percent(1 / row.helpers),
-                                TableNumbers.percent(row.quorumLost),
-                                TableNumbers.percent(row.dataLost)))
+                                Format.threeDigits(row.max),
+                                Format.threeDigits(row.helpers),
+                                Format.threeDigits(expectedHelpers(nodes, row.vnodes, replicas)),
+                                Format.finePercent(1 / row.helpers),
+                                Format.finePercent(row.quorumLost),
+                                Format.finePercent(row.dataLost)))
                         .toList());
     }
 

@@ -11,11 +11,11 @@ import dev.orrery.reports.plot.LinePlot.Reach;
 import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.study.ParallelSteps;
 import dev.orrery.scenarios.study.Quantile;
 import dev.orrery.scenarios.study.Study;
 import dev.orrery.scenarios.study.StudyProvider;
-import dev.orrery.scenarios.study.TableNumbers;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
@@ -126,15 +126,15 @@ public final class VnodeSweepStudy implements StudyProvider {
                 rows.stream()
                         .map(row -> List.of(
                                 Integer.toString(row.vnodes),
-                                TableNumbers.threeDigits(mean(row.max)),
-                                TableNumbers.threeDigits(Quantile.of(row.max, LOW)),
-                                TableNumbers.threeDigits(Quantile.of(row.max, HIGH)),
-                                TableNumbers.threeDigits(row.theory.max()),
-                                TableNumbers.threeDigits(mean(row.min)),
-                                TableNumbers.threeDigits(row.theory.min()),
-                                TableNumbers.percent(row.deviation),
-                                TableNumbers.percent(row.theory.deviation()),
-                                TableNumbers.threeDigits((double) row.bytes / row.vnodes / row.theory.members())))
+                                Format.threeDigits(mean(row.max)),
+                                Format.threeDigits(Quantile.of(row.max, LOW)),
+                                Format.threeDigits(Quantile.of(row.max, HIGH)),
+                                Format.threeDigits(row.theory.max()),
+                                Format.threeDigits(mean(row.min)),
+                                Format.threeDigits(row.theory.min()),
+                                Format.finePercent(row.deviation),
+                                Format.finePercent(row.theory.deviation()),
+                                Format.threeDigits((double) row.bytes / row.vnodes / row.theory.members())))
                         .toList());
     }
 
