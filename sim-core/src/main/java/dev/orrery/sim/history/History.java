@@ -1,5 +1,6 @@
 package dev.orrery.sim.history;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.orrery.sim.history.Operation.Outcome;
@@ -204,7 +205,9 @@ public final class History {
         return reading;
     }
 
-    void setReading(Reading fields) {
+    /** Sets the fields from which this history was read. */
+    @API(status = INTERNAL)
+    public void setReading(Reading fields) {
         reading = fields;
     }
 
@@ -425,7 +428,8 @@ public final class History {
     }
 
     /** Returns the name of a client that has only a process number. */
-    static String nameless(int process) {
+    @API(status = INTERNAL)
+    public static String nameless(int process) {
         return "client " + process;
     }
 

@@ -2,7 +2,9 @@ package dev.orrery.sim.history;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -120,7 +122,7 @@ public final class HistoryAssembler {
         }
         history.setReading(recorded.reading());
         if (!events.isEmpty()) {
-            history.setProvenance(Provenance.of(events.get(0)));
+            history.setProvenance(provenanceOf(events.get(0)));
         }
         RecordedEvent none = new RecordedEvent(0);
         for (int i = 0; i < events.size(); i++) {
@@ -388,5 +390,20 @@ public final class HistoryAssembler {
 
     private static String who(RecordedEvent event) {
         return "process " + EdnWriter.text(event.get("process"));
+    }
+
+    /** Returns the provenance in the first event of a recorded history; null if it has none. */
+    private static @Nullable Provenance provenanceOf(RecordedEvent first) {
+        if (!(first.get(JepsenEvent.WORKLOAD) instanceof String workload)) {
+            return null;
+        }
+        Map<String, String> options = new LinkedHashMap<>();
+        if (first.get(JepsenEvent.OPTIONS) instanceof Map<?, ?> chosen) {
+            chosen.forEach((name, value) -> options.put(String.valueOf(name), String.valueOf(value)));
+        }
+        List<String> checks = first.get(JepsenEvent.CHECKS) instanceof List<?> names
+                ? names.stream().map(String::valueOf).toList()
+                : List.of();
+        return new Provenance(workload, options, checks);
     }
 }

@@ -35,7 +35,7 @@ public record Explanation(
         List<Attempt> attempts)
         implements Certificate {
 
-    /** Matches an operation in the format of {@link OperationText#name}. */
+    /** Matches an operation in a sentence, such as {@code read #3}. */
     private static final Pattern NAME = Pattern.compile("(\\b[a-z][a-z0-9-]* #)([0-9]{1,9})\\b");
 
     /** Copies the lists. */

@@ -7,7 +7,7 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * A proof that a history is linearizable: a legal order for each object, confirmed by {@link LinearizationVerifier}.
+ * A proof that a history is linearizable: a legal order for each object, confirmed by a verifier that is independent of the search.
  *
  * @param objects the legal orders, in the order in which the objects were decided
  */
