@@ -2,9 +2,9 @@ package dev.orrery.reports;
 
 import dev.orrery.sim.history.ClientRecorder;
 import dev.orrery.sim.history.CompareAndSet;
-import dev.orrery.sim.history.EdnWriter;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation.Outcome;
+import dev.orrery.sim.history.file.EdnWriter;
 import dev.orrery.sim.random.RandomStream;
 import java.io.IOException;
 import java.nio.file.Files;

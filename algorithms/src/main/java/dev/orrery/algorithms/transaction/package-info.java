@@ -1,5 +1,5 @@
 /**
- * Transactions on replicated stores: what a client does between reading and writing, and how it keeps a transaction whole.
+ * Transactional databases. This package has the types that their servers, commit protocols and checks share.
  */
 @NullMarked
 package dev.orrery.algorithms.transaction;

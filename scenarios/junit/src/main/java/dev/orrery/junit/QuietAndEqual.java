@@ -5,7 +5,7 @@ import dev.orrery.sim.check.Check;
 import dev.orrery.sim.check.CheckResult;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.HistoryCheck;
-import dev.orrery.sim.check.certificate.OperationText;
+import dev.orrery.sim.check.explain.OperationText;
 import dev.orrery.sim.fault.FaultPlan;
 import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.history.History;

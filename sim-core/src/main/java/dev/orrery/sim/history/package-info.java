@@ -7,8 +7,7 @@
  * nanosecond are ordered.
  *
  * <p>The definition of a history follows Herlihy and Wing (Linearizability: A Correctness Condition for Concurrent Objects, TOPLAS 1990).
- * The three outcomes, and the format that {@link dev.orrery.sim.history.EdnWriter} writes, come from Jepsen.
- * {@link dev.orrery.sim.history.EdnReader} and {@link dev.orrery.sim.history.LogReader} read histories recorded by other tools.
+ * The three outcomes come from Jepsen. The package {@link dev.orrery.sim.history.file} reads and writes histories.
  */
 @NullMarked
 package dev.orrery.sim.history;

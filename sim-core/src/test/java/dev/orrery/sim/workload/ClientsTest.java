@@ -27,6 +27,7 @@ import dev.orrery.sim.system.Invocation;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.workload.Load.Arrival;
 import dev.orrery.sim.workload.Load.Stage;
+import dev.orrery.sim.workload.register.Register;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import dev.orrery.algorithms.dynamo.ring.PartitionTable;
 import dev.orrery.algorithms.dynamo.store.Keyspace;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.Disagreement;
-import dev.orrery.sim.check.certificate.OperationText;
+import dev.orrery.sim.check.explain.OperationText;
 import dev.orrery.sim.node.NodeId;
 import java.util.ArrayList;
 import java.util.List;

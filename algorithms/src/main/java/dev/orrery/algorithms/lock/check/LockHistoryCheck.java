@@ -4,7 +4,7 @@ import dev.orrery.algorithms.lock.DistributedLock;
 import dev.orrery.sim.check.CheckResult;
 import dev.orrery.sim.check.HistoryCheck;
 import dev.orrery.sim.check.certificate.Explanation;
-import dev.orrery.sim.check.certificate.ExplanationText;
+import dev.orrery.sim.check.explain.ExplanationText;
 import dev.orrery.sim.check.linearizability.LinearizabilityCheck;
 import dev.orrery.sim.check.model.Model;
 import dev.orrery.sim.history.History;

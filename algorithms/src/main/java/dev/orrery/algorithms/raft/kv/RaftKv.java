@@ -1,10 +1,10 @@
 package dev.orrery.algorithms.raft.kv;
 
+import dev.orrery.algorithms.procedure.Procedure;
 import dev.orrery.algorithms.raft.check.RaftChecks;
 import dev.orrery.algorithms.raft.mutant.RaftMutants;
 import dev.orrery.algorithms.statemachine.KeyValueStore;
 import dev.orrery.algorithms.statemachine.leader.ElectionWarning;
-import dev.orrery.algorithms.transaction.Procedure;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.Cluster;

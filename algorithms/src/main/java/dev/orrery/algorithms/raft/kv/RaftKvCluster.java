@@ -1,5 +1,6 @@
 package dev.orrery.algorithms.raft.kv;
 
+import dev.orrery.algorithms.procedure.OptimisticClient;
 import dev.orrery.algorithms.raft.Configuration;
 import dev.orrery.algorithms.raft.RaftOptions;
 import dev.orrery.algorithms.raft.RaftOptions.ReadOptions.ReadMode;
@@ -10,7 +11,6 @@ import dev.orrery.algorithms.statemachine.KeyValueStore;
 import dev.orrery.algorithms.statemachine.SessionClient;
 import dev.orrery.algorithms.statemachine.leader.LeaderStallReason;
 import dev.orrery.algorithms.statemachine.leader.Leadership;
-import dev.orrery.algorithms.transaction.OptimisticClient;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.check.Disagreement;
 import dev.orrery.sim.check.StallReason;

@@ -2,7 +2,7 @@ package dev.orrery.algorithms.transaction.db;
 
 import static dev.orrery.algorithms.Assertions.holds;
 
-import dev.orrery.algorithms.transaction.Procedure;
+import dev.orrery.algorithms.procedure.Procedure;
 import dev.orrery.algorithms.transaction.RequestId;
 import dev.orrery.algorithms.transaction.db.DbLog.Entry;
 import dev.orrery.algorithms.transaction.db.DbLog.Kind;

@@ -1,6 +1,6 @@
 package dev.orrery.algorithms.transaction.db;
 
-import dev.orrery.algorithms.transaction.Procedure;
+import dev.orrery.algorithms.procedure.Procedure;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.Cluster;

@@ -1,6 +1,6 @@
 package dev.orrery.algorithms.transaction.db;
 
-import dev.orrery.algorithms.transaction.Procedure;
+import dev.orrery.algorithms.procedure.Procedure;
 import dev.orrery.algorithms.transaction.lock.LockMode;
 import dev.orrery.algorithms.transaction.lock.LockTable;
 import dev.orrery.algorithms.transaction.lock.RangeLocks;

@@ -1,6 +1,6 @@
 package dev.orrery.algorithms.transaction.db;
 
-import dev.orrery.algorithms.transaction.Procedure;
+import dev.orrery.algorithms.procedure.Procedure;
 import dev.orrery.algorithms.transaction.lock.TransactionId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -2,8 +2,8 @@ package dev.orrery.algorithms.transaction.db;
 
 import static dev.orrery.algorithms.Assertions.holds;
 
+import dev.orrery.algorithms.procedure.Procedure;
 import dev.orrery.algorithms.transaction.Outcomes.Outcome;
-import dev.orrery.algorithms.transaction.Procedure;
 import dev.orrery.algorithms.transaction.db.DbLog.Entry;
 import dev.orrery.algorithms.transaction.db.DbLog.Kind;
 import dev.orrery.algorithms.transaction.db.DbMessage.Acknowledged;

@@ -1,13 +1,13 @@
 package dev.orrery.algorithms.transaction.db;
 
 import dev.orrery.algorithms.mutant.Mutants;
+import dev.orrery.algorithms.procedure.Procedure;
 import dev.orrery.algorithms.raft.RaftOptions;
 import dev.orrery.algorithms.raft.RaftOptions.ReadOptions;
 import dev.orrery.algorithms.raft.RaftOptions.ReadOptions.ReadMode;
 import dev.orrery.algorithms.raft.group.GroupInvariant;
 import dev.orrery.algorithms.raft.group.Groups;
 import dev.orrery.algorithms.statemachine.snapshot.SnapshotOptions;
-import dev.orrery.algorithms.transaction.Procedure;
 import dev.orrery.algorithms.transaction.timestamp.TimestampCluster;
 import dev.orrery.algorithms.transaction.timestamp.TimestampMutants;
 import dev.orrery.algorithms.transaction.timestamp.TimestampOptions;

@@ -2,8 +2,8 @@ package dev.orrery.algorithms.transaction.service;
 
 import dev.orrery.algorithms.encoding.ByteReader;
 import dev.orrery.algorithms.encoding.ByteWriter;
+import dev.orrery.algorithms.procedure.Procedure;
 import dev.orrery.algorithms.statemachine.StateMachine;
-import dev.orrery.algorithms.transaction.Procedure;
 import dev.orrery.algorithms.transaction.lock.DeadlockPolicy;
 import dev.orrery.algorithms.transaction.lock.LockRules;
 import dev.orrery.algorithms.transaction.lock.LockTable;

@@ -1,6 +1,6 @@
 package dev.orrery.algorithms.transaction.timestamp;
 
-import dev.orrery.algorithms.transaction.Procedure;
+import dev.orrery.algorithms.procedure.Procedure;
 import dev.orrery.algorithms.transaction.lock.TransactionId;
 import dev.orrery.algorithms.transaction.timestamp.GroupRequest.End;
 import dev.orrery.algorithms.transaction.timestamp.GroupRequest.Prewrite;

@@ -1,6 +1,6 @@
 package dev.orrery.algorithms.transaction.timestamp;
 
-import dev.orrery.algorithms.transaction.Procedure;
+import dev.orrery.algorithms.procedure.Procedure;
 import dev.orrery.algorithms.transaction.RequestId;
 import dev.orrery.sim.node.Message;
 import org.jspecify.annotations.Nullable;

@@ -2,9 +2,9 @@ package dev.orrery.algorithms.transaction.timestamp;
 
 import static dev.orrery.algorithms.Assertions.holds;
 
+import dev.orrery.algorithms.procedure.Procedure;
 import dev.orrery.algorithms.raft.group.GroupMember;
 import dev.orrery.algorithms.raft.group.GroupMember.OwnCommands;
-import dev.orrery.algorithms.transaction.Procedure;
 import dev.orrery.algorithms.transaction.lock.TransactionId;
 import dev.orrery.algorithms.transaction.timestamp.GroupRequest.AskOutcome;
 import dev.orrery.algorithms.transaction.timestamp.GroupRequest.ConfirmIntents;

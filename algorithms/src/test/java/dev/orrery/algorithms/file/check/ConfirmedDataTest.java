@@ -2,8 +2,8 @@ package dev.orrery.algorithms.file.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.orrery.sim.history.EdnReader;
-import dev.orrery.sim.history.UnreadableHistoryException;
+import dev.orrery.sim.history.file.EdnReader;
+import dev.orrery.sim.history.file.UnreadableHistoryException;
 import org.junit.jupiter.api.Test;
 
 final class ConfirmedDataTest {

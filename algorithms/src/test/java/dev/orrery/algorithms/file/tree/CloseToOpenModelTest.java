@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.orrery.sim.check.CheckResult.Outcome;
 import dev.orrery.sim.check.linearizability.LinearizabilityCheck;
-import dev.orrery.sim.history.EdnReader;
-import dev.orrery.sim.history.UnreadableHistoryException;
+import dev.orrery.sim.history.file.EdnReader;
+import dev.orrery.sim.history.file.UnreadableHistoryException;
 import org.junit.jupiter.api.Test;
 
 final class CloseToOpenModelTest {

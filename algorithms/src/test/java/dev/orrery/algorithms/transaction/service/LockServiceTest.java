@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.orrery.algorithms.transaction.Procedure;
+import dev.orrery.algorithms.procedure.Procedure;
 import dev.orrery.algorithms.transaction.lock.DeadlockPolicy;
 import dev.orrery.algorithms.transaction.lock.TransactionId;
 import dev.orrery.algorithms.transaction.service.LockAnswer.Granted;

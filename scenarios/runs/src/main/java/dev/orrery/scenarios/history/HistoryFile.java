@@ -2,8 +2,8 @@ package dev.orrery.scenarios.history;
 
 import dev.orrery.scenarios.history.format.HistoryFormat;
 import dev.orrery.sim.history.History;
-import dev.orrery.sim.history.HistoryText;
-import dev.orrery.sim.history.UnreadableHistoryException;
+import dev.orrery.sim.history.file.HistoryText;
+import dev.orrery.sim.history.file.UnreadableHistoryException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;

@@ -3,7 +3,7 @@ package dev.orrery.scenarios.history;
 import dev.orrery.sim.check.CheckResult;
 import dev.orrery.sim.check.certificate.Anomaly;
 import dev.orrery.sim.check.certificate.Explanation;
-import dev.orrery.sim.check.certificate.OperationText;
+import dev.orrery.sim.check.explain.OperationText;
 import dev.orrery.sim.check.model.RegisterStep;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;

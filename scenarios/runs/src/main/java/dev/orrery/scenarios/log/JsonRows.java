@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.orrery.scenarios.input.Lines;
-import dev.orrery.sim.history.EdnReader;
 import dev.orrery.sim.history.Keyword;
-import dev.orrery.sim.history.UnreadableHistoryException;
+import dev.orrery.sim.history.file.EdnReader;
+import dev.orrery.sim.history.file.UnreadableHistoryException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

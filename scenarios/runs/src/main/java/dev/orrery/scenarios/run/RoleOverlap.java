@@ -2,7 +2,7 @@ package dev.orrery.scenarios.run;
 
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.sim.Observer;
-import dev.orrery.sim.check.certificate.OperationText;
+import dev.orrery.sim.check.explain.OperationText;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;

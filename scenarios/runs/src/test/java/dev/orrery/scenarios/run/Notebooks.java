@@ -18,7 +18,7 @@ import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.workload.Load;
 import dev.orrery.sim.workload.OperationMix;
-import dev.orrery.sim.workload.Register;
+import dev.orrery.sim.workload.register.Register;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.orrery.sim.check.eventual;
 
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.certificate.Anomaly;
-import dev.orrery.sim.check.certificate.OperationText;
 import dev.orrery.sim.check.eventual.EventualProperty.Finding;
+import dev.orrery.sim.check.explain.OperationText;
 import dev.orrery.sim.history.Interval;
 import dev.orrery.sim.history.Operation;
 import java.util.ArrayList;

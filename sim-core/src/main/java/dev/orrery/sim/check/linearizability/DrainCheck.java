@@ -5,7 +5,7 @@ import dev.orrery.sim.check.HistoryCheck;
 import dev.orrery.sim.check.HistoryWatch;
 import dev.orrery.sim.check.Witness;
 import dev.orrery.sim.check.certificate.Explanation;
-import dev.orrery.sim.check.certificate.ExplanationText;
+import dev.orrery.sim.check.explain.ExplanationText;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;

@@ -1,6 +1,6 @@
 package dev.orrery.sim.check.linearizability;
 
-import dev.orrery.sim.check.certificate.Decider;
+import dev.orrery.sim.check.explain.Decider;
 import dev.orrery.sim.check.model.Model;
 import dev.orrery.sim.check.unambiguous.FastPath;
 import dev.orrery.sim.check.unambiguous.FastPath.Result;

@@ -4,7 +4,7 @@ import dev.orrery.sim.check.CheckResult;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.HistoryCheck;
 import dev.orrery.sim.check.SearchBudget;
-import dev.orrery.sim.check.certificate.OperationText;
+import dev.orrery.sim.check.explain.OperationText;
 import dev.orrery.sim.check.model.Model;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;

@@ -1,6 +1,6 @@
 package dev.orrery.sim.check.transaction;
 
-import dev.orrery.sim.check.certificate.Decider.Answer;
+import dev.orrery.sim.check.explain.Decider.Answer;
 import dev.orrery.sim.check.linearizability.SearchDecider;
 import dev.orrery.sim.check.model.Model;
 import dev.orrery.sim.check.transaction.dependency.SearchLimits;

@@ -8,9 +8,9 @@ import dev.orrery.sim.check.CheckResult;
 import dev.orrery.sim.check.CheckResult.Outcome;
 import dev.orrery.sim.check.certificate.Anomaly;
 import dev.orrery.sim.check.certificate.Explanation;
-import dev.orrery.sim.history.EdnReader;
 import dev.orrery.sim.history.History;
-import dev.orrery.sim.history.UnreadableHistoryException;
+import dev.orrery.sim.history.file.EdnReader;
+import dev.orrery.sim.history.file.UnreadableHistoryException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

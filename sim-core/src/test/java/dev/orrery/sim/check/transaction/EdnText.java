@@ -1,7 +1,7 @@
 package dev.orrery.sim.check.transaction;
 
-import dev.orrery.sim.history.EdnWriter;
 import dev.orrery.sim.history.History;
+import dev.orrery.sim.history.file.EdnWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 

@@ -3,8 +3,8 @@ package dev.orrery.sim.check.transaction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.orrery.sim.history.EdnReader;
 import dev.orrery.sim.history.History;
+import dev.orrery.sim.history.file.EdnReader;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.sim.check.transaction.isolation.IsolationLevel;
-import dev.orrery.sim.history.EdnReader;
 import dev.orrery.sim.history.History;
+import dev.orrery.sim.history.file.EdnReader;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.orrery.sim.check.certificate.BruteForceSearch;
-import dev.orrery.sim.check.certificate.LinearizationVerifier;
+import dev.orrery.sim.check.explain.BruteForceSearch;
+import dev.orrery.sim.check.explain.LinearizationVerifier;
 import dev.orrery.sim.check.model.Model;
 import dev.orrery.sim.check.unambiguous.FastPath.Result;
 import dev.orrery.sim.check.unambiguous.RandomObject.Shape;

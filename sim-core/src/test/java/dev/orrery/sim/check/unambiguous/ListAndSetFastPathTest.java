@@ -3,7 +3,7 @@ package dev.orrery.sim.check.unambiguous;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.orrery.sim.check.certificate.LinearizationVerifier;
+import dev.orrery.sim.check.explain.LinearizationVerifier;
 import dev.orrery.sim.check.model.AppendModel;
 import dev.orrery.sim.check.model.Model;
 import dev.orrery.sim.check.model.SetModel;

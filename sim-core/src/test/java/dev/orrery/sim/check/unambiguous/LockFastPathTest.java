@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.orrery.sim.check.certificate.LinearizationVerifier;
+import dev.orrery.sim.check.explain.LinearizationVerifier;
 import dev.orrery.sim.check.model.LockModels.LockModel;
 import dev.orrery.sim.check.model.LockModels.MutexModel;
 import dev.orrery.sim.check.model.Model;

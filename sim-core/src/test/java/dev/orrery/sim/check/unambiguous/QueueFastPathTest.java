@@ -3,7 +3,7 @@ package dev.orrery.sim.check.unambiguous;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.orrery.sim.check.certificate.LinearizationVerifier;
+import dev.orrery.sim.check.explain.LinearizationVerifier;
 import dev.orrery.sim.check.model.QueueModels.QueueModel;
 import dev.orrery.sim.check.unambiguous.FastPath.Result.Legal;
 import dev.orrery.sim.check.unambiguous.RandomObject.Shape;

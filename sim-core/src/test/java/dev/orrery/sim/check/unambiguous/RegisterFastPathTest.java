@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.orrery.sim.check.certificate.LinearizationVerifier;
+import dev.orrery.sim.check.explain.LinearizationVerifier;
 import dev.orrery.sim.check.model.KeyValueModel;
 import dev.orrery.sim.check.unambiguous.FastPath.Result.Illegal;
 import dev.orrery.sim.check.unambiguous.FastPath.Result.Legal;

@@ -1,8 +1,8 @@
 package dev.orrery.scenarios.history.format;
 
 import dev.orrery.sim.history.History;
-import dev.orrery.sim.history.HistoryText;
-import dev.orrery.sim.history.UnreadableHistoryException;
+import dev.orrery.sim.history.file.HistoryText;
+import dev.orrery.sim.history.file.UnreadableHistoryException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

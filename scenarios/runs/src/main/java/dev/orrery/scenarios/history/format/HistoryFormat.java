@@ -1,11 +1,11 @@
 package dev.orrery.scenarios.history.format;
 
-import dev.orrery.sim.history.EdnReader;
-import dev.orrery.sim.history.EdnWriter;
 import dev.orrery.sim.history.History;
-import dev.orrery.sim.history.HistoryText;
-import dev.orrery.sim.history.LogReader;
-import dev.orrery.sim.history.UnreadableHistoryException;
+import dev.orrery.sim.history.file.EdnReader;
+import dev.orrery.sim.history.file.EdnWriter;
+import dev.orrery.sim.history.file.HistoryText;
+import dev.orrery.sim.history.file.LogReader;
+import dev.orrery.sim.history.file.UnreadableHistoryException;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collections;

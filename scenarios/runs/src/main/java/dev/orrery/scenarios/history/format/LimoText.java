@@ -1,11 +1,11 @@
 package dev.orrery.scenarios.history.format;
 
 import dev.orrery.sim.history.History;
-import dev.orrery.sim.history.HistoryAssembler;
-import dev.orrery.sim.history.HistoryText;
 import dev.orrery.sim.history.Keyword;
-import dev.orrery.sim.history.RecordedEvent;
-import dev.orrery.sim.history.UnreadableHistoryException;
+import dev.orrery.sim.history.file.HistoryAssembler;
+import dev.orrery.sim.history.file.HistoryText;
+import dev.orrery.sim.history.file.RecordedEvent;
+import dev.orrery.sim.history.file.UnreadableHistoryException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.orrery.scenarios.history.format;
 
 import dev.orrery.sim.history.History;
-import dev.orrery.sim.history.HistoryText;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
-import dev.orrery.sim.history.UnreadableHistoryException;
+import dev.orrery.sim.history.file.HistoryText;
+import dev.orrery.sim.history.file.UnreadableHistoryException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.history.format;
 
-import dev.orrery.sim.history.HistoryText;
-import dev.orrery.sim.history.UnreadableHistoryException;
+import dev.orrery.sim.history.file.HistoryText;
+import dev.orrery.sim.history.file.UnreadableHistoryException;
 
 /** Iterates over the lines of a text that are not blank, with their positions. */
 final class TextLines {

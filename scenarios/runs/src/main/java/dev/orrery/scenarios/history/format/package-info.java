@@ -3,7 +3,7 @@
  * data structures, with which Orrery's checks are compared.
  *
  * <p>{@link dev.orrery.scenarios.history.format.HistoryFormat} lists them, and detects the format of a text. Jepsen's events in EDN
- * and JSON differ only in their parsers: JSON is parsed by Jackson, EDN by {@link dev.orrery.sim.history.EdnReader}, because no Java
+ * and JSON differ only in their parsers: JSON is parsed by Jackson, EDN by {@link dev.orrery.sim.history.file.EdnReader}, because no Java
  * library for EDN reports positions.
  */
 @NullMarked

@@ -7,7 +7,7 @@ import dev.orrery.sim.history.CompareAndSet;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
-import dev.orrery.sim.history.UnreadableHistoryException;
+import dev.orrery.sim.history.file.UnreadableHistoryException;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
