@@ -1,14 +1,17 @@
 package dev.orrery.reports.index;
 
+import dev.orrery.reports.page.HtmlTable;
 import dev.orrery.reports.page.PlainPage;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
+import dev.orrery.scenarios.document.JsonReader;
 import dev.orrery.scenarios.document.ReleasedNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Heat maps of the faults in the runs of a sweep, by the role of their target and by the events meanwhile, and the list of what was never tried. */
@@ -41,19 +44,15 @@ final class CoverageSection {
             return;
         }
         page.markup().element("h3", SweepPlots.variant(summary) + ": coverage gaps");
-        page.table("Kind", "Names", "YAML that covers the first gap");
-        for (Object each : holes) {
-            if (each instanceof Map<?, ?> hole && hole.get("names") instanceof List<?> names) {
-                Markup row = page.row();
-                page.cell(ReleasedNames.GAPS.current(String.valueOf(hole.get("what"))));
-                page.cell(String.join(", ", names.stream().map(String::valueOf).toList()));
-                row.open("td")
-                        .element("code", String.valueOf(hole.get("remedy")))
-                        .close();
-                page.endRow();
-            }
-        }
-        page.endTable();
+        new HtmlTable<>(JsonReader.objects(holes))
+                .text("Kind", hole -> ReleasedNames.GAPS.current(String.valueOf(hole.get("what"))))
+                .text(
+                        "Names",
+                        hole -> hole.get("names") instanceof List<?> names
+                                ? names.stream().map(String::valueOf).collect(Collectors.joining(", "))
+                                : "")
+                .name("YAML that covers the first gap", hole -> String.valueOf(hole.get("remedy")))
+                .write(page.markup());
     }
 
     /** Adds a table of runs, with a row for each kind of fault that occurred and a column for each role or event. */
@@ -71,18 +70,16 @@ final class CoverageSection {
         if (columns.isEmpty()) {
             return;
         }
-        List<String> headings = new ArrayList<>(List.of(heading));
-        columns.forEach(column -> headings.add(column + "#"));
-        page.table(headings.toArray(new String[0]));
+        List<Map.Entry<String, Map<?, ?>>> kinds = new ArrayList<>();
         rows.forEach((kind, row) -> {
             if (row instanceof Map<?, ?> cells && cells.keySet().stream().anyMatch(columns::contains)) {
-                Markup markup = page.row();
-                page.cell(String.valueOf(kind));
-                columns.forEach(column -> addCell(markup, cells.get(column)));
-                page.endRow();
+                kinds.add(Map.entry(String.valueOf(kind), cells));
             }
         });
-        page.endTable();
+        HtmlTable<Map.Entry<String, Map<?, ?>>> map = new HtmlTable<>(kinds).text(heading, Map.Entry::getKey);
+        columns.forEach(name -> map.column(
+                name, true, (row, kind) -> addCell(row, kind.getValue().get(name))));
+        map.write(page.markup());
     }
 
     private void addCell(Markup row, @Nullable Object runs) {

@@ -2,10 +2,12 @@ package dev.orrery.reports.index;
 
 import dev.orrery.reports.figure.Figure;
 import dev.orrery.reports.index.RunCollection.Entry;
+import dev.orrery.reports.page.HtmlTable;
 import dev.orrery.reports.page.PlainPage;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
+import dev.orrery.scenarios.document.JsonReader;
 import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.RunResult;
@@ -60,22 +62,22 @@ public final class IndexPage {
             return;
         }
         page.section("scenarios", "Scenarios");
-        page.table("Scenario", "Runs#", "Seeds", "Operations#", "Median#", "99 %#");
-        all.runs().forEach((name, entries) -> {
-            Markup row = page.row();
-            row.open("td").element("code", name).close();
-            page.number(Format.count(entries.size()));
-            row.open("td", "class", "seeds");
-            entries.forEach(entry -> mark(row, entry));
-            row.close();
-            page.number(Format.count(entries.stream()
-                    .mapToLong(entry -> entry.result().operations().ok())
-                    .sum()));
-            page.number(medianLatency(entries(name), false));
-            page.number(medianLatency(entries(name), true));
-            page.endRow();
-        });
-        page.endTable();
+        new HtmlTable<>(all.runs().entrySet())
+                .name("Scenario", Map.Entry::getKey)
+                .count("Runs", runs -> runs.getValue().size())
+                .column("Seeds", false, (row, runs) -> {
+                    row.open("td", "class", "seeds");
+                    runs.getValue().forEach(entry -> mark(row, entry));
+                    row.close();
+                })
+                .count(
+                        "Operations",
+                        runs -> runs.getValue().stream()
+                                .mapToLong(entry -> entry.result().operations().ok())
+                                .sum())
+                .number("Median", runs -> medianLatency(entries(runs.getKey()), false))
+                .number("99 %", runs -> medianLatency(entries(runs.getKey()), true))
+                .write(page.markup());
         page.note("Each mark is a run, in seed order, and links to its report: ✓ passed or expected"
                 + " failure, ✗ unexpected result, ? inconclusive. Latencies are medians over the runs,"
                 + " excluding runs that a sweep kept because they failed.");
@@ -124,23 +126,31 @@ public final class IndexPage {
             return;
         }
         page.section("failures", "Failures");
-        page.table("Scenario", "Seed", "Check", "Result", "");
+        record Row(Path folder, RunResult run, String check, String words) {}
+        List<Row> rows = new ArrayList<>();
         for (Entry entry : failed.subList(0, Math.min(MAX_FAILURES, failed.size()))) {
             for (CheckVerdict check : entry.result().checks()) {
                 if (check.verdict() == Verdict.FAIL) {
-                    failure(entry, check.name(), check.brief());
+                    rows.add(new Row(entry.folder(), entry.result(), check.name(), check.brief()));
                 }
             }
             for (Threshold threshold : entry.result().thresholds()) {
                 if (threshold.verdict() == Verdict.FAIL) {
-                    failure(
-                            entry,
-                            threshold.name(),
-                            Durations.brief(threshold.value(), threshold.limit()) + ", not " + threshold.limit());
+                    String words = Durations.brief(threshold.value(), threshold.limit()) + ", not " + threshold.limit();
+                    rows.add(new Row(entry.folder(), entry.result(), threshold.name(), words));
                 }
             }
         }
-        page.endTable();
+        new HtmlTable<>(rows)
+                .name("Scenario", row -> row.run().source().variant())
+                .markup(
+                        "Seed",
+                        (cell, row) ->
+                                cell.element("a", row.run().source().seed().brief(), "href", link(row.folder())))
+                .name("Check", Row::check)
+                .text("Result", Row::words)
+                .number("", row -> row.run().outcome().expected() ? "expected failure" : "")
+                .write(page.markup());
         if (failed.size() > MAX_FAILURES) {
             page.note("Only the first " + MAX_FAILURES + " of " + Format.count(failed.size())
                     + " failed runs are shown.");
@@ -148,81 +158,57 @@ public final class IndexPage {
         page.endSection();
     }
 
-    private void failure(Entry entry, String check, String words) {
-        Markup row = page.row();
-        row.open("td").element("code", entry.result().source().variant()).close();
-        row.open("td")
-                .element("a", entry.result().source().seed().brief(), "href", link(entry.folder()))
-                .close();
-        row.open("td").element("code", check).close();
-        page.cell(words);
-        page.number(entry.result().outcome().expected() ? "expected failure" : "");
-        page.endRow();
-    }
-
     private void sweeps() {
         if (all.sweeps().isEmpty()) {
             return;
         }
         page.section("sweeps", "Sweeps");
-        page.table(
-                "Scenario",
-                "Seeds",
-                "Passed#",
-                "Failed#",
-                "Inconclusive#",
-                "Failures by signature",
-                "Not exercised",
-                "Thresholds",
-                "Goals");
-        all.sweeps().forEach((folder, summary) -> {
-            Markup row = page.row();
-            row.open("td").element("code", SweepPlots.variant(summary)).close();
-            page.cell(text(summary, "range"));
-            page.number(text(summary, "passed"));
-            page.number(text(summary, "failed"));
-            page.number(text(summary, "inconclusive"));
-            row.open("td");
-            if (summary.get("signatures") instanceof List<?> signatures) {
-                for (Object each : signatures) {
-                    if (each instanceof Map<?, ?> signature) {
-                        String count = text(signature, "count");
-                        String line = ReleasedNames.CHECKS.current(text(signature, "check")) + ": " + count
-                                + (count.equals("1") ? " seed" : " seeds") + ", smallest "
-                                + text(signature, "smallestSeed");
-                        row.element("div", line, "title", text(signature, "message"));
-                    }
-                }
-            }
-            row.close();
-            row.open("td");
-            if (summary.get("notExercised") instanceof Map<?, ?> untested) {
-                untested.forEach(
-                        (check, reason) -> row.element("div", String.valueOf(check), "title", String.valueOf(reason)));
-            }
-            row.close();
-            row.open("td");
-            if (summary.get("thresholds") instanceof List<?> thresholds) {
-                for (Object each : thresholds) {
-                    if (each instanceof Map<?, ?> threshold) {
-                        row.element(
-                                "div",
-                                text(threshold, "name") + " " + text(threshold, "limit") + ": missed by "
-                                        + text(threshold, "missed") + ", median " + text(threshold, "median")
-                                        + ", worst " + text(threshold, "worst"));
-                    }
-                }
-            }
-            row.close();
-            List<String> goals = new ArrayList<>();
-            if (summary.get("goals") instanceof Map<?, ?> seen) {
-                seen.forEach((goal, count) -> goals.add(goal + " " + count + "×"));
-            }
-            page.cell(String.join(", ", goals));
-            page.endRow();
-        });
-        page.endTable();
+        new HtmlTable<>(all.sweeps().values())
+                .name("Scenario", SweepPlots::variant)
+                .text("Seeds", summary -> text(summary, "range"))
+                .number("Passed", summary -> text(summary, "passed"))
+                .number("Failed", summary -> text(summary, "failed"))
+                .number("Inconclusive", summary -> text(summary, "inconclusive"))
+                .markup("Failures by signature", IndexPage::signatures)
+                .markup("Not exercised", IndexPage::notExercised)
+                .markup("Thresholds", IndexPage::thresholds)
+                .text("Goals", IndexPage::goals)
+                .write(page.markup());
         page.endSection();
+    }
+
+    private static void signatures(Markup cell, Map<?, ?> summary) {
+        for (Map<?, ?> signature : JsonReader.objects(summary.get("signatures"))) {
+            String count = text(signature, "count");
+            String line = ReleasedNames.CHECKS.current(text(signature, "check")) + ": " + count
+                    + (count.equals("1") ? " seed" : " seeds") + ", smallest " + text(signature, "smallestSeed");
+            cell.element("div", line, "title", text(signature, "message"));
+        }
+    }
+
+    private static void notExercised(Markup cell, Map<?, ?> summary) {
+        if (summary.get("notExercised") instanceof Map<?, ?> untested) {
+            untested.forEach(
+                    (check, reason) -> cell.element("div", String.valueOf(check), "title", String.valueOf(reason)));
+        }
+    }
+
+    private static void thresholds(Markup cell, Map<?, ?> summary) {
+        for (Map<?, ?> threshold : JsonReader.objects(summary.get("thresholds"))) {
+            cell.element(
+                    "div",
+                    text(threshold, "name") + " " + text(threshold, "limit") + ": missed by "
+                            + text(threshold, "missed") + ", median " + text(threshold, "median") + ", worst "
+                            + text(threshold, "worst"));
+        }
+    }
+
+    private static String goals(Map<?, ?> summary) {
+        List<String> goals = new ArrayList<>();
+        if (summary.get("goals") instanceof Map<?, ?> seen) {
+            seen.forEach((goal, count) -> goals.add(goal + " " + count + "×"));
+        }
+        return String.join(", ", goals);
     }
 
     private void coverage() {
@@ -242,26 +228,18 @@ public final class IndexPage {
         all.campaigns().forEach((folder, campaign) -> {
             boolean correct = campaign.correct();
             page.section("mutants", correct ? "Correct algorithms" : "Planted bugs");
-            page.table(correct ? "Algorithm" : "Bug", "Found by", "In", "Seed", "Runs#", "Events#");
-            for (Object each : campaign.rows()) {
-                if (each instanceof Map<?, ?> mutant) {
-                    Markup row = page.row();
-                    row.open("td")
-                            .element("code", text(mutant, correct ? "family" : "mutant"))
-                            .close();
-                    boolean found = Boolean.TRUE.equals(mutant.get("found"));
-                    page.cell(
-                            found
-                                    ? ReleasedNames.CHECKS.current(text(mutant, "check"))
-                                    : correct ? "nothing found" : "not found");
-                    page.cell(text(mutant, "scenario"));
-                    page.cell(text(mutant, "seed"));
-                    page.number(mutant.get("runs") instanceof Long runs ? Format.count(runs) : "");
-                    page.number(mutant.get("events") instanceof Long events ? Format.count(events) : "");
-                    page.endRow();
-                }
-            }
-            page.endTable();
+            new HtmlTable<>(JsonReader.objects(campaign.rows()))
+                    .name(correct ? "Algorithm" : "Bug", row -> text(row, correct ? "family" : "mutant"))
+                    .text(
+                            "Found by",
+                            row -> Boolean.TRUE.equals(row.get("found"))
+                                    ? ReleasedNames.CHECKS.current(text(row, "check"))
+                                    : correct ? "nothing found" : "not found")
+                    .text("In", row -> text(row, "scenario"))
+                    .text("Seed", row -> text(row, "seed"))
+                    .number("Runs", row -> row.get("runs") instanceof Long runs ? Format.count(runs) : "")
+                    .number("Events", row -> row.get("events") instanceof Long events ? Format.count(events) : "")
+                    .write(page.markup());
             page.endSection();
         });
     }
@@ -278,51 +256,50 @@ public final class IndexPage {
             return;
         }
         page.section("variants", "Variant comparisons");
-        page.table("Scenario", "Variant", "Result", "Compared with", "Seeds#");
-        all.comparisons().forEach((folder, comparison) -> {
-            if (comparison.get("variants") instanceof List<?> variants) {
-                for (Object each : variants) {
-                    if (each instanceof Map<?, ?> variant) {
-                        Markup row = page.row();
-                        row.open("td")
-                                .element("code", text(comparison, "scenario"))
-                                .close();
-                        row.open("td").element("code", text(variant, "name")).close();
-                        row.open("td")
-                                .element("a", text(variant, "result"), "href", link(folder))
-                                .close();
-                        row.open("td")
-                                .element("code", text(comparison, "baseline"))
-                                .close();
-                        page.number(text(comparison, "seeds"));
-                        page.endRow();
-                    }
-                }
-            }
-        });
-        page.endTable();
+        record Row(Path folder, Map<?, ?> comparison, Map<?, ?> variant) {}
+        List<Row> rows = new ArrayList<>();
+        all.comparisons()
+                .forEach((folder, comparison) -> JsonReader.objects(comparison.get("variants"))
+                        .forEach(variant -> rows.add(new Row(folder, comparison, variant))));
+        new HtmlTable<>(rows)
+                .name("Scenario", row -> text(row.comparison(), "scenario"))
+                .name("Variant", row -> text(row.variant(), "name"))
+                .markup(
+                        "Result",
+                        (cell, row) -> cell.element("a", text(row.variant(), "result"), "href", link(row.folder())))
+                .name("Compared with", row -> text(row.comparison(), "baseline"))
+                .number("Seeds", row -> text(row.comparison(), "seeds"))
+                .write(page.markup());
         page.endSection();
     }
 
     /** Compares related scenarios that were run with the same seeds. */
     private void comparisons() {
         List<String> names = List.copyOf(all.runs().keySet());
-        boolean begun = false;
+        record Row(String name, String baseline, RatioComparison found) {}
+        List<Row> rows = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
-            for (int j = i + 1; j < names.size(); j++) {
-                List<RatioComparison> found = RatioComparison.of(entries(names.get(i)), entries(names.get(j)));
-                if (related(names.get(i), names.get(j)) && !found.isEmpty()) {
-                    if (!begun) {
-                        page.section("comparisons", "Comparisons with the same seeds");
-                        page.table("Scenario", "Compared with", "Seeds#", "Metric", "Ratio#", "95 % interval#");
-                        begun = true;
-                    }
-                    rows(names.get(j), names.get(i), found);
+            String baseline = names.get(i);
+            for (String name : names.subList(i + 1, names.size())) {
+                if (related(baseline, name)) {
+                    RatioComparison.of(entries(baseline), entries(name))
+                            .forEach(found -> rows.add(new Row(name, baseline, found)));
                 }
             }
         }
-        if (begun) {
-            page.endTable();
+        if (!rows.isEmpty()) {
+            page.section("comparisons", "Comparisons with the same seeds");
+            new HtmlTable<>(rows)
+                    .name("Scenario", Row::name)
+                    .name("Compared with", Row::baseline)
+                    .number("Seeds", row -> Integer.toString(row.found().seeds()))
+                    .text("Metric", row -> row.found().what())
+                    .number("Ratio", row -> Format.twoDecimals(row.found().ratio()))
+                    .number(
+                            "95 % interval",
+                            row -> Format.twoDecimals(row.found().low()) + " – "
+                                    + Format.twoDecimals(row.found().high()))
+                    .write(page.markup());
             page.note("The ratio is the geometric mean over all seeds. An interval that includes 1 shows no significant"
                     + " difference.");
             page.endSection();
@@ -340,19 +317,6 @@ public final class IndexPage {
 
     private List<Entry> entries(String name) {
         return representative.getOrDefault(name, List.of());
-    }
-
-    private void rows(String name, String beside, List<RatioComparison> found) {
-        for (RatioComparison comparison : found) {
-            Markup row = page.row();
-            row.open("td").element("code", name).close();
-            row.open("td").element("code", beside).close();
-            page.number(Integer.toString(comparison.seeds()));
-            page.cell(comparison.what());
-            page.number(Format.twoDecimals(comparison.ratio()));
-            page.number(Format.twoDecimals(comparison.low()) + " – " + Format.twoDecimals(comparison.high()));
-            page.endRow();
-        }
     }
 
     private void studies() {

@@ -86,14 +86,10 @@ public record RunCollection(
 
     private static List<String> failedSeeds(Map<?, ?> summary) {
         List<String> seeds = new ArrayList<>();
-        if (summary.get("signatures") instanceof List<?> signatures) {
-            for (Object each : signatures) {
-                if (each instanceof Map<?, ?> signature) {
-                    seeds.add(String.valueOf(signature.get("shortestSeed")));
-                    if (signature.get("seeds") instanceof List<?> examples) {
-                        examples.forEach(seed -> seeds.add(String.valueOf(seed)));
-                    }
-                }
+        for (Map<?, ?> signature : JsonReader.objects(summary.get("signatures"))) {
+            seeds.add(String.valueOf(signature.get("shortestSeed")));
+            if (signature.get("seeds") instanceof List<?> examples) {
+                examples.forEach(seed -> seeds.add(String.valueOf(seed)));
             }
         }
         return seeds;

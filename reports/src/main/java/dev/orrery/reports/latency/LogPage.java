@@ -2,10 +2,8 @@ package dev.orrery.reports.latency;
 
 import dev.orrery.reports.figure.Figure;
 import dev.orrery.reports.page.PlainPage;
-import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.text.Markup;
 import dev.orrery.scenarios.result.RunResult;
-import java.util.stream.Stream;
 
 /** The HTML form of a {@link LogReport}. */
 final class LogPage {
@@ -17,7 +15,7 @@ final class LogPage {
         PlainPage page = new PlainPage(report.title());
         page.section("findings", report.findings().get(0));
         Markup markup = page.markup();
-        list(markup, report.findings().stream().skip(1));
+        page.list(report.findings().stream().skip(1));
         for (RunResult.Threshold threshold : report.thresholds()) {
             String verdict = threshold.verdict().word();
             markup.open("p")
@@ -31,16 +29,10 @@ final class LogPage {
         report.notes().forEach(note -> page.note("Note: " + note + "."));
         page.endSection();
         page.pictures(report.plots(), Figure.WIDTH);
-        for (Table table : report.tables().apply(MAX_ROWS)) {
-            page.section(table.name(), table.title());
-            page.table(table);
-            page.endSection();
-        }
+        report.tables().apply(MAX_ROWS).forEach(page::section);
         page.section("method", "How this was measured");
-        list(
-                markup,
-                report.sources().stream()
-                        .map(source -> source.name() + ": " + source.format() + " (" + source.times() + ")"));
+        page.list(report.sources().stream()
+                .map(source -> source.name() + ": " + source.format() + " (" + source.times() + ")"));
         page.note(
                 "p99 is the latency that 99% of the requests did not exceed. A failed request counts only if it took longer"
                         + " than the median successful request, so that quick rejections do not make a service look fast."
@@ -49,11 +41,5 @@ final class LogPage {
         markup.element("pre", command);
         page.endSection();
         return page.end();
-    }
-
-    private static void list(Markup markup, Stream<String> items) {
-        markup.open("ul");
-        items.forEach(item -> markup.element("li", item));
-        markup.close().line();
     }
 }

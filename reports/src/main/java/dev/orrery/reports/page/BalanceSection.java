@@ -11,11 +11,13 @@ import dev.orrery.sim.exhibit.LoadBalance.Change;
 import dev.orrery.sim.exhibit.LoadBalance.Load;
 import dev.orrery.sim.exhibit.LoadBalance.Server;
 import java.math.BigDecimal;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** The section with the load of each server on a ring or behind a load balancer, and the keys that membership changes have moved. */
 final class BalanceSection {
@@ -43,20 +45,12 @@ final class BalanceSection {
                 "A server's fair share is proportional to its weight while it runs, and backup servers have none. The table"
                         + " counts every attempt after the warm-up, including retries, with its latency at the proxy. The"
                         + " chart and the CPU usage cover the whole run.");
-        List<List<String>> table = BackendTable.of(capacity);
-        Section.openLongTable(
-                page,
-                Stream.concat(
-                                table.get(0).stream().limit(1),
-                                table.get(0).stream().skip(1).map(name -> name + "#"))
-                        .toArray(String[]::new));
-        for (List<String> row : table.subList(1, table.size())) {
-            page.open("tr");
-            Section.name(page, row.get(0));
-            row.stream().skip(1).forEach(cell -> Section.number(page, cell));
-            page.close().line();
-        }
-        Section.closeTable(page);
+        List<List<String>> cells = BackendTable.of(capacity);
+        List<String> headings = cells.get(0);
+        HtmlTable<List<String>> table = new HtmlTable<>(cells.subList(1, cells.size()));
+        table.name(headings.get(0), row -> row.get(0));
+        IntStream.range(1, headings.size()).forEach(i -> table.number(headings.get(i), row -> row.get(i)));
+        table.tall(true).write(page);
     }
 
     private static void ring(Markup page, LoadBalance balance) {
@@ -94,41 +88,42 @@ final class BalanceSection {
     private static void servers(Markup page, LoadBalance balance) {
         String item = balance.item().substring(0, 1).toUpperCase(Locale.ROOT)
                 + balance.item().substring(1);
-        String ratio = "/ fair share#";
-        Section.openLongTable(page, "Server", "Weight#", "Ownership#", ratio, item + "#", ratio, "Requests#", ratio);
-        List<List<Optional<BigDecimal>>> ratios =
-                Arrays.stream(Load.values()).map(balance::ratios).toList();
-        for (int i = 0; i < balance.servers().size(); i++) {
-            Server server = balance.servers().get(i);
-            List<String> amounts = List.of(
-                    server.member() ? Format.percent(server.ownership(), LoadBalance.WHOLE_RING) : "not a member",
-                    Format.count(server.keys()),
-                    Format.count(server.requests()));
-            page.open("tr");
-            Section.name(page, server.name());
-            Section.number(page, Format.count(server.weight()));
-            for (int load = 0; load < amounts.size(); load++) {
-                Section.number(page, amounts.get(load));
-                Section.number(
-                        page, ratios.get(load).get(i).map(each -> each + "x").orElse("–"));
-            }
-            page.close().line();
+        new HtmlTable<>(balance.servers())
+                .name("Server", Server::name)
+                .count("Weight", Server::weight)
+                .number(
+                        "Ownership",
+                        server -> server.member()
+                                ? Format.percent(server.ownership(), LoadBalance.WHOLE_RING)
+                                : "not a member")
+                .number("/ fair share", ratio(balance, Load.OWNERSHIP))
+                .count(item, Server::keys)
+                .number("/ fair share", ratio(balance, Load.KEYS))
+                .count("Requests", Server::requests)
+                .number("/ fair share", ratio(balance, Load.REQUESTS))
+                .tall(true)
+                .write(page);
+    }
+
+    private static Function<Server, String> ratio(LoadBalance balance, Load load) {
+        Map<String, String> byServer = new TreeMap<>();
+        List<Optional<BigDecimal>> ratios = balance.ratios(load);
+        for (int i = 0; i < ratios.size(); i++) {
+            String name = balance.servers().get(i).name();
+            ratios.get(i).ifPresent(ratio -> byServer.put(name, ratio + "x"));
         }
-        Section.closeTable(page);
+        return server -> byServer.getOrDefault(server.name(), "–");
     }
 
     private static void changes(Markup page, LoadBalance balance) {
         page.element("h3", "Membership changes");
-        Section.openLongTable(page, "Change", "Stored replicas#", "Moved#", "Moved, %#", "Even placement#");
-        for (Change change : balance.changes()) {
-            page.open("tr");
-            Section.name(page, change.name());
-            Section.number(page, Format.count(change.replicas()));
-            Section.number(page, Format.count(change.moved()));
-            Section.number(page, Format.percent(change.moved(), change.replicas()));
-            Section.number(page, Format.percent(change.minimum(), change.replicas()));
-            page.close().line();
-        }
-        Section.closeTable(page);
+        new HtmlTable<>(balance.changes())
+                .name("Change", Change::name)
+                .count("Stored replicas", Change::replicas)
+                .count("Moved", Change::moved)
+                .number("Moved, %", change -> Format.percent(change.moved(), change.replicas()))
+                .number("Even placement", change -> Format.percent(change.minimum(), change.replicas()))
+                .tall(true)
+                .write(page);
     }
 }

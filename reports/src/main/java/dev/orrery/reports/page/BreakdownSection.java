@@ -11,6 +11,9 @@ import java.util.List;
 
 /** The section that splits the median, the 99th percentile and the mean latency into their causes. */
 final class BreakdownSection {
+    private static final String TOTAL = "total";
+    private static final String OPERATIONS = "operations averaged";
+
     private BreakdownSection() {}
 
     static void write(Markup page, RunResult result) {
@@ -24,32 +27,28 @@ final class BreakdownSection {
     }
 
     private static void table(Markup page, RunResult result) {
-        List<LatencyBreakdown> columns = result.breakdown();
-        List<String> headings = new ArrayList<>(List.of("Part"));
-        columns.forEach(column -> headings.add(column.statistic() + "#"));
-        headings.add("What happened");
-        Section.openTable(page, headings.toArray(String[]::new));
-        for (String part : BreakdownPlots.parts(result)) {
-            page.open("tr");
-            Section.cell(page, part);
-            columns.forEach(column -> Section.number(
-                    page,
-                    column.causes().getOrDefault(part, 0L) == 0
-                            ? "–"
-                            : Format.duration(column.causes().getOrDefault(part, 0L))));
-            Section.cell(page, LatencyBreakdown.descriptions().getOrDefault(part, ""));
-            page.close().line();
-        }
-        page.open("tr").open("td").element("strong", "total").close();
-        columns.forEach(column -> Section.number(page, Format.duration(column.total())));
-        Section.cell(page, "");
-        page.close().line();
-        page.open("tr");
-        Section.cell(page, "operations averaged");
-        columns.forEach(column -> Section.number(page, Format.count(column.operations())));
-        Section.cell(page, "");
-        page.close().line();
-        Section.closeTable(page);
+        List<String> rows = new ArrayList<>(BreakdownPlots.parts(result));
+        rows.addAll(List.of(TOTAL, OPERATIONS));
+        HtmlTable<String> table = new HtmlTable<>(rows);
+        table.markup("Part", (cell, row) -> {
+            if (row.equals(TOTAL)) {
+                cell.element("strong", row);
+            } else {
+                cell.text(row);
+            }
+        });
+        result.breakdown().forEach(column -> table.number(column.statistic(), row -> value(column, row)));
+        table.text("What happened", row -> LatencyBreakdown.descriptions().getOrDefault(row, ""))
+                .write(page);
+    }
+
+    private static String value(LatencyBreakdown column, String row) {
+        long nanos = column.causes().getOrDefault(row, 0L);
+        return switch (row) {
+            case TOTAL -> Format.duration(column.total());
+            case OPERATIONS -> Format.count(column.operations());
+            default -> nanos == 0 ? "–" : Format.duration(nanos);
+        };
     }
 
     private static String note(RunResult result) {

@@ -29,9 +29,7 @@ final class ChecksSection {
             Section.note(page, "No checks ran.");
         }
         if (!broken.isEmpty()) {
-            Section.openTable(page, "Verdict", "Check", "Result", "Where");
-            broken.forEach(check -> row(page, check));
-            Section.closeTable(page);
+            table(page, broken, "Result", "Where");
             broken.forEach(check -> drawOperations(page, run, check));
         }
         List<CheckVerdict> untested = run.result().notExercised();
@@ -44,9 +42,7 @@ final class ChecksSection {
             } else if (!broken.isEmpty()) {
                 page.element("h3", "Passed");
             }
-            Section.openTable(page, "Verdict", "Check", "Examined", "");
-            checks.stream().filter(CheckVerdict::isPassed).forEach(check -> row(page, check));
-            Section.closeTable(page);
+            table(page, checks.stream().filter(CheckVerdict::isPassed).toList(), "Examined", "");
             if (isFolded) {
                 page.close();
             }
@@ -59,17 +55,11 @@ final class ChecksSection {
 
     private static void notExercised(Markup page, List<CheckVerdict> checks) {
         page.element("h3", Format.count(checks.size(), "check") + " not exercised");
-        Section.openTable(page, "Verdict", "Check", "Reason");
-        for (CheckVerdict check : checks) {
-            page.open("tr")
-                    .open("td")
-                    .element("span", "not exercised", "class", "badge")
-                    .close();
-            Section.name(page, check.name());
-            Section.cell(page, String.valueOf(check.notExercised()));
-            page.close().line();
-        }
-        Section.closeTable(page);
+        new HtmlTable<>(checks)
+                .markup("Verdict", (cell, check) -> cell.element("span", "not exercised", "class", "badge"))
+                .name("Check", CheckVerdict::name)
+                .text("Reason", check -> String.valueOf(check.notExercised()))
+                .write(page);
     }
 
     /** Draws the operations that a failed check names, and the order that explains them as far as possible. */
@@ -82,14 +72,13 @@ final class ChecksSection {
         }
     }
 
-    private static void row(Markup page, CheckVerdict check) {
-        page.open("tr").open("td");
-        Verdicts.badge(page, check.verdict());
-        page.close();
-        Section.name(page, check.name());
-        Section.cell(page, check.brief());
-        Section.cell(page, where(check));
-        page.close().line();
+    private static void table(Markup page, List<CheckVerdict> checks, String messageHeading, String whereHeading) {
+        new HtmlTable<>(checks)
+                .markup("Verdict", (cell, check) -> Verdicts.badge(cell, check.verdict()))
+                .name("Check", CheckVerdict::name)
+                .text(messageHeading, CheckVerdict::brief)
+                .text(whereHeading, ChecksSection::where)
+                .write(page);
     }
 
     private static String where(CheckVerdict check) {

@@ -25,14 +25,16 @@ final class FaultsSection {
         if (result.plan().steps().isEmpty()) {
             Section.note(page, "No fault was executed.");
         } else {
-            String[] headings = {"", "Kind", "From#", "Until#", "Duration#", "Description"};
-            if (result.plan().steps().size() > LONG_TABLE) {
-                Section.openLongTable(page, headings);
-            } else {
-                Section.openTable(page, headings);
-            }
-            result.plan().steps().stream().limit(MAX_ROWS).forEach(fault -> row(page, fault));
-            Section.closeTable(page);
+            new HtmlTable<>(result.plan().steps().stream().limit(MAX_ROWS).toList())
+                    .name("", Step::id)
+                    .name("Kind", Step::kind)
+                    .number("From", fault -> Format.time(fault.at()))
+                    .number("Until", FaultsSection::until)
+                    .number("Duration", FaultsSection::duration)
+                    .text("Description", Step::what)
+                    .rowIds(Step::id)
+                    .tall(result.plan().steps().size() > LONG_TABLE)
+                    .write(page);
             if (result.plan().steps().size() > MAX_ROWS) {
                 Section.note(
                         page,
@@ -73,20 +75,13 @@ final class FaultsSection {
         return Character.toUpperCase(words.charAt(0)) + words.substring(1);
     }
 
-    private static void row(Markup page, Step fault) {
+    private static String until(Step fault) {
         Long until = fault.until();
-        page.open("tr", "id", fault.id());
-        Section.name(page, fault.id());
-        Section.name(page, fault.kind());
-        Section.number(page, Format.time(fault.at()));
-        if (until == null) {
-            Section.number(page, "never");
-            Section.number(page, "");
-        } else {
-            Section.number(page, until == fault.at() ? "" : Format.time(until));
-            Section.number(page, until == fault.at() ? "" : Format.duration(until - fault.at()));
-        }
-        Section.cell(page, fault.what());
-        page.close().line();
+        return until == null ? "never" : until == fault.at() ? "" : Format.time(until);
+    }
+
+    private static String duration(Step fault) {
+        Long until = fault.until();
+        return until == null || until == fault.at() ? "" : Format.duration(until - fault.at());
     }
 }

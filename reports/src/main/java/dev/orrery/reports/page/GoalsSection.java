@@ -1,6 +1,5 @@
 package dev.orrery.reports.page;
 
-import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.result.RunResult;
@@ -20,37 +19,35 @@ final class GoalsSection {
         }
         Section.open(page, "goals", "Goals and thresholds");
         page.open("div", "class", "beside top").line();
-        if (!result.goals().isEmpty()) {
-            Section.openTable(page, "", "Goal", "Times seen#");
-            for (Goal goal : result.goals()) {
-                page.open("tr");
-                mark(page, goal.seen() > 0 ? Verdict.PASS : Verdict.FAIL, goal.seen() > 0 ? "seen" : "never seen");
-                Section.name(page, goal.name());
-                Section.number(page, Format.count(goal.seen()));
-                page.close().line();
-            }
-            Section.closeTable(page);
-        }
-        if (!result.thresholds().isEmpty()) {
-            Section.openTable(page, "", "Threshold", "Limit", "Measured#");
-            for (Threshold threshold : result.thresholds()) {
-                page.open("tr");
-                String reason = threshold.notExercised();
-                if (reason == null) {
-                    mark(page, threshold.verdict(), kept(threshold.verdict()));
-                } else {
-                    page.open("td")
-                            .element("span", "not exercised", "class", "badge")
-                            .close();
-                }
-                Section.name(page, threshold.name());
-                Section.cell(page, threshold.limit());
-                Section.number(page, reason == null ? Durations.brief(threshold.value(), threshold.limit()) : reason);
-                page.close().line();
-            }
-            Section.closeTable(page);
-        }
+        new HtmlTable<>(result.goals())
+                .markup("", GoalsSection::markGoal)
+                .name("Goal", Goal::name)
+                .count("Times seen", Goal::seen)
+                .writeIfAny(page);
+        new HtmlTable<>(result.thresholds())
+                .markup("", GoalsSection::markThreshold)
+                .name("Threshold", Threshold::name)
+                .text("Limit", Threshold::limit)
+                .number("Measured", GoalsSection::measured)
+                .writeIfAny(page);
         page.close().close().line();
+    }
+
+    private static String measured(Threshold threshold) {
+        String reason = threshold.notExercised();
+        return reason == null ? Durations.brief(threshold.value(), threshold.limit()) : reason;
+    }
+
+    private static void markGoal(Markup page, Goal goal) {
+        mark(page, goal.seen() > 0 ? Verdict.PASS : Verdict.FAIL, goal.seen() > 0 ? "seen" : "never seen");
+    }
+
+    private static void markThreshold(Markup page, Threshold threshold) {
+        if (threshold.notExercised() == null) {
+            mark(page, threshold.verdict(), kept(threshold.verdict()));
+        } else {
+            page.element("span", "not exercised", "class", "badge");
+        }
     }
 
     private static String kept(Verdict verdict) {
@@ -62,7 +59,6 @@ final class GoalsSection {
     }
 
     private static void mark(Markup page, Verdict verdict, String word) {
-        page.open("td").open("span", "class", "badge " + Verdicts.word(verdict));
-        page.text(Verdicts.mark(verdict) + " " + word).close().close();
+        page.element("span", Verdicts.mark(verdict) + " " + word, "class", "badge " + verdict.word());
     }
 }

@@ -3,7 +3,6 @@ package dev.orrery.reports.page;
 import dev.orrery.reports.figure.Figure;
 import dev.orrery.reports.figure.PlotFigure;
 import dev.orrery.reports.series.InsightPlots;
-import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
 import dev.orrery.scenarios.explain.FailureProbability;
 import dev.orrery.scenarios.folder.Insight;
@@ -32,15 +31,11 @@ final class InsightSection {
         }
         if (shrunk != null) {
             page.element("h3", "Smallest failing run");
-            Section.openTable(page, "", "Original#", "Shrunk#");
-            for (Insight.Size size : shrunk.sizes()) {
-                page.open("tr");
-                Section.cell(page, size.what());
-                Section.number(page, Format.count(size.before()));
-                Section.number(page, Format.count(size.after()));
-                page.close().line();
-            }
-            Section.closeTable(page);
+            new HtmlTable<>(shrunk.sizes())
+                    .text("", Insight.Size::what)
+                    .count("Original", Insight.Size::before)
+                    .count("Shrunk", Insight.Size::after)
+                    .write(page);
             Section.note(
                     page, "The smallest scenario that fails in the same way is shrunk.yaml in the run" + " directory.");
         }

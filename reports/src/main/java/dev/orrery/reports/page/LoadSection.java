@@ -15,9 +15,9 @@ import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.ZoneFigures;
 import dev.orrery.sim.history.Operation;
-import dev.orrery.sim.request.RequestCounts;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.ToLongFunction;
 
 /** Section with the throughput, latency and errors that clients saw. */
 final class LoadSection {
@@ -79,17 +79,16 @@ final class LoadSection {
     /** Writes a table of all operations. */
     private static void operations(Markup page, SavedRun run) {
         Section.open(page, "load", "Operations");
-        Section.openTable(page, "Operation", "Invoked at#", "Took#", "Reason");
-        for (Operation operation : run.history().operations()) {
-            boolean isOpen = operation.completedAt() == Operation.NEVER;
-            page.open("tr");
-            Section.name(page, OperationFormat.brief(operation));
-            Section.number(page, Format.time(operation.invokedAt()));
-            Section.number(page, isOpen ? "" : Format.duration(operation.completedAt() - operation.invokedAt()));
-            Section.cell(page, operation.error() == null ? "" : operation.error());
-            page.close().line();
-        }
-        Section.closeTable(page);
+        new HtmlTable<>(run.history().operations())
+                .name("Operation", OperationFormat::brief)
+                .number("Invoked at", operation -> Format.time(operation.invokedAt()))
+                .number(
+                        "Took",
+                        operation -> operation.completedAt() == Operation.NEVER
+                                ? ""
+                                : Format.duration(operation.completedAt() - operation.invokedAt()))
+                .text("Reason", operation -> operation.error() == null ? "" : operation.error())
+                .write(page);
         page.close().line();
     }
 
@@ -107,48 +106,42 @@ final class LoadSection {
             return;
         }
         page.element("h3", "By client zone").line();
-        Section.openTable(
-                page, "Zone", "Clients#", "Median#", "99 %#", "Ok#", "Failed#", "Unknown#", "Longest outage#");
-        for (ZoneFigures zone : zones) {
-            LatencyFigures latency = zone.requests().latency(LatencyFigures.ALL).orElse(null);
-            RequestCounts counts = zone.requests().counts();
-            long outage =
-                    zone.outages().stream().mapToLong(Outage::length).max().orElse(0);
-            page.open("tr");
-            Section.name(page, zone.zone());
-            Section.number(page, Format.count(zone.clients()));
-            Section.number(page, latency == null ? "none" : Format.duration(latency.p50()));
-            Section.number(page, latency == null ? "none" : Format.duration(latency.p99()));
-            Section.number(page, Format.count(counts.ok()));
-            Section.number(page, Format.count(counts.failedOrLate()));
-            Section.number(page, Format.count(counts.unknown()));
-            Section.number(page, outage == 0 ? "none" : Format.duration(outage));
-            page.close().line();
-        }
-        Section.closeTable(page);
+        new HtmlTable<>(zones)
+                .name("Zone", ZoneFigures::zone)
+                .count("Clients", ZoneFigures::clients)
+                .number("Median", zone -> latency(zone, LatencyFigures::p50))
+                .number("99 %", zone -> latency(zone, LatencyFigures::p99))
+                .count("Ok", zone -> zone.requests().counts().ok())
+                .count("Failed", zone -> zone.requests().counts().failedOrLate())
+                .count("Unknown", zone -> zone.requests().counts().unknown())
+                .number("Longest outage", LoadSection::longestOutage)
+                .write(page);
         Plot byZone = plots.byZone();
         if (byZone.hasData()) {
             Section.chart(page, byZone);
         }
     }
 
+    private static String latency(ZoneFigures zone, ToLongFunction<LatencyFigures> statistic) {
+        LatencyFigures latency = zone.requests().latency(LatencyFigures.ALL).orElse(null);
+        return latency == null ? "none" : Format.duration(statistic.applyAsLong(latency));
+    }
+
+    private static String longestOutage(ZoneFigures zone) {
+        long outage = zone.outages().stream().mapToLong(Outage::length).max().orElse(0);
+        return outage == 0 ? "none" : Format.duration(outage);
+    }
+
     private static void percentiles(Markup page, List<LatencyFigures> rows) {
-        if (rows.isEmpty()) {
-            return;
-        }
-        Section.openTable(page, "", "Count#", "Median#", "90 %#", "99 %#", "99.9 %#", "Max#", "Mean#");
-        for (LatencyFigures latency : rows) {
-            page.open("tr");
-            Section.name(page, latency.f());
-            Section.number(page, Format.count(latency.count()));
-            Section.number(page, Format.duration(latency.p50()));
-            Section.number(page, Format.duration(latency.p90()));
-            Section.number(page, Format.duration(latency.p99()));
-            Section.number(page, Format.duration(latency.p999()));
-            Section.number(page, Format.duration(latency.max()));
-            Section.number(page, Format.duration(latency.mean()));
-            page.close().line();
-        }
-        Section.closeTable(page);
+        new HtmlTable<>(rows)
+                .name("", LatencyFigures::f)
+                .count("Count", LatencyFigures::count)
+                .duration("Median", LatencyFigures::p50)
+                .duration("90 %", LatencyFigures::p90)
+                .duration("99 %", LatencyFigures::p99)
+                .duration("99.9 %", LatencyFigures::p999)
+                .duration("Max", LatencyFigures::max)
+                .duration("Mean", LatencyFigures::mean)
+                .writeIfAny(page);
     }
 }

@@ -8,6 +8,7 @@ import dev.orrery.sim.exhibit.Leadership;
 import dev.orrery.sim.exhibit.Leadership.Takeover;
 import dev.orrery.sim.exhibit.LockTerm;
 import dev.orrery.sim.time.Durations;
+import java.util.List;
 
 /** The section with the leaders of a leader election, or with the runs of a scheduled job. */
 final class LockSection {
@@ -48,17 +49,19 @@ final class LockSection {
                 "leases that a healthy leader lost");
         page.close().line();
         page.element("h3", "Terms");
-        Section.openLongTable(page, "Leader", "From#", "Until#", "Outcome", "Takeover#");
-        for (int i = 0; i < Math.min(MAX_ROWS, leaders.terms().size()); i++) {
-            LockTerm term = leaders.terms().get(i);
-            page.open("tr");
-            Section.name(page, term.client());
-            Section.number(page, Durations.brief(term.from()));
-            Section.number(page, term.until() == ALWAYS ? "–" : Durations.brief(term.until()));
-            Section.cell(page, term.end().phrase());
-            Section.number(page, leaders.takeoverAfter(i).map(LockSection::time).orElse("–"));
-            page.close().line();
-        }
+        List<LockTerm> terms = leaders.terms();
+        new HtmlTable<>(terms.subList(0, Math.min(MAX_ROWS, terms.size())))
+                .name("Leader", LockTerm::client)
+                .number("From", term -> Durations.brief(term.from()))
+                .number("Until", term -> term.until() == ALWAYS ? "–" : Durations.brief(term.until()))
+                .text("Outcome", term -> term.end().phrase())
+                .number(
+                        "Takeover",
+                        term -> leaders.takeoverAfter(terms.indexOf(term))
+                                .map(LockSection::time)
+                                .orElse("–"))
+                .tall(true)
+                .write(page);
         close(page, leaders.terms().size());
     }
 
@@ -76,20 +79,17 @@ final class LockSection {
         VerdictSection.tile(page, "missed periods", Format.count(job.missed()), "without a completed run");
         page.close().line();
         page.element("h3", "Periods");
-        Section.openLongTable(page, "Due at", "Started#", "Completed#", "Clients");
-        job.periods().stream().limit(MAX_ROWS).forEach(period -> {
-            page.open("tr");
-            Section.name(page, Durations.format(period.dueAt()));
-            Section.number(page, Format.count(period.clients().size()));
-            Section.number(page, Format.count(period.completed()));
-            Section.cell(page, String.join(", ", period.clients()));
-            page.close().line();
-        });
+        new HtmlTable<>(job.periods().stream().limit(MAX_ROWS).toList())
+                .name("Due at", period -> Durations.format(period.dueAt()))
+                .count("Started", period -> period.clients().size())
+                .count("Completed", period -> period.completed())
+                .text("Clients", period -> String.join(", ", period.clients()))
+                .tall(true)
+                .write(page);
         close(page, job.periods().size());
     }
 
     private static void close(Markup page, int rows) {
-        Section.closeTable(page);
         if (rows > MAX_ROWS) {
             Section.note(
                     page,

@@ -20,17 +20,20 @@ final class MessagesSection {
             Section.note(page, "No messages were sent.");
         } else {
             long max = types.get(0).sent();
-            Section.openTable(page, "Type", "Sent#", "", "Delivered#", "Lost#", "", "Duplicated#");
-            types.forEach(type -> row(page, type, max));
-            Section.closeTable(page);
+            new HtmlTable<>(types)
+                    .name("Type", MessageCounts::type)
+                    .count("Sent", MessageCounts::sent)
+                    .column("", false, (row, type) -> bars(row, type, max))
+                    .count("Delivered", MessageCounts::delivered)
+                    .count("Lost", MessageCounts::lost)
+                    .number("", type -> type.lost() == 0 ? "" : Format.percent(type.lost(), type.sent()))
+                    .count("Duplicated", MessageCounts::duplicated)
+                    .write(page);
         }
         page.close().line();
     }
 
-    private static void row(Markup page, MessageCounts type, long max) {
-        page.open("tr");
-        Section.name(page, type.type());
-        Section.number(page, Format.count(type.sent()));
+    private static void bars(Markup page, MessageCounts type, long max) {
         page.open("td", "class", "bar");
         page.open("svg", "class", "figure", "viewBox", "0 0 160 12", "aria-hidden", "true");
         double sent = 160.0 * type.sent() / Math.max(1, max);
@@ -38,11 +41,6 @@ final class MessagesSection {
         bar(page, "bar", 0, sent - lost);
         bar(page, "bar lost", sent - lost, lost);
         page.close().close();
-        Section.number(page, Format.count(type.delivered()));
-        Section.number(page, Format.count(type.lost()));
-        Section.number(page, type.lost() == 0 ? "" : Format.percent(type.lost(), type.sent()));
-        Section.number(page, Format.count(type.duplicated()));
-        page.close().line();
     }
 
     private static void bar(Markup page, String style, double x, double width) {

@@ -37,66 +37,45 @@ final class MetricsSection {
     }
 
     private static void gauges(Markup page, RunResult result) {
-        if (result.metrics().gauges().isEmpty()) {
-            return;
-        }
-        Section.openTable(page, "Gauge", "", "Over time", "Last#", "Max#", "Mean#");
-        for (GaugeFigure gauge : result.metrics().gauges()) {
-            page.open("tr");
-            Section.name(page, gauge.name());
-            Section.cell(page, gauge.label());
-            page.open("td")
-                    .append(Sparkline.of(gauge.points(), result.extent().virtualNanos()))
-                    .close();
-            Section.number(page, Format.count(gauge.last()));
-            Section.number(page, Format.count(gauge.max()));
-            Section.number(page, Format.number(gauge.mean()));
-            page.close().line();
-        }
-        Section.closeTable(page);
+        long end = result.extent().virtualNanos();
+        new HtmlTable<>(result.metrics().gauges())
+                .name("Gauge", GaugeFigure::name)
+                .text("", GaugeFigure::label)
+                .markup("Over time", (cell, gauge) -> cell.append(Sparkline.of(gauge.points(), end)))
+                .count("Last", GaugeFigure::last)
+                .count("Max", GaugeFigure::max)
+                .number("Mean", gauge -> Format.number(gauge.mean()))
+                .writeIfAny(page);
     }
 
     /** Writes one row for each counter: its total, and the value for each label. */
     private static void counters(Markup page, MetricFigures metrics) {
-        if (metrics.counters().isEmpty()) {
-            return;
-        }
-        Section.openTable(page, "Counter", "Total#", "By label");
         SortedMap<String, List<CounterFigure>> byName = metrics.counters().stream()
                 .collect(Collectors.groupingBy(CounterFigure::name, TreeMap::new, Collectors.toList()));
-        byName.forEach((name, counters) -> {
-            page.open("tr");
-            Section.name(page, name);
-            Section.number(
-                    page,
-                    Format.count(
-                            counters.stream().mapToLong(CounterFigure::value).sum()));
-            Section.cell(
-                    page,
-                    counters.stream()
-                            .filter(counter -> !counter.label().isEmpty())
-                            .map(counter -> counter.label() + "\u00A0" + Format.count(counter.value()))
-                            .collect(Collectors.joining(", ")));
-            page.close().line();
-        });
-        Section.closeTable(page);
+        new HtmlTable<>(byName.values())
+                .name("Counter", counters -> counters.get(0).name())
+                .count(
+                        "Total",
+                        counters -> counters.stream()
+                                .mapToLong(CounterFigure::value)
+                                .sum())
+                .text(
+                        "By label",
+                        counters -> counters.stream()
+                                .filter(counter -> !counter.label().isEmpty())
+                                .map(counter -> counter.label() + "\u00A0" + Format.count(counter.value()))
+                                .collect(Collectors.joining(", ")))
+                .writeIfAny(page);
     }
 
     private static void histograms(Markup page, MetricFigures metrics) {
-        if (metrics.histograms().isEmpty()) {
-            return;
-        }
-        Section.openTable(page, "Duration", "", "Count#", "Median#", "99 %#", "Max#");
-        for (HistogramFigure histogram : metrics.histograms()) {
-            page.open("tr");
-            Section.name(page, histogram.name());
-            Section.cell(page, histogram.label());
-            Section.number(page, Format.count(histogram.count()));
-            Section.number(page, Format.duration(histogram.p50()));
-            Section.number(page, Format.duration(histogram.p99()));
-            Section.number(page, Format.duration(histogram.max()));
-            page.close().line();
-        }
-        Section.closeTable(page);
+        new HtmlTable<>(metrics.histograms())
+                .name("Duration", HistogramFigure::name)
+                .text("", HistogramFigure::label)
+                .count("Count", HistogramFigure::count)
+                .duration("Median", HistogramFigure::p50)
+                .duration("99 %", HistogramFigure::p99)
+                .duration("Max", HistogramFigure::max)
+                .writeIfAny(page);
     }
 }

@@ -1,6 +1,5 @@
 package dev.orrery.reports.page;
 
-import dev.orrery.reports.figure.StyleSheet;
 import dev.orrery.reports.text.Markup;
 import dev.orrery.reports.trace.PackedTrace;
 import dev.orrery.scenarios.folder.SavedRun;
@@ -26,24 +25,9 @@ public final class Page {
      */
     public static void write(SavedRun run, PackedTrace trace, Writer out) throws IOException {
         String script = PageResources.script();
-        Markup page = new Markup().documentType();
-        page.open("html", "lang", "en", "xmlns", "http://www.w3.org/1999/xhtml").line();
-        page.open("head").line();
-        page.empty("meta", "charset", "utf-8").line();
-        page.empty("meta", "name", "viewport", "content", "width=device-width, initial-scale=1")
-                .line();
-        page.empty("meta", "name", "color-scheme", "content", "light dark").line();
-        page.empty("meta", "http-equiv", "Content-Security-Policy", "content", policy(script))
-                .line();
-        page.element(
-                        "title",
-                        (run.result().outcome().expected() ? "✓ " : "✗ ")
-                                + run.result().source().scenario() + " · Orrery")
-                .line();
-        page.style(StyleSheet.text() + PageResources.style());
-        page.close().line().open("body").line();
-        Section.patterns(page);
-        page.open("main").line();
+        String title = (run.result().outcome().expected() ? "✓ " : "✗ ")
+                + run.result().source().scenario();
+        Markup page = Section.document(title, policy(script), PageResources.style());
         VerdictSection.write(page, run, !trace.blocks().isEmpty());
         // The balance of a ring comes first, unless a failure needs an explanation.
         boolean passed = run.result().checks().stream().noneMatch(check -> check.verdict() == Verdict.FAIL);

@@ -1,34 +1,22 @@
 package dev.orrery.reports.page;
 
 import dev.orrery.reports.figure.PlotFigure;
-import dev.orrery.reports.figure.StyleSheet;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.text.Markup;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A page without scripts or external content, for studies and lists of runs; written section by section. */
 public final class PlainPage {
     private static final String POLICY = "default-src 'none'; style-src 'unsafe-inline'";
 
-    private final Markup page = new Markup().documentType();
+    private final Markup page;
 
     /** Begins a page with its title. */
     public PlainPage(String title) {
-        page.open("html", "lang", "en", "xmlns", "http://www.w3.org/1999/xhtml").line();
-        page.open("head").line();
-        page.empty("meta", "charset", "utf-8").line();
-        page.empty("meta", "name", "viewport", "content", "width=device-width, initial-scale=1")
-                .line();
-        page.empty("meta", "name", "color-scheme", "content", "light dark").line();
-        page.empty("meta", "http-equiv", "Content-Security-Policy", "content", POLICY)
-                .line();
-        page.element("title", title + " · Orrery").line();
-        page.style(StyleSheet.text() + PageResources.plainStyle());
-        page.close().line().open("body").line();
-        Section.patterns(page);
-        page.open("main").line();
+        page = Section.document(title, POLICY, PageResources.plainStyle());
         page.open("header").element("h1", title).close().line();
     }
 
@@ -42,6 +30,13 @@ public final class PlainPage {
         Section.open(page, id, heading);
     }
 
+    /** Adds a whole section with a table. */
+    public void section(Table table) {
+        section(table.name(), table.title());
+        table(table);
+        endSection();
+    }
+
     /** Ends a section. */
     public void endSection() {
         page.close().line();
@@ -50,6 +45,13 @@ public final class PlainPage {
     /** Adds a paragraph of small print. */
     public void note(String text) {
         Section.note(page, text);
+    }
+
+    /** Adds a bulleted list. */
+    public void list(Stream<String> items) {
+        page.open("ul");
+        items.forEach(item -> page.element("li", item));
+        page.close().line();
     }
 
     /** Adds pictures of plots, each in its own section. */
@@ -75,60 +77,16 @@ public final class PlainPage {
     /** Adds a whole table, without its title. */
     public void table(Table table) {
         List<String> head = table.columns();
-        List<Boolean> hasFigures = IntStream.range(0, head.size())
-                .mapToObj(i -> i > 0 && hasFigures(table, i))
+        List<String> headings = IntStream.range(0, head.size())
+                .mapToObj(i -> head.get(i) + (i > 0 && hasFigures(table, i) ? "#" : ""))
                 .toList();
-        table(IntStream.range(0, head.size())
-                .mapToObj(i -> hasFigures.get(i) ? head.get(i) + "#" : head.get(i))
-                .toArray(String[]::new));
-        for (List<String> row : table.rows()) {
-            row();
-            for (int i = 0; i < row.size(); i++) {
-                if (hasFigures.get(i)) {
-                    number(row.get(i));
-                } else {
-                    cell(row.get(i));
-                }
-            }
-            endRow();
-        }
-        endTable();
+        Section.table(page, headings, table.rows());
     }
 
     /** Returns whether a column has figures, which stand to the right and on one line, rather than text or IP addresses. */
     private static boolean hasFigures(Table table, int column) {
         return table.rows().stream()
                 .anyMatch(row -> row.get(column).matches("(?![0-9]+\\.[0-9]+\\.[0-9])[-+<>≥≤~]? ?[0-9].{0,30}"));
-    }
-
-    /** Begins a table; a heading that ends in {@code #} is above numbers. */
-    public void table(String... headings) {
-        Section.openTable(page, headings);
-    }
-
-    /** Ends a table. */
-    public void endTable() {
-        Section.closeTable(page);
-    }
-
-    /** Begins a row, and returns the markup for cells that are more than text. */
-    public Markup row() {
-        return page.open("tr");
-    }
-
-    /** Ends a row. */
-    public void endRow() {
-        page.close().line();
-    }
-
-    /** Adds a cell of text. */
-    public void cell(String text) {
-        Section.cell(page, text);
-    }
-
-    /** Adds a cell with a number. */
-    public void number(String text) {
-        Section.number(page, text);
     }
 
     /** Ends the page, and returns the document. */

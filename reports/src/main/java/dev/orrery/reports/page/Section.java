@@ -6,10 +6,30 @@ import dev.orrery.reports.figure.PlotFigure;
 import dev.orrery.reports.figure.StyleSheet;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.text.Markup;
+import java.util.List;
 
 /** Building blocks of the page's sections. */
 final class Section {
     private Section() {}
+
+    /** Starts a page with its content security policy and its style sheet, and opens its {@code main} element. */
+    static Markup document(String title, String policy, String style) {
+        Markup page = new Markup().documentType();
+        page.open("html", "lang", "en", "xmlns", "http://www.w3.org/1999/xhtml").line();
+        page.open("head").line();
+        page.empty("meta", "charset", "utf-8").line();
+        page.empty("meta", "name", "viewport", "content", "width=device-width, initial-scale=1")
+                .line();
+        page.empty("meta", "name", "color-scheme", "content", "light dark").line();
+        page.empty("meta", "http-equiv", "Content-Security-Policy", "content", policy)
+                .line();
+        page.element("title", title + " · Orrery").line();
+        page.style(StyleSheet.text() + style);
+        page.close().line().open("body").line();
+        patterns(page);
+        page.open("main").line();
+        return page;
+    }
 
     /** Begins a section with its heading; the caller closes it. */
     static Markup open(Markup page, String id, String heading) {
@@ -42,7 +62,7 @@ final class Section {
     }
 
     /** Writes the patterns that pictures refer to; once in each page. */
-    static void patterns(Markup page) {
+    private static void patterns(Markup page) {
         page.open("svg", "width", "0", "height", "0", "style", "position:absolute", "aria-hidden", "true")
                 .append(StyleSheet.patterns())
                 .close()
@@ -73,49 +93,18 @@ final class Section {
         }
     }
 
-    /** Begins a table, which {@link #closeTable} ends. A heading that ends in {@code #} belongs to a column of numbers. */
-    static void openTable(Markup page, String... headings) {
-        page.open("div", "class", "scroll");
-        openTableInside(page, headings);
-    }
-
-    /** Begins a table with a scroll bar, which {@link #closeTable} ends. */
-    static void openLongTable(Markup page, String... headings) {
-        page.open("div", "class", "scroll tall", "tabindex", "0");
-        openTableInside(page, headings);
-    }
-
-    private static void openTableInside(Markup page, String... headings) {
-        page.open("table").open("thead").open("tr");
-        for (String heading : headings) {
-            boolean number = heading.endsWith("#");
-            String text = number ? heading.substring(0, heading.length() - 1) : heading;
-            if (text.isEmpty()) {
-                page.element("td", ""); // A heading without text confuses screen readers.
+    /** Writes a table of formatted cells. A heading that ends in {@code #} belongs to a column of numbers. */
+    static void table(Markup page, List<String> headings, List<List<String>> rows) {
+        HtmlTable<List<String>> table = new HtmlTable<>(rows);
+        for (int i = 0; i < headings.size(); i++) {
+            int column = i;
+            String heading = headings.get(i);
+            if (heading.endsWith("#")) {
+                table.number(heading.substring(0, heading.length() - 1), row -> row.get(column));
             } else {
-                page.element("th", text, "scope", "col", "class", number ? "number" : "");
+                table.text(heading, row -> row.get(column));
             }
         }
-        page.close().close().open("tbody").line();
-    }
-
-    /** Ends a table. */
-    static void closeTable(Markup page) {
-        page.close().close().close().line();
-    }
-
-    /** Writes a cell of text. */
-    static void cell(Markup page, String text) {
-        page.element("td", text);
-    }
-
-    /** Writes a cell with a number. */
-    static void number(Markup page, String text) {
-        page.element("td", text, "class", "number");
-    }
-
-    /** Writes a cell in a fixed-width font, for names. */
-    static void name(Markup page, String text) {
-        page.open("td").element("code", text).close();
+        table.write(page);
     }
 }

@@ -3,7 +3,6 @@ package dev.orrery.reports.page;
 import dev.orrery.reports.figure.Figure;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
-import dev.orrery.reports.text.Markup;
 import java.util.List;
 
 /**
@@ -34,18 +33,11 @@ public record StudyPage(
         PlainPage page = new PlainPage(name);
         page.markup().element("p", description).line();
         page.pictures(plots, Figure.WIDTH);
-        tables.forEach(table -> table(page, table));
+        tables.forEach(page::section);
         page.section("settings", "Settings");
-        Markup list = page.markup().open("ul");
-        settings.forEach(setting -> list.element("li", setting));
-        list.close().line().element("pre", reproduce);
+        page.list(settings.stream());
+        page.markup().element("pre", reproduce);
         page.endSection();
         return page.end();
-    }
-
-    private static void table(PlainPage page, Table table) {
-        page.section(table.name(), table.title());
-        page.table(table);
-        page.endSection();
     }
 }

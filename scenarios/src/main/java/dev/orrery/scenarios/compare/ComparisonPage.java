@@ -1,9 +1,11 @@
 package dev.orrery.scenarios.compare;
 
 import dev.orrery.reports.figure.Figure;
+import dev.orrery.reports.page.HtmlTable;
 import dev.orrery.reports.page.PlainPage;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.text.Format;
+import dev.orrery.reports.text.Markup;
 import dev.orrery.scenarios.compare.Comparison.Difference;
 import dev.orrery.scenarios.compare.Comparison.Result;
 import java.util.List;
@@ -42,19 +44,13 @@ public final class ComparisonPage {
 
     private void addResults() {
         page.section("result", "Compared with " + comparison.baseline().name());
-        page.table("Variant", "Result", "Better", "Worse", "Other differences");
-        for (Result result : comparison.results()) {
-            page.row()
-                    .open("td")
-                    .element("code", result.variant().name(), "class", "long")
-                    .close();
-            page.cell(result.words());
-            page.cell(Result.list(result.better()));
-            page.cell(Result.list(result.worse()));
-            page.cell(Result.list(result.other()));
-            page.endRow();
-        }
-        page.endTable();
+        new HtmlTable<>(comparison.results())
+                .markup("Variant", (cell, result) -> code(cell, result.variant().name()))
+                .text("Result", Result::words)
+                .text("Better", result -> Result.list(result.better()))
+                .text("Worse", result -> Result.list(result.worse()))
+                .text("Other differences", result -> Result.list(result.other()))
+                .write(page.markup());
         page.note("Each variant ran with the same " + Format.count(comparison.done()) + " of the seeds "
                 + comparison.seeds()
                 + (comparison.done() < comparison.seeds().count() ? ". The comparison stopped early." : "."));
@@ -65,20 +61,13 @@ public final class ComparisonPage {
     private void addFailures(Function<Comparison.Failure, String> reproduce) {
         if (!comparison.failures().isEmpty()) {
             page.section("failures", "Failures");
-            page.table("Variant", "Seeds#", "First seed");
-            for (Comparison.Failure failure : comparison.failures()) {
-                page.row()
-                        .open("td")
-                        .element("code", failure.variant().name(), "class", "long")
-                        .close();
-                page.number(Format.count(failure.seeds()));
-                page.markup()
-                        .open("td")
-                        .element("code", reproduce.apply(failure), "class", "long")
-                        .close();
-                page.endRow();
-            }
-            page.endTable();
+            new HtmlTable<>(comparison.failures())
+                    .markup(
+                            "Variant",
+                            (cell, failure) -> code(cell, failure.variant().name()))
+                    .count("Seeds", Comparison.Failure::seeds)
+                    .markup("First seed", (cell, failure) -> code(cell, reproduce.apply(failure)))
+                    .write(page.markup());
             page.endSection();
         }
     }
@@ -97,17 +86,14 @@ public final class ComparisonPage {
 
     private void addMeasures(Variant variant) {
         page.section("variant-" + comparison.variants().indexOf(variant), variant.name());
-        page.table("Metric", "Result", "Baseline#", "Variant#", "Difference#", "95% interval#");
-        for (Difference difference : comparison.of(variant)) {
-            page.row().open("td").element("code", difference.measure().name()).close();
-            page.cell(difference.words());
-            page.number(difference.measure().format(difference.figures().baseline()));
-            page.number(difference.measure().format(difference.figures().variant()));
-            page.number(difference.size());
-            page.number(difference.interval());
-            page.endRow();
-        }
-        page.endTable();
+        new HtmlTable<>(comparison.of(variant))
+                .name("Metric", row -> row.measure().name())
+                .text("Result", Difference::words)
+                .number("Baseline", row -> row.measure().format(row.figures().baseline()))
+                .number("Variant", row -> row.measure().format(row.figures().variant()))
+                .number("Difference", Difference::size)
+                .number("95% interval", Difference::interval)
+                .write(page.markup());
         page.endSection();
     }
 
@@ -130,5 +116,9 @@ public final class ComparisonPage {
         }
         page.markup().element("pre", reproduce).line();
         page.endSection();
+    }
+
+    private static void code(Markup cell, String text) {
+        cell.element("code", text, "class", "long");
     }
 }

@@ -67,4 +67,14 @@ public final class JsonReader {
         }
         return array;
     }
+
+    /** Returns the objects in an array that was read; empty for any other value. */
+    public static List<Map<?, ?>> objects(@Nullable Object array) {
+        return array instanceof List<?> all
+                ? all.stream()
+                        .filter(Map.class::isInstance)
+                        .<Map<?, ?>>map(each -> (Map<?, ?>) each)
+                        .toList()
+                : List.of();
+    }
 }
