@@ -10,15 +10,15 @@ import dev.orrery.scenarios.assess.Remedy;
 import dev.orrery.scenarios.assess.Situation;
 import dev.orrery.scenarios.assess.Timing;
 import dev.orrery.scenarios.cli.options.Converters;
+import dev.orrery.scenarios.cli.options.JobsOption;
+import dev.orrery.scenarios.cli.options.OpenOption;
 import dev.orrery.scenarios.cli.options.OutputOptions;
 import dev.orrery.scenarios.cli.options.OverrideOption;
 import dev.orrery.scenarios.cli.options.ScenarioArgument;
 import dev.orrery.scenarios.cli.options.ScenarioSource;
 import dev.orrery.scenarios.cli.options.ScenarioText;
-import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.AssessmentReport;
 import dev.orrery.scenarios.cli.output.AssessmentSummary;
-import dev.orrery.scenarios.cli.output.Browser;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.cli.output.Reproduction;
@@ -26,6 +26,7 @@ import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlReader;
@@ -37,15 +38,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code orrery assess CLUSTER}: shows what clients of a cluster notice if something goes wrong, and what helps. */
 @Command(
@@ -59,10 +56,6 @@ import picocli.CommandLine.Spec;
                     + " impact are listed with their costs. Each result says whether the model was validated against"
                     + " the real product."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
-        sortOptions = false,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:no check or threshold failed in any failure mode",
             " 1:a check or a threshold failed",
@@ -81,11 +74,8 @@ import picocli.CommandLine.Spec;
             "  profile: aws-three-zones",
             "  workload: {name: register, clients: 20, rate: 500/s}"
         })
-final class AssessCommand implements Callable<Integer> {
+final class AssessCommand extends Subcommand {
     private static final String FILE = "assessment.json";
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
             paramLabel = "CLUSTER",
@@ -109,8 +99,8 @@ final class AssessCommand implements Callable<Integer> {
                     + " Mitigations are not tried.")
     private boolean real;
 
-    @Option(names = "--jobs", paramLabel = "N", description = "The number of threads. Default: one per core.")
-    private int jobs = Runtime.getRuntime().availableProcessors();
+    @Mixin
+    private JobsOption jobs = new JobsOption();
 
     @Option(
             names = "--out",
@@ -122,31 +112,23 @@ final class AssessCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print the assessment as JSON instead of text.")
     private boolean json;
 
-    @Option(names = "--open", description = "Open the HTML report in your browser.")
-    private boolean open;
+    @Mixin
+    private OpenOption open = new OpenOption();
 
     @Mixin
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    public Integer call() throws FolderException {
-        if (jobs < 1) {
-            throw new ParameterException(spec.commandLine(), "--jobs must be at least 1, not " + jobs);
-        }
+    int execute() throws FolderException {
         if (cluster.equals(ScenarioSource.STANDARD_INPUT)) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw new UsageException(
                     "assess cannot read standard input, because its runs could not be reproduced; specify a file");
         }
-        ScenarioText file = ScenarioText.read(spec.commandLine(), cluster);
-        Overrides overrides = override.values(spec.commandLine(), file.text());
-        ScenarioArgument argument = file.parse(spec.commandLine(), null, overrides);
-        if (argument == null) {
-            return ExitCode.USAGE;
-        }
+        ScenarioText file = ScenarioText.read(cluster);
+        Overrides overrides = override.values(file.text());
+        ScenarioArgument argument = file.parse(null, overrides);
         if (argument.subject().scenario().system().hasServices()) {
-            throw new ParameterException(
-                    spec.commandLine(), "assess measures built-in clients, which services do not have: use sweep");
+            throw new UsageException("assess measures built-in clients, which services do not have: use sweep");
         }
         Product product = Product.of(Profile.product(file.text(), overrides), specifiesCpu(file, overrides))
                 .voidedBy(override.configuration().voids().keySet());
@@ -154,19 +136,18 @@ final class AssessCommand implements Callable<Integer> {
         Subject subject = real ? onRealServers(product, argument.subject()) : argument.subject();
         List<FailureMode> modes = Situation.modes(subject, timing, product);
         if (modes.isEmpty()) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw new UsageException(
                     "'" + cluster + "' has settings that apply after the assessment ends, or that depend on its own"
                             + " faults; remove them");
         }
         Draft.check(directory(argument), OutputKind.SUMMARY, FILE, RunFolder.REPORT);
-        CommandOutput output = outputOptions.of(spec.commandLine(), json);
+        CommandOutput output = outputOptions.of(json);
         if (output.isDetailed()) {
             output.print(List.of(AssessmentSummary.heading(
                     argument.subject(), real ? "real servers" : product.name(), seeds(), output.symbols())));
         }
         try (Interruption interruption = Interruption.watch()) {
-            Assessment assessment = new Assessor(seeds(), jobs, (what, runs) -> {
+            Assessment assessment = new Assessor(seeds(), jobs.count(), (what, runs) -> {
                         ProgressDisplay display = output.progress();
                         try {
                             runs.accept(interruption.cancelling(
@@ -195,7 +176,7 @@ final class AssessCommand implements Callable<Integer> {
             return Situation.changed(model, RealProduct.values(product.name(), model))
                     .orElseThrow();
         } catch (RealProduct.UnsupportedException unsupported) {
-            throw new ParameterException(spec.commandLine(), "--real: " + unsupported.getMessage(), unsupported);
+            throw new UsageException("--real: " + unsupported.getMessage(), unsupported);
         }
     }
 
@@ -224,7 +205,7 @@ final class AssessCommand implements Callable<Integer> {
             }
             output.print(List.of(summary.verdict()));
         }
-        override.repeatWarnings(spec.commandLine());
+        override.repeatWarnings();
         Path page = directory(argument).resolve(RunFolder.REPORT);
         if (assessment.isInterrupted() && Files.exists(page)) {
             output.report("this assessment was interrupted, so " + directory(argument)
@@ -239,17 +220,12 @@ final class AssessCommand implements Callable<Integer> {
         if (!json) {
             output.printField("report", page.toString());
         }
-        if (open && !Browser.open(page)) {
-            output.report("orrery: no browser found");
-        }
+        open.show(page);
     }
 
     private String reproduction(Finding breach) {
-        List<String> options = new ArrayList<>();
-        Objects.requireNonNull(breach.mode().subject())
-                .overrides()
-                .arguments()
-                .forEach(value -> options.addAll(List.of(Overrides.OPTION, value)));
+        List<String> options = ScenarioArgument.options(
+                Objects.requireNonNull(breach.mode().subject()).overrides());
         return new Reproduction(cluster, breach.failures().get(0).seed(), options).typed();
     }
 }

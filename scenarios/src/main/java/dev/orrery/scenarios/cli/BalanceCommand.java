@@ -15,17 +15,17 @@ import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.cli.options.ChosenPlacement;
 import dev.orrery.scenarios.cli.options.KeyOptions;
 import dev.orrery.scenarios.cli.options.LogFormatOption;
+import dev.orrery.scenarios.cli.options.OpenOption;
 import dev.orrery.scenarios.cli.options.OutputOptions;
 import dev.orrery.scenarios.cli.options.PlacementOptions;
 import dev.orrery.scenarios.cli.options.SimulationOptions;
 import dev.orrery.scenarios.cli.options.UnreadableFileException;
-import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.BalanceSummary;
-import dev.orrery.scenarios.cli.output.Browser;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.cli.output.Reproduction;
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.keys.KeyCounts;
 import dev.orrery.scenarios.keys.KeyFields;
 import dev.orrery.scenarios.keys.KeyFileException;
@@ -37,14 +37,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code orrery balance}: writes a load-balance report for the user's nodes and keys. */
 @Command(
@@ -57,10 +53,6 @@ import picocli.CommandLine.Spec;
                     + " CSV. The key of an access log is the URL, and the key of a table is its column 'key', unless --field or"
                     + " the balancer's configuration says otherwise."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
-        sortOptions = false,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:the report was written, and no threshold is exceeded",
             " 1:a threshold is exceeded",
@@ -75,14 +67,11 @@ import picocli.CommandLine.Spec;
             "  orrery balance -a ketama -n a,b,c=2 -k trace.csv --field user_id",
             "  orrery balance -n @cluster-nodes.txt -k keys.txt --threshold 1.25"
         })
-final class BalanceCommand implements Callable<Integer> {
+final class BalanceCommand extends Subcommand {
     /** Smaller inputs are done before a progress bar would help. */
     private static final int MIN_KEYS_FOR_PROGRESS = 200_000;
 
     private static final int MAX_MALFORMED_PERCENT = 10;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Mixin
     private PlacementOptions placementOptions = new PlacementOptions();
@@ -136,20 +125,20 @@ final class BalanceCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print the report as JSON instead of text.")
     private boolean json;
 
-    @Option(names = "--open", description = "Open the HTML report in your browser.")
-    private boolean open;
+    @Mixin
+    private OpenOption open = new OpenOption();
 
     @Mixin
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    public Integer call() throws FolderException, UnreadableFileException {
-        CommandOutput output = outputOptions.of(spec.commandLine(), json);
+    int execute() throws FolderException, UnreadableFileException {
+        CommandOutput output = outputOptions.of(json);
         BalanceReport report;
         try {
             report = report(output);
         } catch (IllegalArgumentException invalid) {
-            throw new ParameterException(spec.commandLine(), String.valueOf(invalid.getMessage()), invalid);
+            throw new UsageException(invalid);
         }
         Path page = report.write(out, !noCharts);
         report.origin().warnings().forEach(warning -> output.report("warning: " + warning));
@@ -158,9 +147,7 @@ final class BalanceCommand implements Callable<Integer> {
         } else {
             new BalanceSummary(report, output).print(page);
         }
-        if (open && !Browser.open(page)) {
-            output.report("no browser found; open " + page + " manually");
-        }
+        open.show(page);
         return ExitCode.of(report.verdict());
     }
 

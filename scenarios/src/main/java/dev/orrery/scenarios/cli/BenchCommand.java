@@ -3,7 +3,6 @@ package dev.orrery.scenarios.cli;
 import dev.orrery.scenarios.bench.BenchmarkGroup;
 import dev.orrery.scenarios.bench.Goal;
 import dev.orrery.scenarios.bench.Measurement;
-import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.version.Version;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
@@ -11,12 +10,9 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tools.jackson.databind.json.JsonMapper;
 
 /** {@code orrery bench}: measures the overhead of the simulator, as ratios. */
@@ -31,21 +27,14 @@ import tools.jackson.databind.json.JsonMapper;
             "",
             "The process and report groups start the program repeatedly, as users do, so they include JVM startup."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
-        sortOptions = false,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:the benchmarks completed", " 1:a check gave a wrong verdict"},
         footer = {"", "Examples:", "  orrery bench", "  orrery bench check --json"})
-final class BenchCommand implements Callable<Integer> {
+final class BenchCommand extends Subcommand {
     private static final double MILLION = 1e6;
     private static final String A_SECOND = "/s";
     private static final String ROW = "%-38s %10s %10s %-10s %8s  %s%n";
 
     private static final String MARKDOWN_ROW = "| %s | %s | %s | %s | %s | %s |%n";
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
             paramLabel = "GROUP",
@@ -62,10 +51,10 @@ final class BenchCommand implements Callable<Integer> {
     private boolean markdown;
 
     @Override
-    public Integer call() {
+    int execute() {
         List<Measurement> all = new ArrayList<>();
         List<String> wrong = new ArrayList<>();
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         if (markdown) {
             printPageHeader(out);
         } else if (!json) {
@@ -84,10 +73,7 @@ final class BenchCommand implements Callable<Integer> {
         if (json) {
             out.println(JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(all));
         }
-        out.flush();
-        PrintWriter err = spec.commandLine().getErr();
-        wrong.forEach(why -> err.println("error: " + why));
-        err.flush();
+        wrong.forEach(why -> report("error: " + why));
         return wrong.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
     }
 

@@ -3,7 +3,6 @@ package dev.orrery.scenarios.cli;
 import dev.orrery.scenarios.cli.options.HistoryArgument;
 import dev.orrery.scenarios.cli.options.OutputOptions;
 import dev.orrery.scenarios.cli.options.UnreadableFileException;
-import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.CheckedHistory;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.Suggestions;
@@ -15,6 +14,7 @@ import dev.orrery.scenarios.history.InitialValueHint;
 import dev.orrery.scenarios.history.ModelGuess;
 import dev.orrery.scenarios.history.RunChecks;
 import dev.orrery.scenarios.history.format.HistoryFormat;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.sim.check.CheckResult;
 import dev.orrery.sim.check.SearchBudget;
 import dev.orrery.sim.check.Witness;
@@ -22,18 +22,13 @@ import dev.orrery.sim.check.model.Models;
 import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Provenance;
-import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code orrery check HISTORY}: checks the consistency of a history, recorded by a run or another tool. */
 @Command(
@@ -46,17 +41,13 @@ import picocli.CommandLine.Spec;
                     + " separately. An operation with an unknown outcome may have taken effect at any time after its"
                     + " invocation, or never. If there are no timestamps, the order of the events is used."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
-        sortOptions = false,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:no violation was found",
             " 1:the history violates the consistency level",
             " 2:the history does not exist or cannot be read, or no model supports its operations",
             " 3:inconclusive: no operation completed, or the budget was exhausted"
         })
-final class CheckCommand implements Callable<Integer> {
+final class CheckCommand extends Subcommand {
 
     /** The default budget: a search of some seconds. */
     private static final long DEFAULT_STEPS = 100_000_000;
@@ -65,9 +56,6 @@ final class CheckCommand implements Callable<Integer> {
     private static final int HEAP_DIVISOR = 3;
 
     private static final Pattern WHOLE_NUMBER = Pattern.compile("-?[0-9]{1,18}");
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Mixin
     private HistoryArgument argument = new HistoryArgument();
@@ -118,21 +106,19 @@ final class CheckCommand implements Callable<Integer> {
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    public Integer call() throws FolderException, UnreadableFileException {
+    int execute() throws FolderException, UnreadableFileException {
         try {
             return check();
         } catch (OutOfMemoryError full) {
-            PrintWriter err = spec.commandLine().getErr();
-            err.println("error: out of memory: "
+            report("error: out of memory: "
                     + argument.size().tooLargeFor(Runtime.getRuntime().maxMemory()));
-            err.flush();
             return ExitCode.INTERNAL;
         }
     }
 
     private int check() throws FolderException, UnreadableFileException {
         if (budget < 1) {
-            throw new ParameterException(spec.commandLine(), "--budget must be at least 1, not " + budget);
+            throw new UsageException("--budget must be at least 1, not " + budget);
         }
         HistoryFile file = withKnownNames(argument.read());
         Optional<HistoryChecker> run = ofRun(file.history());
@@ -157,7 +143,7 @@ final class CheckCommand implements Callable<Integer> {
                 usual,
                 results,
                 nanos);
-        CommandOutput output = outputOptions.of(spec.commandLine(), json);
+        CommandOutput output = outputOptions.of(json);
         if (json) {
             output.printDocument(checked.json(model == null));
         } else {
@@ -200,17 +186,14 @@ final class CheckCommand implements Callable<Integer> {
         Optional<String> named = model == null ? ModelGuess.of(file.history(), names) : Optional.of(model);
         if (named.isEmpty()) {
             ModelGuess.misfit(file.history()).ifPresent(why -> {
-                throw new ParameterException(spec.commandLine(), ControlCharacters.escape(why));
+                throw new UsageException(ControlCharacters.escape(why));
             });
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "no model supports the operations "
-                            + String.join(", ", ModelGuess.operations(file.history()))
-                            + "; choose one with --model: " + String.join(", ", names));
+            throw new UsageException("no model supports the operations "
+                    + String.join(", ", ModelGuess.operations(file.history()))
+                    + "; choose one with --model: " + String.join(", ", names));
         }
         return HistoryChecker.named(named.get())
-                .orElseThrow(() -> new ParameterException(
-                        spec.commandLine(), Suggestions.message("unknown model", named.get(), names)));
+                .orElseThrow(() -> new UsageException(Suggestions.message("unknown model", named.get(), names)));
     }
 
     private HistoryChecker withInitialValue(HistoryChecker checker) {
@@ -220,15 +203,11 @@ final class CheckCommand implements Callable<Integer> {
         Object value = WHOLE_NUMBER.matcher(initial).matches() ? (Object) Long.valueOf(initial) : initial;
         try {
             return checker.beginningWith(value)
-                    .orElseThrow(() -> new ParameterException(
-                            spec.commandLine(),
-                            "--initial applies only to " + String.join(", ", HistoryChecker.withInitialValues())
-                                    + ", not to " + checker.model()));
+                    .orElseThrow(() -> new UsageException("--initial applies only to "
+                            + String.join(", ", HistoryChecker.withInitialValues()) + ", not to " + checker.model()));
         } catch (IllegalArgumentException impossible) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--initial: a " + checker.model() + " cannot have the initial value " + initial,
-                    impossible);
+            throw new UsageException(
+                    "--initial: a " + checker.model() + " cannot have the initial value " + initial, impossible);
         }
     }
 
@@ -245,15 +224,12 @@ final class CheckCommand implements Callable<Integer> {
             return asked.get();
         }
         if (level == null || asked.isPresent()) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    (format.hasRealTime() ? "a history without invocations" : format.text())
-                            + " does not record which operations completed before others started, which is required"
-                            + " for "
-                            + asked.orElse(checker.levels().get(0)));
+            throw new UsageException((format.hasRealTime() ? "a history without invocations" : format.text())
+                    + " does not record which operations completed before others started, which is required"
+                    + " for "
+                    + asked.orElse(checker.levels().get(0)));
         }
-        throw new ParameterException(
-                spec.commandLine(),
+        throw new UsageException(
                 Suggestions.message("model " + checker.model() + " has no level", level, checker.levels()));
     }
 
@@ -291,8 +267,7 @@ final class CheckCommand implements Callable<Integer> {
                             .orElse(result)
                     : result;
         } catch (IllegalArgumentException unknown) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw new UsageException(
                     "this history does not fit the model " + checker.model() + ": "
                             + ControlCharacters.escape(String.valueOf(unknown.getMessage())),
                     unknown);

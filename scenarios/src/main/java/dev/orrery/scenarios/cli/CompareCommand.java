@@ -2,15 +2,15 @@ package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.cli.options.Converters;
+import dev.orrery.scenarios.cli.options.JobsOption;
 import dev.orrery.scenarios.cli.options.LogFormatOption;
+import dev.orrery.scenarios.cli.options.OpenOption;
 import dev.orrery.scenarios.cli.options.OutputOptions;
 import dev.orrery.scenarios.cli.options.ScenarioArgument;
 import dev.orrery.scenarios.cli.options.ScenarioSource;
 import dev.orrery.scenarios.cli.options.ScenarioText;
 import dev.orrery.scenarios.cli.options.UnreadableFileException;
 import dev.orrery.scenarios.cli.options.VariantOptions;
-import dev.orrery.scenarios.cli.options.VersionProvider;
-import dev.orrery.scenarios.cli.output.Browser;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.ComparisonSummary;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
@@ -27,6 +27,7 @@ import dev.orrery.scenarios.folder.FolderName;
 import dev.orrery.scenarios.folder.OutputFile;
 import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.sim.Progress;
@@ -38,17 +39,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code orrery compare SCENARIO --set KEY=VALUE}: runs variants of a scenario with the same seeds, and compares them. */
 @Command(
@@ -61,10 +58,6 @@ import picocli.CommandLine.Spec;
                     + " each difference has a 95%% confidence interval.",
             "For two request logs, compares their latency and errors, in total and by endpoint."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
-        sortOptions = false,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:all runs passed, regardless of which variant is better",
             " 1:a run failed a check or missed a threshold",
@@ -84,15 +77,12 @@ import picocli.CommandLine.Spec;
             "  orrery compare before.log after.log",
             "  orrery compare old.yaml new.yaml --json | jq '.variants[0].result'"
         })
-final class CompareCommand implements Callable<Integer> {
+final class CompareCommand extends Subcommand {
     /** The name of the file with the state of a comparison. */
     private static final String PART = "part.json";
 
     /** The number of seeds below which the usual number of measures leaves no difference certain. */
     private static final int MIN_SEEDS = 12;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
             paramLabel = "SCENARIO",
@@ -113,8 +103,8 @@ final class CompareCommand implements Callable<Integer> {
                     + " ${DEFAULT-VALUE}. More seeds reveal smaller differences.")
     private SeedRange seeds = SeedRange.parse("100");
 
-    @Option(names = "--jobs", paramLabel = "N", description = "The number of threads. Default: one per core.")
-    private int jobs = Runtime.getRuntime().availableProcessors();
+    @Mixin
+    private JobsOption jobs = new JobsOption();
 
     @Option(
             names = "--time-limit",
@@ -136,8 +126,8 @@ final class CompareCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print the comparison as JSON instead of text.")
     private boolean json;
 
-    @Option(names = "--open", description = "Open the HTML report in your browser.")
-    private boolean open;
+    @Mixin
+    private OpenOption open = new OpenOption();
 
     @Mixin
     private LogFormatOption logFormat = new LogFormatOption();
@@ -152,12 +142,12 @@ final class CompareCommand implements Callable<Integer> {
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    public Integer call() throws FolderException, UnreadableFileException {
-        CommandOutput output = outputOptions.of(spec.commandLine(), json);
-        LogComparisonRun logs = new LogComparisonRun(
-                spec, scenarios, LogFile.options(spec, logFormat, timeUnit, scenarios.size()), output);
+    int execute() throws FolderException, UnreadableFileException {
+        CommandOutput output = outputOptions.of(json);
+        LogComparisonRun logs =
+                new LogComparisonRun(spec, scenarios, LogFile.options(logFormat, timeUnit, scenarios.size()), output);
         if (logs.applies()) {
-            show(logs.run(out), output);
+            open.show(logs.run(out));
             return ExitCode.OK;
         }
         return compareScenarios(output);
@@ -166,9 +156,6 @@ final class CompareCommand implements Callable<Integer> {
     private int compareScenarios(CommandOutput output) throws FolderException {
         checkOptions();
         Map<Variant, ScenarioArgument> variants = variants(output);
-        if (variants == null) {
-            return ExitCode.USAGE;
-        }
         List<Variant> compared = List.copyOf(variants.keySet());
         if (output.isDetailed()) {
             output.print(List.of(ComparisonSummary.heading(compared, seeds, output.symbols())));
@@ -215,32 +202,22 @@ final class CompareCommand implements Callable<Integer> {
     }
 
     private void checkOptions() {
-        if (jobs < 1) {
-            throw new ParameterException(spec.commandLine(), "--jobs must be at least 1, not " + jobs);
-        }
         if (scenarios.size() == 1 && options.isEmpty()) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "nothing to compare " + scenarios.get(0) + " with: add --set KEY=VALUE, --system NAME or another"
-                            + " scenario");
+            throw new UsageException("nothing to compare " + scenarios.get(0)
+                    + " with: add --set KEY=VALUE, --system NAME or another" + " scenario");
         }
         if (scenarios.contains(ScenarioSource.STANDARD_INPUT)) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw new UsageException(
                     "compare cannot read standard input, because its runs could not be reproduced; specify a file");
         }
     }
 
-    /** Returns the variants in their order; null if one of them is invalid, which has been reported. */
-    private @Nullable Map<Variant, ScenarioArgument> variants(CommandOutput output) {
+    /** Returns the variants in their order. */
+    private Map<Variant, ScenarioArgument> variants(CommandOutput output) {
         Map<String, String> names = new LinkedHashMap<>();
         Map<Variant, ScenarioArgument> variants = new LinkedHashMap<>();
         for (String word : scenarios) {
-            List<ScenarioArgument> ofScenario =
-                    options.variants(spec.commandLine(), ScenarioText.read(spec.commandLine(), word));
-            if (ofScenario == null) {
-                return null;
-            }
+            List<ScenarioArgument> ofScenario = options.variants(ScenarioText.read(word));
             for (ScenarioArgument argument : ofScenario) {
                 String name = name(argument);
                 String content =
@@ -254,7 +231,7 @@ final class CompareCommand implements Callable<Integer> {
             }
         }
         if (variants.size() < 2) {
-            throw new ParameterException(spec.commandLine(), "nothing to compare: there is only one variant");
+            throw new UsageException("nothing to compare: there is only one variant");
         }
         return variants;
     }
@@ -279,8 +256,7 @@ final class CompareCommand implements Callable<Integer> {
         } catch (IOException failed) {
             throw FolderException.of("read", part, failed);
         } catch (IllegalArgumentException other) {
-            throw new ParameterException(
-                    spec.commandLine(), "cannot resume from " + part + ": " + other.getMessage(), other);
+            throw new UsageException("cannot resume from " + part + ": " + other.getMessage(), other);
         }
     }
 
@@ -291,7 +267,7 @@ final class CompareCommand implements Callable<Integer> {
         try {
             return PairedRuns.compare(
                     state,
-                    jobs,
+                    jobs.count(),
                     timeLimit,
                     progress,
                     () -> OutputFile.write(folder.resolve(PART), OutputKind.SUMMARY, state.text()));
@@ -330,13 +306,7 @@ final class CompareCommand implements Callable<Integer> {
         if (output.isDetailed()) {
             output.printField("report", page.toString());
         }
-        show(page, output);
-    }
-
-    private void show(Path page, CommandOutput output) {
-        if (open && !Browser.open(page)) {
-            output.report("orrery: no browser found");
-        }
+        open.show(page);
     }
 
     /** Returns the folder of the comparison: in that of the baseline, named after the other variants and the seeds. */

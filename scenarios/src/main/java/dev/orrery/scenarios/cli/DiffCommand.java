@@ -2,17 +2,15 @@ package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.scenarios.cli.options.OutputOptions;
-import dev.orrery.scenarios.cli.options.OverrideOption;
 import dev.orrery.scenarios.cli.options.RunArgument;
-import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.DifferenceSummary;
 import dev.orrery.scenarios.diff.ComparedRun;
 import dev.orrery.scenarios.diff.RunDifference;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.folder.RunFolder;
-import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.folder.StoredComparison;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.replay.Replay;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
@@ -25,15 +23,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import tools.jackson.core.JacksonException;
 
 /** {@code orrery diff RUN_A RUN_B}: compares two runs event by event. */
@@ -46,10 +39,6 @@ import tools.jackson.core.JacksonException;
                     + " run without a stored trace is replayed with this version. To compare two versions, record"
                     + " traces with `orrery run --trace`."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
-        sortOptions = false,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:no difference", " 1:the runs differ", " 2:the run does not exist or cannot be read"},
         footer = {
             "%nExamples:%n",
@@ -57,11 +46,8 @@ import tools.jackson.core.JacksonException;
             "  orrery diff before/raft-steady/0x1 after/raft-steady/0x1 --json",
             "  orrery diff runs/latest runs/latest/shrunk.yaml"
         })
-final class DiffCommand implements Callable<Integer> {
+final class DiffCommand extends Subcommand {
     private static final int MAX_EVENTS = 1 << 21;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(index = "0", paramLabel = "RUN_A", description = "A run directory, or a scenario with a seed.")
     private String first = "";
@@ -78,12 +64,10 @@ final class DiffCommand implements Callable<Integer> {
     private final List<String> notes = new ArrayList<>();
 
     @Override
-    public Integer call() {
+    int execute() {
         ComparedRun one = read("a", first);
-        ComparedRun other = one == null ? null : read("b", second);
-        if (one == null || other == null) {
-            return ExitCode.USAGE;
-        }
+        ComparedRun other = read("b", second);
+
         if (!one.version().equals(other.version())) {
             notes.add(
                     "the runs come from different versions, so checks are compared by their verdicts and not by their messages");
@@ -96,35 +80,34 @@ final class DiffCommand implements Callable<Integer> {
             other = other.withoutState();
         }
         RunDifference difference = RunDifference.between(one, other);
-        CommandOutput output = outputOptions.of(spec.commandLine(), json);
+        CommandOutput output = outputOptions.of(json);
         DifferenceSummary summary = new DifferenceSummary(difference, notes);
         output.print(json ? List.of(summary.json()) : summary.lines(output.symbols(), output.quiet()));
         return ExitCode.of(difference.isNone() ? Verdict.PASS : Verdict.FAIL);
     }
 
-    /** Reads a run from its directory, or reruns it if it has no trace. Returns null after reporting an invalid scenario. */
-    private @Nullable ComparedRun read(String label, String word) {
+    /** Reads a run from its directory, or reruns it if it has no trace. */
+    private ComparedRun read(String label, String word) {
         Path folder = Path.of(word);
         try {
             if (Files.isRegularFile(folder.resolve(RunFolder.RESULT))
                     && Files.isRegularFile(folder.resolve(RunFolder.TRACE))) {
                 return ComparedRun.read(folder);
             }
-            RunArgument argument = RunArgument.read(spec.commandLine(), word, null, new OverrideOption());
-            return argument == null ? null : rerun(label, argument);
+            return rerun(label, RunArgument.read(word, null));
         } catch (IOException | RunFolderException | JacksonException failed) {
-            throw new ParameterException(
-                    spec.commandLine(), "cannot read the run in " + word + ": " + failed.getMessage(), failed);
+            throw new UsageException("cannot read the run in " + word + ": " + failed.getMessage(), failed);
         }
     }
 
     private ComparedRun rerun(String label, RunArgument argument) throws IOException, RunFolderException {
         RunOptions options = RunOptions.DEFAULT.recording(new Recording.Last(MAX_EVENTS, true));
         Path folder = argument.folder();
-        if (folder == null) {
+        RunResult stored = argument.recorded();
+        if (folder == null || stored == null) {
             return ComparedRun.of(Runs.run(argument.subject(), argument.seed(), options));
         }
-        RunResult stored = SavedRun.result(folder);
+
         FinishedRun run =
                 Runs.run(argument.subject(), argument.seed(), Replay.optionsOf(stored, argument.subject(), options));
         String note = label + " has no trace, so its events come from a rerun with this version";

@@ -15,6 +15,7 @@ import dev.orrery.scenarios.explore.ScenarioModel;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.Progress;
@@ -29,12 +30,9 @@ import dev.orrery.sim.random.Seed;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
-import picocli.CommandLine.ParameterException;
 
 /** {@code orrery run --scheduler exhaustive}: visits all states of a scenario within bounds, and checks them. */
 final class ExhaustiveRun {
-    private final CommandLine command;
     private final ScenarioArgument argument;
     private final Subject subject;
     private final Seed seed;
@@ -49,14 +47,13 @@ final class ExhaustiveRun {
      * @param base the folder of all runs
      */
     ExhaustiveRun(
-            CommandLine command,
             ScenarioArgument argument,
             Seed seed,
             Bounds bounds,
             ExhaustiveOptions options,
             CommandOutput output,
             Path base) {
-        this.command = command;
+
         this.argument = argument;
         subject = argument.subject();
         this.seed = seed;
@@ -127,8 +124,7 @@ final class ExhaustiveRun {
 
     private Model model(ClientBounds extent) {
         if (subject.scenario().checks().stream().noneMatch(Check.OnNodes.class::isInstance)) {
-            throw new ParameterException(
-                    command,
+            throw new UsageException(
                     "an exhaustive search supports only invariants on node state, and the scenario has none; see:"
                             + " orrery list checks");
         }
@@ -136,7 +132,7 @@ final class ExhaustiveRun {
             Model model = ScenarioModel.of(subject.scenario(), seed, extent);
             return options.withoutSymmetry() ? model.withoutSymmetry() : model;
         } catch (IllegalArgumentException tooLarge) {
-            throw new ParameterException(command, String.valueOf(tooLarge.getMessage()), tooLarge);
+            throw new UsageException(tooLarge);
         }
     }
 

@@ -7,7 +7,6 @@ import dev.orrery.scenarios.cli.options.RunArgument;
 import dev.orrery.scenarios.cli.options.ScenarioSource;
 import dev.orrery.scenarios.cli.options.ScenarioText;
 import dev.orrery.scenarios.cli.options.SchedulerOptions;
-import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.ExplanationSummary;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
@@ -21,6 +20,7 @@ import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputFile;
 import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.replay.RecordedPath;
 import dev.orrery.scenarios.replay.TraceFile;
@@ -34,17 +34,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
-import picocli.CommandLine.Spec;
 
 /** {@code orrery explain RUN|WORD}: explains a failed run, an error code, a check, a fault or a key. */
 @Command(
@@ -59,10 +55,6 @@ import picocli.CommandLine.Spec;
             "For an error code, check, anomaly, fault, system, workload, option, event, metric, planted bug or"
                     + " scenario key, shows what it means and what you can do."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
-        sortOptions = false,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:explained",
             " 2:the name is unknown, or the run cannot be read",
@@ -79,7 +71,7 @@ import picocli.CommandLine.Spec;
             "  orrery explain workload.rate",
             "  orrery explain election-timeout"
         })
-final class ExplainCommand implements Callable<Integer> {
+final class ExplainCommand extends Subcommand {
     /** The defaults for a program in another language, each run of which starts all its servers. */
     private static final int POINTS_OF_A_PROGRAM = 5;
 
@@ -89,9 +81,6 @@ final class ExplainCommand implements Callable<Integer> {
 
     /** An argument that is meant as a path. A slash is not enough, because bundled scenarios and metrics contain slashes too. */
     private static final Pattern PATH = Pattern.compile("(runs|\\.{0,2})/.*|.*\\.ya?ml");
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
             paramLabel = "RUN|WORD",
@@ -146,7 +135,7 @@ final class ExplainCommand implements Callable<Integer> {
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    public Integer call() throws FolderException {
+    int execute() throws FolderException {
         if (Files.exists(Path.of(word))) {
             TraceFile file = counterexample();
             RecordedPath path = file == null ? null : file.counterexample();
@@ -157,14 +146,12 @@ final class ExplainCommand implements Callable<Integer> {
             return explainRun();
         }
         if (explanations.isEmpty() && PATH.matcher(word).matches()) {
-            throw new ParameterException(
-                    spec.commandLine(), ScenarioSource.unknown("no such file or directory", word, List.of()));
+            throw new UsageException(ScenarioSource.unknown("no such file or directory", word, List.of()));
         }
         if (explanations.isEmpty()) {
-            throw new ParameterException(
-                    spec.commandLine(), ScenarioSource.unknown("unknown code or name", word, WordExplanation.words()));
+            throw new UsageException(ScenarioSource.unknown("unknown code or name", word, WordExplanation.words()));
         }
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         out.print(String.join("\n", explanations));
         out.flush();
         return ExitCode.OK;
@@ -172,13 +159,9 @@ final class ExplainCommand implements Callable<Integer> {
 
     private int explainRun() throws FolderException {
         if (points < 2 || tries < 1) {
-            throw new ParameterException(spec.commandLine(), "--points must be at least 2, and --tries at least 1");
+            throw new UsageException("--points must be at least 2, and --tries at least 1");
         }
-        RunArgument named = RunArgument.read(spec.commandLine(), word, seed, override);
-        if (named == null) {
-            return ExitCode.USAGE;
-        }
-        RunArgument argument = named.in(scheduler);
+        RunArgument argument = scheduler.apply(override.run(word, seed));
         if (argument.folder() != null) {
             Draft.check(argument.folder(), OutputKind.RUN, RunFolder.EXPLANATION);
         }
@@ -188,7 +171,7 @@ final class ExplainCommand implements Callable<Integer> {
             boolean isProgram = argument.subject().scenario().system().isExternal();
             long nanos = budget != null ? budget : thresholds ? Long.MAX_VALUE : DEFAULT_BUDGET_NANOS;
             long started = System.nanoTime();
-            ProgressDisplay display = outputOptions.of(spec.commandLine(), json).progress();
+            ProgressDisplay display = outputOptions.of(json).progress();
             RunExplainer explaining = new RunExplainer(
                     isProgram && !given.hasMatchedOption("--points") ? POINTS_OF_A_PROGRAM : points,
                     isProgram && !given.hasMatchedOption("--tries") ? TRIES_OF_A_PROGRAM : tries,
@@ -218,12 +201,12 @@ final class ExplainCommand implements Callable<Integer> {
     }
 
     private int reportPassed(String reason) {
-        outputOptions.of(spec.commandLine(), json).report("nothing to explain: " + reason);
+        outputOptions.of(json).report("nothing to explain: " + reason);
         return ExitCode.INCONCLUSIVE;
     }
 
     private void print(Explanation explanation) {
-        CommandOutput output = outputOptions.of(spec.commandLine(), json);
+        CommandOutput output = outputOptions.of(json);
         ExplanationSummary summary = new ExplanationSummary(explanation);
         int width = Terminal.textWidth();
         output.print(json ? List.of(summary.json()) : summary.lines(output.symbols(), width, output.verbose()));
@@ -239,18 +222,14 @@ final class ExplainCommand implements Callable<Integer> {
             TraceFile file = TraceFile.read(trace);
             return file.counterexample() == null ? null : file;
         } catch (IOException failed) {
-            throw new ParameterException(
-                    spec.commandLine(), "cannot read " + trace + ": " + failed.getMessage(), failed);
+            throw new UsageException("cannot read " + trace + ": " + failed.getMessage(), failed);
         } catch (UnreadableRunException none) {
-            throw new ParameterException(spec.commandLine(), String.valueOf(none.getMessage()), none);
+            throw new UsageException(none);
         }
     }
 
     private int explainCounterexample(TraceFile file, RecordedPath path) {
-        Subject subject = ScenarioText.parse(spec.commandLine(), file.path() + " (scenario)", file.source());
-        if (subject == null) {
-            return ExitCode.USAGE;
-        }
+        Subject subject = ScenarioText.parseStored(file.path() + " (scenario)", file.source());
         try {
             PathTrace trace = new PathTrace(subject, file.seed(), path.extent(), path.steps());
             Counterexample violated = trace.violation();
@@ -260,10 +239,8 @@ final class ExplainCommand implements Callable<Integer> {
             print(Explanation.of(subject.scenario(), trace, trace.result(violated, 0)));
             return ExitCode.OK;
         } catch (IllegalArgumentException impossible) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "the steps of the counterexample are no longer possible: " + impossible.getMessage(),
-                    impossible);
+            throw new UsageException(
+                    "the steps of the counterexample are no longer possible: " + impossible.getMessage(), impossible);
         }
     }
 }

@@ -1,14 +1,11 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.export.Window;
-import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.HistoryArgument;
-import dev.orrery.scenarios.cli.options.OverrideOption;
 import dev.orrery.scenarios.cli.options.RunArgument;
 import dev.orrery.scenarios.cli.options.ScenarioSource;
 import dev.orrery.scenarios.cli.options.UnreadableFileException;
-import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.cli.output.Suggestions;
 import dev.orrery.scenarios.cli.output.Terminal;
@@ -19,32 +16,25 @@ import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.folder.OutputFile;
 import dev.orrery.scenarios.folder.OutputKind;
-import dev.orrery.scenarios.folder.RunFolder;
-import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.history.HistoryKeys;
 import dev.orrery.scenarios.history.format.HistoryFormat;
 import dev.orrery.scenarios.history.format.UnwritableHistoryException;
-import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.random.Seed;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
-import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code orrery export RUN --to FORMAT}: writes a run or a history in the format of another tool. */
 @Command(
@@ -55,19 +45,12 @@ import picocli.CommandLine.Spec;
             "If the format cannot express something, such as an unknown outcome, nothing is written. For a run"
                     + " format, the run is replayed, so its directory does not need a trace."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
-        sortOptions = false,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:written",
             " 2:the run or history does not exist, the format cannot express it, or a file cannot be written",
             " 4:not deterministic: the replayed run differs"
         })
-final class ExportCommand implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
+final class ExportCommand extends Subcommand {
 
     @Mixin
     private HistoryArgument argument = new HistoryArgument();
@@ -121,7 +104,7 @@ final class ExportCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws FolderException, UnreadableFileException {
+    int execute() throws FolderException, UnreadableFileException {
         Optional<RunFormat> ofRuns = RunFormat.named(to);
         try {
             if (ofRuns.isPresent()) {
@@ -130,37 +113,33 @@ final class ExportCommand implements Callable<Integer> {
             write(history());
             return ExitCode.OK;
         } catch (UnsupportedRunException noForm) {
-            throw new ParameterException(spec.commandLine(), String.valueOf(noForm.getMessage()), noForm);
+            throw new UsageException(noForm);
         } catch (NotDeterministicException different) {
-            PrintWriter err = spec.commandLine().getErr();
-            err.println("error: " + different.getMessage());
-            err.flush();
+            report("error: " + different.getMessage());
             return ExitCode.NOT_DETERMINISTIC;
         }
     }
 
     private int exportRun(RunFormat format) throws FolderException, UnsupportedRunException, NotDeterministicException {
         if (key != null) {
-            throw new ParameterException(
-                    spec.commandLine(), "--key works only with history formats, but " + to + " is a run format");
+            throw new UsageException("--key works only with history formats, but " + to + " is a run format");
         }
         if (argument.count() > 1) {
-            throw new ParameterException(
-                    spec.commandLine(), "several files can only be a history, but " + to + " is a run format");
+            throw new UsageException("several files can only be a history, but " + to + " is a run format");
         }
         if (argument.isHistory()) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    argument.name() + " is a history, but " + to + " is a run format; the history formats are "
-                            + String.join(", ", HistoryFormat.writable()));
+            throw new UsageException(argument.name() + " is a history, but " + to
+                    + " is a run format; the history formats are " + String.join(", ", HistoryFormat.writable()));
         }
-        RunArgument run = RunArgument.read(spec.commandLine(), argument.word(), seed, new OverrideOption());
-        if (run == null) {
-            return ExitCode.USAGE;
-        }
+        RunArgument run = RunArgument.read(argument.word(), seed);
         ProgressDisplay display = new ProgressDisplay(spec.commandLine().getErr(), false, Terminal.isError());
         ExportedRun exported = new ExportedRun(
-                seed == null ? run.folder() : null, run.subject(), run.seed(), result(run), around, display.ofRun());
+                seed == null ? run.folder() : null,
+                run.subject(),
+                run.seed(),
+                seed == null ? run.recorded() : null,
+                around,
+                display.ofRun());
         write(out -> {
             format.write(exported, out);
             display.end();
@@ -168,43 +147,24 @@ final class ExportCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** Returns the result in the run's folder; null if there is no folder, or another seed is exported. */
-    private @Nullable RunResult result(RunArgument run) throws FolderException {
-        Path folder = run.folder();
-        if (folder == null || seed != null) {
-            return null;
-        }
-        try {
-            return SavedRun.result(folder);
-        } catch (IOException failed) {
-            throw FolderException.of("read", folder.resolve(RunFolder.RESULT), failed);
-        } catch (RunFolderException none) {
-            throw new ParameterException(spec.commandLine(), String.valueOf(none.getMessage()), none);
-        }
-    }
-
     /** Prepares the whole document before the first byte is written, so that no partial file remains after an error. */
     private Document history() throws FolderException, UnreadableFileException {
         HistoryFormat format = HistoryFormat.named(to)
                 .filter(HistoryFormat::isWritable)
-                .orElseThrow(() -> new ParameterException(
-                        spec.commandLine(),
-                        Suggestions.message("cannot write the format", to, formats()) + " ("
-                                + String.join(", ", formats()) + ")"));
+                .orElseThrow(() -> new UsageException(Suggestions.message("cannot write the format", to, formats())
+                        + " (" + String.join(", ", formats()) + ")"));
         History history = ofKey(argument.read().history());
         StringBuilder text = new StringBuilder();
         try {
             format.write(history, text);
         } catch (UnwritableHistoryException noForm) {
-            throw new ParameterException(spec.commandLine(), String.valueOf(noForm.getMessage()), noForm);
+            throw new UsageException(noForm);
         } catch (IOException impossible) {
             throw FolderException.of("write", Path.of(target), impossible);
         }
         if (format.losesKeys() && !HistoryKeys.of(history).isEmpty()) {
-            PrintWriter err = spec.commandLine().getErr();
-            err.println("warning: each value includes its key, which Knossos and elle-cli would treat as part of the"
+            report("warning: each value includes its key, which Knossos and elle-cli would treat as part of the"
                     + " value; for these tools, export one key with --key");
-            err.flush();
         }
         return out -> out.append(text);
     }
@@ -213,7 +173,7 @@ final class ExportCommand implements Callable<Integer> {
         try {
             return key == null ? history : HistoryKeys.select(history, key);
         } catch (IllegalArgumentException none) {
-            throw new ParameterException(spec.commandLine(), String.valueOf(none.getMessage()), none);
+            throw new UsageException(none);
         }
     }
 
@@ -226,8 +186,7 @@ final class ExportCommand implements Callable<Integer> {
     /** Writes to standard output, or to a file that exists only when it is complete. */
     private void write(Document document) throws FolderException, UnsupportedRunException, NotDeterministicException {
         if (target.equals(ScenarioSource.STANDARD_INPUT)) {
-            PrintWriter out = spec.commandLine().getOut();
-            writeTo(out, document);
+            writeTo(out(), document);
             return;
         }
         Path path = Path.of(target);

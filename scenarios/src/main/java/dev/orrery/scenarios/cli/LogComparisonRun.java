@@ -13,13 +13,13 @@ import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.FolderName;
 import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.log.LogOptions;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParameterException;
 
 /** {@code orrery compare BEFORE AFTER} for two request logs. */
 record LogComparisonRun(CommandSpec spec, List<String> words, LogOptions options, CommandOutput output) {
@@ -43,13 +43,11 @@ record LogComparisonRun(CommandSpec spec, List<String> words, LogOptions options
     /** Prints and writes the comparison, and returns the path of the HTML report. */
     Path run(Path out) throws FolderException, UnreadableFileException {
         if (words.size() != 2) {
-            throw new ParameterException(
-                    spec.commandLine(), "to compare request logs, specify two files: before and after");
+            throw new UsageException("to compare request logs, specify two files: before and after");
         }
         for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
             if (!OPTIONS.contains(option.longestName())) {
-                throw new ParameterException(
-                        spec.commandLine(),
+                throw new UsageException(
                         option.longestName() + " applies to scenarios, not to request logs; remove it");
             }
         }

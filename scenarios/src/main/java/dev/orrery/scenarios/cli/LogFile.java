@@ -11,6 +11,7 @@ import dev.orrery.scenarios.folder.FolderName;
 import dev.orrery.scenarios.input.InvalidLineException;
 import dev.orrery.scenarios.input.LatencyUnit;
 import dev.orrery.scenarios.input.TextStream;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.log.LogDetector;
 import dev.orrery.scenarios.log.LogOptions;
 import dev.orrery.scenarios.log.RequestReader;
@@ -19,8 +20,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 
 /** An open file that may be a request log. It is opened only once, because it may be a pipe. */
 final class LogFile implements AutoCloseable {
@@ -37,12 +36,10 @@ final class LogFile implements AutoCloseable {
     }
 
     /** Returns the options for reading a number of logs. */
-    static LogOptions options(CommandSpec spec, LogFormatOption format, @Nullable String timeUnit, int files)
-            throws FolderException {
+    static LogOptions options(LogFormatOption format, @Nullable String timeUnit, int files) throws FolderException {
         LatencyUnit unit = timeUnit == null ? null : LatencyUnit.named(timeUnit);
         if (timeUnit != null && unit == null) {
-            throw new ParameterException(
-                    spec.commandLine(), "--time-unit must be ns, us, ms or s, not '" + timeUnit + "'");
+            throw new UsageException("--time-unit must be ns, us, ms or s, not '" + timeUnit + "'");
         }
         return new LogOptions(format.options().format(), unit, files > 1);
     }

@@ -3,21 +3,17 @@ package dev.orrery.scenarios.cli;
 import dev.orrery.scenarios.cli.maelstrom.MaelstromOptions;
 import dev.orrery.scenarios.cli.maelstrom.MaelstromScenario;
 import dev.orrery.scenarios.cli.options.ScenarioSource;
-import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputFile;
 import dev.orrery.scenarios.folder.OutputKind;
+import dev.orrery.scenarios.invocation.UsageException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code orrery maelstrom -w WORKLOAD --bin FILE}: tests a program with the options of Maelstrom. It writes a scenario, and runs that as {@code
@@ -32,10 +28,6 @@ import picocli.CommandLine.Spec;
                     + " executable, for example from 'go build', or a script. Elsewhere, compile it to WebAssembly. The seed reproduces a run, and all other"
                     + " commands accept the scenario that this command writes."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
-        sortOptions = false,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:all checks passed",
             " 1:a check failed, a threshold was missed, or the program violated the protocol",
@@ -50,9 +42,7 @@ import picocli.CommandLine.Spec;
             "  orrery maelstrom -w broadcast --bin node.py --nemesis partition --seeds 200",
             "  orrery maelstrom -w broadcast --bin node.wasm --latency 100 --threshold 'msgs-per-op < 30'"
         })
-final class MaelstromCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
+final class MaelstromCommand extends Subcommand {
 
     @Mixin
     private MaelstromOptions test = new MaelstromOptions();
@@ -104,17 +94,15 @@ final class MaelstromCommand implements Callable<Integer> {
     private boolean verbose;
 
     @Override
-    public Integer call() throws FolderException {
+    int execute() throws FolderException {
         MaelstromScenario scenario = new MaelstromScenario(test);
         if (seeds != null && (seed != null || open || paranoid)) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw new UsageException(
                     "--seeds runs many seeds, but " + (open ? "--open" : paranoid ? "--paranoid" : "--seed")
                             + " is for a single run; remove one of them");
         }
         if (resume && seeds == null) {
-            throw new ParameterException(
-                    spec.commandLine(), "--resume continues a sweep; add the same --seeds as before");
+            throw new UsageException("--resume continues a sweep; add the same --seeds as before");
         }
         Path file = out.resolve(scenario.name() + ".yaml");
         OutputFile.write(file, OutputKind.CASE, scenario.text());
@@ -123,7 +111,7 @@ final class MaelstromCommand implements Callable<Integer> {
                 file,
                 scenario.text(),
                 () -> Orrery.commandLine(arguments)
-                        .setOut(spec.commandLine().getOut())
+                        .setOut(out())
                         .setErr(spec.commandLine().getErr())
                         .execute(arguments));
     }

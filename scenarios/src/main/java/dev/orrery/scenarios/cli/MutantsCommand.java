@@ -8,9 +8,9 @@ import dev.orrery.scenarios.campaign.CampaignResult;
 import dev.orrery.scenarios.campaign.MutantFamily;
 import dev.orrery.scenarios.campaign.MutantsPage;
 import dev.orrery.scenarios.campaign.Search;
+import dev.orrery.scenarios.cli.options.JobsOption;
 import dev.orrery.scenarios.cli.options.OutputOptions;
-import dev.orrery.scenarios.cli.options.ScenarioArgument;
-import dev.orrery.scenarios.cli.options.VersionProvider;
+import dev.orrery.scenarios.cli.options.ScenarioText;
 import dev.orrery.scenarios.cli.output.MutantsTable;
 import dev.orrery.scenarios.cli.output.Suggestions;
 import dev.orrery.scenarios.corpus.SavedCase;
@@ -18,6 +18,7 @@ import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputFile;
 import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.invocation.Invocation;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.shrink.ShrinkResult;
@@ -29,14 +30,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code orrery mutants}: tests whether the checks find the bugs planted in the algorithms. */
 @Command(
@@ -51,10 +48,6 @@ import picocli.CommandLine.Spec;
             "For each bug, the table shows the check that found it, the seed, and the number of runs and events. The"
                     + " result does not depend on the machine or the number of threads."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
-        sortOptions = false,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:every bug was found; with --correct: no run failed",
             " 1:a bug was not found; with --correct: a run failed",
@@ -71,7 +64,7 @@ import picocli.CommandLine.Spec;
             "  orrery mutants --hunt raft-nemesis --seeds 500",
             "  orrery mutants --json | jq '.[] | select(.found | not)'"
         })
-final class MutantsCommand implements Callable<Integer> {
+final class MutantsCommand extends Subcommand {
     /** The file with the results. */
     private static final String RESULT = "mutants.json";
 
@@ -80,9 +73,6 @@ final class MutantsCommand implements Callable<Integer> {
 
     /** The maximum number of earlier runs; more would take months. */
     private static final long MAX_SKIPPED = 1_000_000_000;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Option(
             names = "--family",
@@ -132,8 +122,8 @@ final class MutantsCommand implements Callable<Integer> {
             description = "The number of runs to skip for each bug, to resume an interrupted campaign.")
     private long after;
 
-    @Option(names = "--jobs", paramLabel = "N", description = "The number of threads. Default: one per core.")
-    private int jobs = Runtime.getRuntime().availableProcessors();
+    @Mixin
+    private JobsOption jobs = new JobsOption();
 
     @Option(
             names = "--shrink",
@@ -159,23 +149,19 @@ final class MutantsCommand implements Callable<Integer> {
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    public Integer call() throws FolderException {
+    int execute() throws FolderException {
         if (markdown) {
-            spec.commandLine().getOut().print(MutantsPage.text());
-            spec.commandLine().getOut().flush();
+            out().print(MutantsPage.text());
+
             return ExitCode.OK;
         }
         checkOptions();
         if (hunt != null && !hunt.isEmpty()) {
-            ScenarioArgument argument = ScenarioArgument.read(spec.commandLine(), hunt, Overrides.NONE);
-            if (argument == null) {
-                return ExitCode.USAGE;
-            }
-            base = argument.subject().scenario();
+            base = ScenarioText.read(hunt).parse(null, Overrides.NONE).subject().scenario();
         }
         Path result = out.resolve("mutants").resolve(RESULT);
         OutputFile.check(result, OutputKind.SUMMARY);
-        MutantsTable table = new MutantsTable(outputOptions.of(spec.commandLine(), json), correct);
+        MutantsTable table = new MutantsTable(outputOptions.of(json), correct);
         try (Interruption interruption = Interruption.watch()) {
             for (MutantFamily each : family == null ? List.of(MutantFamily.values()) : List.of(family)) {
                 for (String code : codes(each)) {
@@ -197,30 +183,25 @@ final class MutantsCommand implements Callable<Integer> {
         List<String> known = family == null ? MutantFamily.allCodes() : family.codes();
         for (String code : codes) {
             if (!known.contains(code)) {
-                throw new ParameterException(
-                        spec.commandLine(), Suggestions.message("--mutant: unknown bug", code, known));
+                throw new UsageException(Suggestions.message("--mutant: unknown bug", code, known));
             }
         }
         if (correct && !codes.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), "--correct and --mutant cannot be combined");
+            throw new UsageException("--correct and --mutant cannot be combined");
         }
         if (correct && hunt != null && !hunt.isEmpty()) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--correct does not accept a scenario: `orrery sweep " + hunt
-                            + " --hunt` runs the correct algorithm");
+            throw new UsageException("--correct does not accept a scenario: `orrery sweep " + hunt
+                    + " --hunt` runs the correct algorithm");
         }
         if (coverage && !correct) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw new UsageException(
                     "--coverage requires --correct, because the search for a planted bug stops when the bug is found");
         }
-        if (seeds < 1 || jobs < 1) {
-            throw new ParameterException(spec.commandLine(), "--seeds and --jobs must be at least 1");
+        if (seeds < 1) {
+            throw new UsageException("--seeds must be at least 1, not " + seeds);
         }
         if (after < 0 || after > MAX_SKIPPED) {
-            throw new ParameterException(
-                    spec.commandLine(), "--after must be from 0 to " + MAX_SKIPPED + ", not " + after);
+            throw new UsageException("--after must be from 0 to " + MAX_SKIPPED + ", not " + after);
         }
     }
 
@@ -244,9 +225,9 @@ final class MutantsCommand implements Callable<Integer> {
         Campaign.RunRange range = new Campaign.RunRange(after, seeds);
         Map<String, Scenario> scenarios = base == null ? Campaign.scenarios(each) : Map.of(base.name(), base);
         Search search = hunt == null ? Search.MIXED : correct ? Search.VARIED : Search.WRITTEN;
-        CampaignResult finding = Campaign.run(scenarios, search, code, range, jobs, progress);
+        CampaignResult finding = Campaign.run(scenarios, search, code, range, jobs.count(), progress);
         CampaignResult hunted = search == Search.WRITTEN && finding.complete()
-                ? Campaign.run(scenarios, Search.VARIED, code, range, jobs, progress)
+                ? Campaign.run(scenarios, Search.VARIED, code, range, jobs.count(), progress)
                 : null;
         CampaignResult.Failure failure = finding.failure();
         ShrinkResult shrunk = failure != null && (hunted == null || shrink) ? shrunk(failure, interruption) : null;

@@ -1,12 +1,12 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.Reproduction;
 import dev.orrery.scenarios.cli.output.Suggestions;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputFile;
 import dev.orrery.scenarios.folder.OutputKind;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.library.Library;
 import java.io.IOException;
@@ -18,16 +18,12 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code orrery new NAME}: creates a scenario from a template. */
 @Command(
@@ -38,10 +34,6 @@ import picocli.CommandLine.Spec;
             "Writes NAME.yaml, a copy of a bundled scenario that is ready to run. An existing file is overwritten"
                     + " only with -f."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
-        sortOptions = false,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:written", " 2:the file exists or cannot be written, or the name is invalid"},
         footer = {
             "%nExamples:%n",
@@ -49,7 +41,7 @@ import picocli.CommandLine.Spec;
             "  orrery new my-scenario --template raft-nemesis",
             "  orrery list scenarios       lists the templates"
         })
-final class NewCommand implements Callable<Integer> {
+final class NewCommand extends Subcommand {
 
     /** The template for those who choose none. */
     private static final String USUAL = "raft-leader-isolated";
@@ -69,9 +61,6 @@ final class NewCommand implements Callable<Integer> {
             # Editor support: run `orrery schema > orrery-scenario.schema.json`, and start this file with
             #                 # yaml-language-server: $schema=orrery-scenario.schema.json
             """;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(paramLabel = "NAME", description = "The scenario's name: lower-case letters, digits and hyphens.")
     private String name = "";
@@ -97,14 +86,14 @@ final class NewCommand implements Callable<Integer> {
     private boolean force;
 
     @Override
-    public Integer call() throws FolderException {
+    int execute() throws FolderException {
         String text = rendered();
         Path file = folder.resolve(name + ".yaml").normalize();
         if (!force && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-            throw new ParameterException(spec.commandLine(), "'" + file + "' already exists; use -f to overwrite it");
+            throw new UsageException("'" + file + "' already exists; use -f to overwrite it");
         }
         OutputFile.write(file, force ? OutputKind.FORCED : OutputKind.NEW, text);
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         out.println("wrote " + file);
         out.println("run it: " + Reproduction.typed("run", file.toString()));
         out.flush();
@@ -114,14 +103,12 @@ final class NewCommand implements Callable<Integer> {
     /**
      * Returns the text of the new scenario.
      *
-     * @throws ParameterException if it would be invalid
+     * @throws UsageException if it would be invalid
      */
     private String rendered() {
         String copied = template == null ? USUAL : template;
         if (!Library.has(copied)) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    Suggestions.message("unknown bundled scenario", copied, Library.namesWithReal()));
+            throw new UsageException(Suggestions.message("unknown bundled scenario", copied, Library.namesWithReal()));
         }
         String body = body(copied).replaceFirst("^# yaml-language-server: .*\\R", "");
         String named = NAME_LINE.matcher(body).replaceFirst(Matcher.quoteReplacement("name: " + name));
@@ -133,8 +120,7 @@ final class NewCommand implements Callable<Integer> {
                     .replaceFirst("\\.ya?ml$", "")
                     .replaceAll("[^a-z0-9]+", "-")
                     .replaceAll("^[^a-z]+|-$", "");
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw new UsageException(
                     "'" + name + "' is not a valid scenario name: use lower-case letters, digits and hyphens, without"
                             + " .yaml"
                             + (near.isEmpty() ? "" : ", such as " + near));

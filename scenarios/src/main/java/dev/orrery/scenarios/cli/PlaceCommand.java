@@ -6,10 +6,9 @@ import dev.orrery.scenarios.cli.options.ChosenPlacement;
 import dev.orrery.scenarios.cli.options.KeyOptions;
 import dev.orrery.scenarios.cli.options.PlacementOptions;
 import dev.orrery.scenarios.cli.options.UnreadableFileException;
-import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.KeyPlacementOutput;
-import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.keys.KeyFields;
 import dev.orrery.scenarios.keys.KeyFileException;
 import dev.orrery.scenarios.keys.KeyReader;
@@ -22,15 +21,11 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code orrery place}: shows the nodes of keys. */
 @Command(
@@ -42,10 +37,6 @@ import picocli.CommandLine.Spec;
                     + " hashed part of the key. Each line of a key file is one key, unless you specify --field. For"
                     + " a report on a whole file, use orrery balance."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
-        sortOptions = false,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:the keys were placed",
             " 2:the algorithm does not support these nodes, or a file cannot be read"
@@ -61,10 +52,7 @@ import picocli.CommandLine.Spec;
             "  orrery place --nodes a,b,c --then a,b,c,d --keys keys.txt",
             "  orrery place --algorithm maglev --nodes a,b,c --table"
         })
-final class PlaceCommand implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
+final class PlaceCommand extends Subcommand {
 
     @Mixin
     private PlacementOptions options = new PlacementOptions();
@@ -91,7 +79,7 @@ final class PlaceCommand implements Callable<Integer> {
     private List<String> keys = new ArrayList<>();
 
     @Override
-    public Integer call() throws FolderException, UnreadableFileException {
+    int execute() throws FolderException, UnreadableFileException {
         keys.forEach(options::checkText);
         ChosenPlacement chosen = options.resolve(false);
         chosen.notes().forEach(this::report);
@@ -112,7 +100,7 @@ final class PlaceCommand implements Callable<Integer> {
                 out.flush();
             }
         } catch (IllegalArgumentException noHash) {
-            throw wrong(String.valueOf(noHash.getMessage()));
+            throw new UsageException(String.valueOf(noHash.getMessage()));
         } catch (KeyFileException invalid) {
             throw keyOptions.invalid(invalid);
         } catch (IOException failed) {
@@ -123,16 +111,17 @@ final class PlaceCommand implements Callable<Integer> {
 
     private void check(ChosenPlacement chosen, int replicas) {
         if (hashed && chosen.algorithm().prescribesHash()) {
-            throw wrong(chosen.algorithm() + " has a fixed hash function, so it does not work with --hashed");
+            throw new UsageException(
+                    chosen.algorithm() + " has a fixed hash function, so it does not work with --hashed");
         }
         if (replicas > 1 && chosen.then() != null) {
-            throw wrong("--then compares the first node of each key, so it does not work with --replicas");
+            throw new UsageException("--then compares the first node of each key, so it does not work with --replicas");
         }
         if (table && chosen.placement().table().isEmpty()) {
-            throw wrong(chosen.algorithm() + " has no lookup table");
+            throw new UsageException(chosen.algorithm() + " has no lookup table");
         }
         if (keyOptions.field() != null && !readsFile()) {
-            throw wrong("--field selects a part of each line in a file; specify the file with --keys");
+            throw new UsageException("--field selects a part of each line in a file; specify the file with --keys");
         }
     }
 
@@ -172,13 +161,5 @@ final class PlaceCommand implements Callable<Integer> {
                 report(summary);
             }
         }
-    }
-
-    private void report(String text) {
-        Terminal.printFitted(text, spec.commandLine().getErr());
-    }
-
-    private ParameterException wrong(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 }

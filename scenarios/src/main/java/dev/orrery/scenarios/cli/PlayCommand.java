@@ -5,31 +5,25 @@ import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.OverrideOption;
 import dev.orrery.scenarios.cli.options.RunArgument;
-import dev.orrery.scenarios.cli.options.ScenarioArgument;
-import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.Browser;
 import dev.orrery.scenarios.cli.output.PlayPage;
 import dev.orrery.scenarios.cli.output.PlaySite;
 import dev.orrery.scenarios.cli.output.TextLayout;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.random.Seed;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code orrery play [SCENARIO|RUN]}: shows a page on which people break a running cluster. */
 @Command(
@@ -43,10 +37,6 @@ import picocli.CommandLine.Spec;
             "",
             "The page is a single file that contains the whole simulator. It needs no server and no network."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
-        sortOptions = false,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:the page was written, and opened if there is a browser",
             " 2:the scenario is invalid, the run does not exist, or the page cannot be written"
@@ -59,11 +49,8 @@ import picocli.CommandLine.Spec;
             "  orrery play runs/latest --at 12.5s        the same run at another time",
             "  orrery play --out site                    a static site with articles and lessons"
         })
-final class PlayCommand implements Callable<Integer> {
+final class PlayCommand extends Subcommand {
     private static final String DEFAULT_PAGE = "runs/play.html";
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
             paramLabel = "SCENARIO|RUN",
@@ -103,23 +90,16 @@ final class PlayCommand implements Callable<Integer> {
     private @Nullable URI url;
 
     @Override
-    public Integer call() throws FolderException {
+    int execute() throws FolderException {
         Path site = scenario == null ? out : null;
         checkUrl(site != null);
         PlayPage page = PlayPage.find();
         if (page == null) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw new UsageException(
                     "this build does not include the playground; use a release archive, or run scenarios/orrery in a"
                             + " clone");
         }
-        String text = null;
-        if (scenario != null) {
-            text = text(scenario);
-            if (text == null) {
-                return ExitCode.USAGE;
-            }
-        }
+        String text = scenario == null ? null : text(scenario);
         Path target = out == null ? Path.of(DEFAULT_PAGE) : out.resolve("index.html");
         if (site == null) {
             page.write(target, text, at);
@@ -127,37 +107,31 @@ final class PlayCommand implements Callable<Integer> {
             PlaySite.write(page, site, url);
         }
 
-        report(target);
+        out().println(TextLayout.field("page", target.toString()));
+        if (out == null && !Browser.open(target)) {
+            report("orrery: no browser found; open the page manually");
+        }
         return ExitCode.OK;
     }
 
     private void checkUrl(boolean writesSite) {
         if (url != null && !writesSite) {
-            throw new ParameterException(
-                    spec.commandLine(), "--url applies only to the site; use it with --out and without a scenario");
+            throw new UsageException("--url applies only to the site; use it with --out and without a scenario");
         }
         if (url != null && !url.toString().matches("https?://[^?#]+")) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw new UsageException(
                     "--url '" + url + "' is not a valid site URL; use a URL such as https://example.org/orrery");
         }
     }
 
-    /** Returns the text of the scenario with its seed; null if it is invalid, which has been reported. */
-    private @Nullable String text(String word) throws FolderException {
+    /** Returns the text of the scenario with its seed. */
+    private String text(String word) throws FolderException {
         if (Files.isDirectory(Path.of(word))) {
-            RunArgument run = RunArgument.read(spec.commandLine(), word, seed, override);
-            if (run == null) {
-                return null;
-            }
+            RunArgument run = override.run(word, seed);
             requirePlayable(run.subject());
             return planOf(Path.of(word), run);
         }
-        var argument = ScenarioArgument.read(spec.commandLine(), word, override);
-        if (argument == null) {
-            return null;
-        }
-        Subject subject = argument.subject();
+        Subject subject = override.scenario(word).subject();
         requirePlayable(subject);
         return seed == null
                 ? subject.text()
@@ -182,19 +156,8 @@ final class PlayCommand implements Callable<Integer> {
 
     private void requirePlayable(Subject subject) {
         if (subject.scenario().system().provider() instanceof LoadBalancer) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw new UsageException(
                     "the playground does not include load-balancer; use `orrery run` and open its report");
-        }
-    }
-
-    private void report(Path page) {
-        PrintWriter stdout = spec.commandLine().getOut();
-        stdout.println(TextLayout.field("page", page.toString()));
-        stdout.flush();
-        if (out == null && !Browser.open(page)) {
-            spec.commandLine().getErr().println("orrery: no browser found; open the page manually");
-            spec.commandLine().getErr().flush();
         }
     }
 }

@@ -4,7 +4,6 @@ import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.cli.options.OutputOptions;
 import dev.orrery.scenarios.cli.options.ScenarioText;
-import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.cli.output.ReplayReport;
@@ -20,6 +19,7 @@ import dev.orrery.scenarios.folder.ProgramHash;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.folder.StoredComparison;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.replay.Replay;
 import dev.orrery.scenarios.replay.TraceFile;
 import dev.orrery.scenarios.replay.UnreadableRunException;
@@ -33,15 +33,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code orrery replay RUN}: repeats a recorded run, and compares it event by event. */
 @Command(
@@ -55,10 +51,6 @@ import picocli.CommandLine.Spec;
             "For saved cases, which shrink and sweep write, reports whether each case still fails, is fixed, or no"
                     + " longer applies because an event that it refers to did not occur. A case that passes still fails if a similar run does: a neighbour of the case, or a seed of the scenario that it was shrunk from. That run is written to runs/similar."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
-        sortOptions = false,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:the run is identical, or all cases are fixed",
             " 1:a case still fails",
@@ -73,10 +65,7 @@ import picocli.CommandLine.Spec;
             "  orrery replay failures --junit report.xml",
             "  orrery replay runs/latest/shrunk.yaml"
         })
-final class ReplayCommand implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
+final class ReplayCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "RUN|CASES",
@@ -111,9 +100,9 @@ final class ReplayCommand implements Callable<Integer> {
     private final List<String> skipped = new ArrayList<>();
 
     @Override
-    public Integer call() throws FolderException {
+    int execute() throws UnreadableRunException, RunFolderException, FolderException {
         if (similar != null && similar < 0) {
-            throw new ParameterException(spec.commandLine(), "--similar must be at least 0, not " + similar);
+            throw new UsageException("--similar must be at least 0, not " + similar);
         }
         if (junit != null) {
             OutputFile.check(junit, OutputKind.JUNIT);
@@ -126,9 +115,6 @@ final class ReplayCommand implements Callable<Integer> {
                 return verdict == null ? ExitCode.INTERRUPTED : end(report, verdict, ExitCode.of(verdict));
             }
             Replay replay = Files.isRegularFile(trace()) ? replayTrace(interruption) : replayResult(interruption);
-            if (replay == null) {
-                return ExitCode.USAGE;
-            }
             if (interruption.isRequested()) {
                 return ExitCode.INTERRUPTED;
             }
@@ -142,11 +128,9 @@ final class ReplayCommand implements Callable<Integer> {
                 output().print(lines(replay, output().symbols()));
             }
             return end(replay);
-        } catch (UnreadableRunException | RunFolderException none) {
-            throw new ParameterException(spec.commandLine(), String.valueOf(none.getMessage()), none);
         } catch (IOException failed) {
             FolderException reason = FolderException.of("read", run, failed);
-            throw new ParameterException(spec.commandLine(), String.valueOf(reason.getMessage()), reason);
+            throw new UsageException(reason);
         }
     }
 
@@ -185,12 +169,9 @@ final class ReplayCommand implements Callable<Integer> {
         return Files.isDirectory(run) ? run.resolve(RunFolder.TRACE) : run;
     }
 
-    private @Nullable Replay replayTrace(Interruption interruption) throws IOException, UnreadableRunException {
+    private Replay replayTrace(Interruption interruption) throws IOException, UnreadableRunException {
         TraceFile file = TraceFile.read(trace());
-        Subject subject = ScenarioText.parse(spec.commandLine(), file.path() + " (scenario)", file.source());
-        if (subject == null) {
-            return null;
-        }
+        Subject subject = ScenarioText.parseStored(file.path() + " (scenario)", file.source());
         TraceFile.End end = file.end();
         if (end != null && !end.intact()) {
             notes.add("the trace was changed after the run: its hash does not match");
@@ -203,21 +184,17 @@ final class ReplayCommand implements Callable<Integer> {
         return withChangedMounts(replay, subject);
     }
 
-    private @Nullable Replay replayResult(Interruption interruption) throws IOException, RunFolderException {
+    private Replay replayResult(Interruption interruption) throws IOException, RunFolderException {
         Path result = run.resolve(RunFolder.RESULT);
         Path scenario = run.resolve(RunFolder.SCENARIO);
         if (!Files.isRegularFile(result) || !Files.isRegularFile(scenario)) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw new UsageException(
                     Files.exists(run)
                             ? run + " is not a complete run: it has neither a trace nor a result with its scenario"
                             : run + " does not exist");
         }
         RunResult recorded = SavedRun.result(run);
-        Subject subject = ScenarioText.parse(spec.commandLine(), scenario.toString(), TextFile.read(scenario));
-        if (subject == null) {
-            return null;
-        }
+        Subject subject = ScenarioText.parseStored(scenario.toString(), TextFile.read(scenario));
         skipped.add("message contents: the run has no trace, which `run --trace` records");
         compareOrigin(recorded.source().version(), recorded.source().sha256(), subject);
         ProgressDisplay display = output().progress();
@@ -244,6 +221,6 @@ final class ReplayCommand implements Callable<Integer> {
     }
 
     private CommandOutput output() {
-        return outputOptions.of(spec.commandLine(), json);
+        return outputOptions.of(json);
     }
 }

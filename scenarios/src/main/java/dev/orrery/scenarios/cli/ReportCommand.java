@@ -9,14 +9,12 @@ import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.cli.options.HistoryArgument;
 import dev.orrery.scenarios.cli.options.LogFormatOption;
+import dev.orrery.scenarios.cli.options.OpenOption;
 import dev.orrery.scenarios.cli.options.OutputOptions;
 import dev.orrery.scenarios.cli.options.ScenarioSource;
 import dev.orrery.scenarios.cli.options.UnreadableFileException;
-import dev.orrery.scenarios.cli.options.VersionProvider;
-import dev.orrery.scenarios.cli.output.Browser;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.LogSummary;
-import dev.orrery.scenarios.cli.output.Reproduction;
 import dev.orrery.scenarios.cli.output.TextLayout;
 import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
@@ -24,6 +22,7 @@ import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.history.TimedHistory;
 import dev.orrery.scenarios.input.LatencyUnit;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.log.LogOptions;
 import dev.orrery.scenarios.measured.MeasurementException;
 import dev.orrery.scenarios.result.Verdict;
@@ -34,15 +33,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code orrery report}: writes the HTML report and the charts of a request log, a run or a recorded history, or the index of a directory of runs. */
 @Command(
@@ -57,10 +52,6 @@ import picocli.CommandLine.Spec;
                     + " and draws the latency and throughput charts.",
             "For a directory with many runs, sweeps and studies, writes index.html, which lists and compares them."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
-        sortOptions = false,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:written, and all thresholds are met",
             " 1:a threshold is missed",
@@ -76,10 +67,7 @@ import picocli.CommandLine.Spec;
             "  orrery report store/latest/history.edn",
             "  orrery report requests.csv --time-unit ms --out latency"
         })
-final class ReportCommand implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
+final class ReportCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "LOG|RUN|HISTORY",
@@ -88,8 +76,8 @@ final class ReportCommand implements Callable<Integer> {
                     + " client, or a Jepsen or Maelstrom store. Use - for standard input.")
     private List<String> words = List.of();
 
-    @Option(names = "--open", description = "Open the HTML report in your browser.")
-    private boolean open;
+    @Mixin
+    private OpenOption open = new OpenOption();
 
     @Option(
             names = "--out",
@@ -132,17 +120,17 @@ final class ReportCommand implements Callable<Integer> {
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    public Integer call() throws FolderException, UnreadableFileException {
+    int execute() throws RunFolderException, FolderException, UnreadableFileException {
         Path first = Path.of(words.get(0));
         if (Files.notExists(first) && !words.get(0).equals(ScenarioSource.STANDARD_INPUT)) {
-            throw new ParameterException(spec.commandLine(), "the file or directory " + first + " does not exist");
+            throw new UsageException("the file or directory " + first + " does not exist");
         }
         if (Files.isDirectory(first) && !HistoryArgument.isStore(first)) {
             rejectLogOptions("a directory of runs");
             return show(reportRuns(first), Verdict.PASS);
         }
-        LogOptions options = LogFile.options(spec, logFormat, timeUnit, words.size());
-        CommandOutput output = outputOptions.of(spec.commandLine(), json);
+        LogOptions options = LogFile.options(logFormat, timeUnit, words.size());
+        CommandOutput output = outputOptions.of(json);
         Path target = directory != null ? directory : Path.of("runs", "history", LogFile.directoryName(words.get(0)));
         Draft.check(target, OutputKind.LATENCY, RunFolder.REPORT);
         try (LogFile file = new LogFile(words.get(0), options, output)) {
@@ -160,7 +148,7 @@ final class ReportCommand implements Callable<Integer> {
         try {
             limits = thresholds.stream().map(LogThresholds::parse).toList();
         } catch (IllegalArgumentException invalid) {
-            throw new ParameterException(spec.commandLine(), String.valueOf(invalid.getMessage()), invalid);
+            throw new UsageException(invalid);
         }
         RequestTable table = new RequestTable();
         first.readInto(table);
@@ -170,7 +158,7 @@ final class ReportCommand implements Callable<Integer> {
             }
         }
         LogReport report = LogReport.of(new LogAnalysis(table, limits));
-        Path page = report.write(target, command(), !noCharts);
+        Path page = report.write(target, typedCommand(), !noCharts);
         LogSummary.print(report, page, output);
         if (output.isDetailed() && !noCharts) {
             output.printField("charts", target.resolve(Report.CHARTS).toString());
@@ -180,62 +168,50 @@ final class ReportCommand implements Callable<Integer> {
 
     private void rejectLogOptions(String input) {
         for (String option : List.of("--log-format", "--threshold", "--json", "--no-charts", "--quiet")) {
-            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
-                throw new ParameterException(
-                        spec.commandLine(),
+            if (isGiven(option)) {
+                throw new UsageException(
                         option + " applies only to a request log, but " + words.get(0) + " is " + input);
             }
         }
     }
 
-    private String command() {
-        return Reproduction.anywhere(spec.root().commandLine().getParseResult().originalArgs());
-    }
-
     private int show(Path page, Verdict verdict) {
-        spec.commandLine().getOut().flush();
-        if (open && !Browser.open(page)) {
-            spec.commandLine().getErr().println("orrery: no browser found");
-            spec.commandLine().getErr().flush();
-        }
+        out().flush();
+        open.show(page);
         return ExitCode.of(verdict);
     }
 
     private Path reportHistory(@Nullable InputStream piped, @Nullable LatencyUnit unit, Path target)
             throws FolderException, UnreadableFileException {
-        HistoryArgument argument = HistoryArgument.of(spec, words, format);
+        HistoryArgument argument = HistoryArgument.of(words, format);
         TimedHistory history;
         try {
             history = TimedHistory.of(argument.readLatencies(unit == null ? "" : unit.toString(), piped), unit);
         } catch (MeasurementException unusable) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "cannot report the latencies of " + argument.name() + ": " + unusable.getMessage(),
-                    unusable);
+            throw new UsageException(
+                    "cannot report the latencies of " + argument.name() + ": " + unusable.getMessage(), unusable);
         }
 
         rejectLogOptions("a history");
         HistoryReport report = new HistoryReport(argument.name(), history);
-        Path page = report.write(target, command());
-        PrintWriter out = spec.commandLine().getOut();
+        Path page = report.write(target, typedCommand());
+        PrintWriter out = out();
         report.summary().forEach(out::println);
         out.println(TextLayout.field("report", page.toString()));
         out.println(TextLayout.field("charts", target.resolve(Report.CHARTS).toString()));
         return page;
     }
 
-    private Path reportRuns(Path run) throws FolderException {
+    private Path reportRuns(Path run) throws RunFolderException, FolderException {
         if (words.size() > 1) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw new UsageException(
                     "expected one directory: to list several runs, specify the directory that contains them");
         }
         if (directory != null || timeUnit != null || format != null) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw new UsageException(
                     "--out, --time-unit and --format apply only to a history, but " + run + " is a directory of runs");
         }
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         try {
             boolean one = Files.exists(run.resolve(RunFolder.RESULT));
             Path page = one ? Report.write(run) : Report.writeIndex(run);
@@ -245,8 +221,6 @@ final class ReportCommand implements Callable<Integer> {
                         TextLayout.field("charts", run.resolve(Report.CHARTS).toString()));
             }
             return page;
-        } catch (RunFolderException none) {
-            throw new ParameterException(spec.commandLine(), String.valueOf(none.getMessage()), none);
         } catch (IOException failed) {
             throw FolderException.of("write the report of", run, failed);
         }

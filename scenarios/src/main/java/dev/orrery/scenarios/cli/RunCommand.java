@@ -3,18 +3,19 @@ package dev.orrery.scenarios.cli;
 import dev.orrery.scenarios.StudySpec;
 import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.ExhaustiveOptions;
+import dev.orrery.scenarios.cli.options.OpenOption;
 import dev.orrery.scenarios.cli.options.OutputOptions;
 import dev.orrery.scenarios.cli.options.OverrideOption;
 import dev.orrery.scenarios.cli.options.ScenarioArgument;
 import dev.orrery.scenarios.cli.options.ScenarioText;
 import dev.orrery.scenarios.cli.options.SchedulerOptions;
-import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.Reproduction;
 import dev.orrery.scenarios.cli.output.RunOutput;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.sim.random.Seed;
@@ -23,16 +24,11 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code orrery run SCENARIO}: runs a scenario once, prints the verdict, and writes the run's folder. */
 @Command(
@@ -42,10 +38,6 @@ import picocli.CommandLine.Spec;
             "",
             "The result and an HTML report are written to a run directory."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
-        sortOptions = false,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:all checks passed, or failed as the scenario expects",
             " 1:a check failed, a threshold was missed, or the system under test threw an exception",
@@ -65,10 +57,7 @@ import picocli.CommandLine.Spec;
             "  orrery run raft-leader-isolated --system raft-kv,multi-paxos-kv",
             "  orrery run raft-election-time --seed 42"
         })
-final class RunCommand implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
+final class RunCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "SCENARIO",
@@ -132,8 +121,8 @@ final class RunCommand implements Callable<Integer> {
                     "Call Breakpoint.reached just before the handler of this step, so that a debugger can stop there.")
     private @Nullable Long breakAt;
 
-    @Option(names = "--open", description = "Open the HTML report in your browser.")
-    private boolean open;
+    @Mixin
+    private OpenOption open = new OpenOption();
 
     @Mixin
     private OverrideOption override = new OverrideOption();
@@ -147,64 +136,51 @@ final class RunCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions outputOptions = new OutputOptions();
 
-    /** The study that the argument names; null if it names a scenario. */
-    private @Nullable StudySpec study;
-
     @Override
-    public Integer call() throws FolderException {
-        ScenarioText text = ScenarioText.read(spec.commandLine(), scenario);
-        Overrides overrides = override.values(spec.commandLine(), text.text());
-        ScenarioArgument argument = text.parse(
-                spec.commandLine(), systems.size() == 1 ? systems.get(0) : null, overrides, found -> study = found);
+    int execute() throws FolderException {
+        ScenarioText text = ScenarioText.read(scenario);
+        Overrides overrides = override.values(text.text());
+        ScenarioText.Parsed parsed = text.variant(systems.size() == 1 ? systems.get(0) : null, overrides);
+        StudySpec study = parsed.study();
         if (breakAt != null && (breakAt < 1 || study != null || scheduler.isExhaustive())) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw new UsageException(
                     "--break-at needs a step of at least 1, and does not apply to a study or an exhaustive search");
         }
         if (study != null) {
-            override.warnOfUnusedFiles(spec.commandLine());
+            override.warnOfUnusedFiles();
             return runStudy(study, overrides);
         }
-        if (argument == null) {
-            return ExitCode.USAGE;
-        }
+        ScenarioArgument argument = parsed.scenario();
         Seed root = seedOr(argument.subject().scenario().seed());
         if (scheduler.isExhaustive() && systems.size() < 2) {
-            override.warnOfUnusedFiles(spec.commandLine());
+            override.warnOfUnusedFiles();
             return search(argument, root);
         }
         // Errors in the command line are reported before anything is printed, run or replaced.
         scheduler.check(argument.subject());
         exhaustive.requireUnused();
-        SingleRun run = new SingleRun(
-                outputOptions.of(spec.commandLine(), json), out, trace, keepGoing, paranoid, blind, charts, breakAt);
+        SingleRun run = new SingleRun(outputOptions.of(json), out, trace, keepGoing, paranoid, blind, charts, breakAt);
         int exitCode = systems.size() > 1
-                ? new SystemComparisonRun(spec.commandLine(), run, scheduler, systems, text, overrides)
-                        .run(argument, root)
+                ? new SystemComparisonRun(run, scheduler, systems, text, overrides).run(argument, root)
                 : run(run, argument, root);
-        override.warnOfUnusedFiles(spec.commandLine());
+        override.warnOfUnusedFiles();
         return exitCode;
     }
 
     private int runStudy(StudySpec study, Overrides overrides) throws FolderException {
         if (!systems.isEmpty() || trace || keepGoing || paranoid || blind || scheduler.isExhaustive()) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "'" + scenario
-                            + "' is a study, which accepts only --set, --seed, --out, --json, --charts, --open and"
-                            + " --quiet");
+            throw new UsageException("'" + scenario
+                    + "' is a study, which accepts only --set, --seed, --out, --json, --charts, --open and"
+                    + " --quiet");
         }
         Seed root = seedOr(study.seed());
-        CommandOutput output = outputOptions.of(spec.commandLine(), json);
+        CommandOutput output = outputOptions.of(json);
         try (Interruption interruption = Interruption.watch();
                 RunFolder folder = RunFolder.begin(out, ScenarioArgument.folder(study.name(), overrides), root)) {
-            List<String> options = overrides.arguments().stream()
-                    .flatMap(argument -> Stream.of(Overrides.OPTION, argument))
-                    .toList();
-            Reproduction reproduction = new Reproduction(scenario, root, options);
+            Reproduction reproduction = new Reproduction(scenario, root, ScenarioArgument.options(overrides));
             int exitCode = new StudyRun(study, root, folder, reproduction).run(output, interruption);
-            if (open && exitCode == ExitCode.OK) {
-                new RunOutput(output).open(folder);
+            if (exitCode == ExitCode.OK) {
+                open.show(folder.path().resolve(RunFolder.REPORT));
             }
             return exitCode;
         }
@@ -222,9 +198,7 @@ final class RunCommand implements Callable<Integer> {
                     FinishedRun finished = run.run(ordered.subject(), root, folder, reproduction, interruption);
                     output.end(ordered.subject(), finished.result(), finished.log(), folder, reproduction);
                     output.printException(finished.broken());
-                    if (open) {
-                        output.open(folder);
-                    }
+                    open.show(folder.path().resolve(RunFolder.REPORT));
                     return ExitCode.of(finished.result().outcome());
                 } catch (NotDeterministicException different) {
                     output.notDeterministic(different, reproduction);
@@ -241,8 +215,8 @@ final class RunCommand implements Callable<Integer> {
             options.addAll(List.of("--depth", depth.toString()));
         }
         options.addAll(exhaustive.words());
-        CommandOutput output = outputOptions.of(spec.commandLine(), json);
-        return new ExhaustiveRun(spec.commandLine(), argument, root, exhaustive.bounds(depth), exhaustive, output, out)
+        CommandOutput output = outputOptions.of(json);
+        return new ExhaustiveRun(argument, root, exhaustive.bounds(depth), exhaustive, output, out)
                 .run(argument.reproduction(RunFolder.path(out, argument.folder(), root), root, options), charts);
     }
 

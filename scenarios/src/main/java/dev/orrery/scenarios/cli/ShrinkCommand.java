@@ -8,7 +8,6 @@ import dev.orrery.scenarios.cli.options.OverrideOption;
 import dev.orrery.scenarios.cli.options.RunArgument;
 import dev.orrery.scenarios.cli.options.SchedulerOptions;
 import dev.orrery.scenarios.cli.options.ShrinkBudget;
-import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.cli.output.ShrinkSummary;
@@ -26,19 +25,15 @@ import dev.orrery.scenarios.shrink.Shrinker;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code orrery shrink RUN}: finds the smallest scenario that fails in the same way. */
 @Command(
@@ -52,10 +47,6 @@ import picocli.CommandLine.Spec;
                     + " large number of random choices, shorter runs with other seeds are tried. The result depends"
                     + " only on the scenario, the seed and the run budget. Shrinking it again changes nothing."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
-        sortOptions = false,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:shrunk, or already minimal",
             " 2:the command line or the scenario is invalid, or a file cannot be written",
@@ -68,10 +59,7 @@ import picocli.CommandLine.Spec;
             "  orrery shrink bugs/raft-vote-without-log-check --seed 1 --out small.yaml",
             "  orrery shrink my-scenario.yaml --seed 0x5EED --budget 60s"
         })
-final class ShrinkCommand implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
+final class ShrinkCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "RUN|SCENARIO",
@@ -112,15 +100,11 @@ final class ShrinkCommand implements Callable<Integer> {
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    public Integer call() throws FolderException {
-        RunArgument named = RunArgument.read(spec.commandLine(), word, seed, override);
-        if (named == null) {
-            return ExitCode.USAGE;
-        }
-        RunArgument argument = named.in(scheduler);
+    int execute() throws FolderException {
+        RunArgument argument = scheduler.apply(override.run(word, seed));
         Path file = target(argument);
         OutputFile.check(file, OutputKind.CASE);
-        CommandOutput output = outputOptions.of(spec.commandLine(), json);
+        CommandOutput output = outputOptions.of(json);
         try (Interruption interruption = Interruption.watch()) {
             ProgressDisplay display = new ProgressDisplay(output.err(), !output.isDetailed(), Terminal.isError());
             Progress progress =
@@ -192,10 +176,8 @@ final class ShrinkCommand implements Callable<Integer> {
     }
 
     private int reportPassed(RunArgument argument) {
-        PrintWriter err = spec.commandLine().getErr();
-        err.println("nothing to shrink: " + argument.subject().scenario().name() + " with seed "
+        report("nothing to shrink: " + argument.subject().scenario().name() + " with seed "
                 + argument.seed().brief() + " does not fail");
-        err.flush();
         return ExitCode.INCONCLUSIVE;
     }
 

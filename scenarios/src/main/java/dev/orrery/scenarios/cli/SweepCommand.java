@@ -2,6 +2,7 @@ package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.cli.options.Converters;
+import dev.orrery.scenarios.cli.options.JobsOption;
 import dev.orrery.scenarios.cli.options.OutputOptions;
 import dev.orrery.scenarios.cli.options.OverrideOption;
 import dev.orrery.scenarios.cli.options.ScenarioArgument;
@@ -9,7 +10,6 @@ import dev.orrery.scenarios.cli.options.ScenarioText;
 import dev.orrery.scenarios.cli.options.SchedulerOptions;
 import dev.orrery.scenarios.cli.options.Shard;
 import dev.orrery.scenarios.cli.options.SweepEngineOptions;
-import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.PctGuarantee;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.cli.output.Reproduction;
@@ -21,11 +21,10 @@ import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.folder.OutputFile;
 import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.result.RunOutcome;
-import dev.orrery.scenarios.run.FinishedRun;
-import dev.orrery.scenarios.run.RunOptions;
-import dev.orrery.scenarios.run.Runs;
+import dev.orrery.scenarios.run.PctEstimates;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.scenarios.seeds.SeedRange;
@@ -45,16 +44,12 @@ import dev.orrery.sim.schedule.Schedule;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code orrery sweep SCENARIO}: runs a scenario with very many seeds, and summarizes the results. */
 @Command(
@@ -68,12 +63,8 @@ import picocli.CommandLine.Spec;
             "The same seeds always give the same summary, regardless of the number of threads and of any"
                     + " interruptions."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
-        sortOptions = false,
         synopsisSubcommandLabel = "[merge PART...]",
         subcommands = SweepMergeCommand.class,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:all runs passed and all goals were reached, or only the expected check failed",
             " 1:a run failed, a goal was not reached, or an expected failure did not occur",
@@ -99,10 +90,7 @@ import picocli.CommandLine.Spec;
             "      sweep raft-nemesis --seeds 10000000 --engine spark",
             "  orrery sweep merge runs/raft-nemesis/sweep/0x0..0x270F/part-*.json"
         })
-final class SweepCommand implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
+final class SweepCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "SCENARIO",
@@ -119,8 +107,8 @@ final class SweepCommand implements Callable<Integer> {
                     + " Default: ${DEFAULT-VALUE}.")
     private SeedRange seeds = SeedRange.parse("1000");
 
-    @Option(names = "--jobs", paramLabel = "N", description = "The number of threads. Default: one per core.")
-    private int jobs = Runtime.getRuntime().availableProcessors();
+    @Mixin
+    private JobsOption jobs = new JobsOption();
 
     @Option(names = "--fail-fast", description = "Stop at the first failure, which is the smallest failing seed.")
     private boolean failFast;
@@ -193,15 +181,11 @@ final class SweepCommand implements Callable<Integer> {
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    public Integer call() throws FolderException {
+    int execute() throws FolderException {
         checkOptions();
-        ScenarioText text = ScenarioText.read(spec.commandLine(), scenario());
-        Overrides values = override.values(spec.commandLine(), text.text());
-        ScenarioArgument named =
-                text.parse(spec.commandLine(), null, hunt ? values.and(new Overrides(List.of("hunt=true"))) : values);
-        if (named == null) {
-            return ExitCode.USAGE;
-        }
+        ScenarioText text = ScenarioText.read(scenario());
+        Overrides values = override.values(text.text());
+        ScenarioArgument named = text.parse(null, hunt ? values.and(new Overrides(List.of("hunt=true"))) : values);
         if (junit != null) {
             OutputFile.check(junit, OutputKind.JUNIT);
         }
@@ -209,20 +193,20 @@ final class SweepCommand implements Callable<Integer> {
             Draft.check(corpus, OutputKind.CORPUS);
         }
         // Events are counted in the run of the first seed of the whole sweep, so that all parts use the same number.
-        ScenarioArgument argument = scheduler.apply(
-                named, subject -> firstRun(subject).result().extent().events());
+        ScenarioArgument argument =
+                scheduler.apply(named, subject -> PctEstimates.events(subject, new Seed(seeds.first())));
         SweepPlan plan = plan(argument);
         SweepFolder folder = SweepFolder.of(out, plan);
         folder.check();
         Part state = startingState(folder, plan);
-        SweepOutput output = new SweepOutput(outputOptions.of(spec.commandLine(), json));
+        SweepOutput output = new SweepOutput(outputOptions.of(json));
         output.begin(argument.subject(), plan);
         if (!resume && folder.earlier() > 0 && folder.earlier() < plan.range().count()) {
             output.printNote("an earlier sweep already ran " + Format.count(folder.earlier()) + " of these "
                     + Format.count(plan.range().count(), "seed") + "; use --resume to continue it");
         }
         if (argument.subject().scenario().schedule() instanceof Schedule.Pct pct) {
-            long chains = firstRun(argument.subject()).result().scheduler().chains();
+            long chains = PctEstimates.chains(argument.subject(), new Seed(seeds.first()));
             output.printGuarantee(PctGuarantee.sentence(pct, chains));
         }
         try (Interruption interruption = Interruption.watch()) {
@@ -237,12 +221,12 @@ final class SweepCommand implements Callable<Integer> {
         long before = state.done();
         Part part = engine.isLocal()
                 ? sweep(argument.subject(), folder, state, output, interruption)
-                : engine.run(spec.commandLine(), argument.subject(), state.plan());
+                : engine.run(argument.subject(), state.plan());
         Summary summary = new Summary(part);
         boolean kept = folder.keep(summary);
-        Pace pace = new Pace(part.done() - before, System.nanoTime() - startedAt, jobs);
+        Pace pace = new Pace(part.done() - before, System.nanoTime() - startedAt, jobs.count());
         output.end(summary, pace, coverage);
-        override.warnOfUnusedFiles(spec.commandLine());
+        override.warnOfUnusedFiles();
         Function<Seed, Reproduction> reproduction = argument.subject().inputs().isEmpty()
                 ? seed -> argument.reproduction(RunFolder.path(out, argument.folder(), seed), seed, List.of())
                 : argument.reproductions(out, List.of());
@@ -306,27 +290,28 @@ final class SweepCommand implements Callable<Integer> {
         ProgressDisplay display = output.progress();
         Progress progress = display.ofSteps("seeds", state.done());
         try {
-            return Sweep.resume(subject, state, new Sweep.Limits(jobs, failFast, timeLimit), new Sweep.Listener() {
-                @Override
-                public void report(long done, long total) {
-                    progress.report(done, total);
-                }
+            return Sweep.resume(
+                    subject, state, new Sweep.Limits(jobs.count(), failFast, timeLimit), new Sweep.Listener() {
+                        @Override
+                        public void report(long done, long total) {
+                            progress.report(done, total);
+                        }
 
-                @Override
-                public boolean isCancelled() {
-                    return interruption.isRequested();
-                }
+                        @Override
+                        public boolean isCancelled() {
+                            return interruption.isRequested();
+                        }
 
-                @Override
-                public void failed(long runs) {
-                    display.setDetail(Format.count(runs) + " failed");
-                }
+                        @Override
+                        public void failed(long runs) {
+                            display.setDetail(Format.count(runs) + " failed");
+                        }
 
-                @Override
-                public void save(long done, String part) throws FolderException {
-                    folder.save(done, part);
-                }
-            });
+                        @Override
+                        public void save(long done, String part) throws FolderException {
+                            folder.save(done, part);
+                        }
+                    });
         } finally {
             display.end();
         }
@@ -334,31 +319,21 @@ final class SweepCommand implements Callable<Integer> {
 
     private void checkOptions() {
         if (failFast && keepGoing) {
-            throw new ParameterException(spec.commandLine(), "--fail-fast and --keep-going cannot be combined");
-        }
-        if (jobs < 1) {
-            throw new ParameterException(spec.commandLine(), "--jobs must be at least 1, not " + jobs);
+            throw new UsageException("--fail-fast and --keep-going cannot be combined");
         }
         if (!engine.isLocal() && (failFast || resume || shard.of() > 1 || timeLimit < Long.MAX_VALUE)) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--fail-fast, --resume, --shard and --time-limit work only with --engine local");
+            throw new UsageException("--fail-fast, --resume, --shard and --time-limit work only with --engine local");
         }
-        engine.check(spec.commandLine());
+        engine.check();
         if (shard.of() > seeds.count()) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw new UsageException(
                     "--shard: " + seeds.count() + " seeds cannot be divided into " + shard.of() + " parts");
         }
     }
 
-    private FinishedRun firstRun(Subject subject) {
-        return Runs.run(subject, new Seed(seeds.first()), RunOptions.LEAN);
-    }
-
     private String scenario() {
         if (scenario == null) {
-            throw new ParameterException(spec.commandLine(), "missing required parameter: SCENARIO");
+            throw new UsageException("missing required parameter: SCENARIO");
         }
         return scenario;
     }
@@ -385,8 +360,7 @@ final class SweepCommand implements Callable<Integer> {
         try {
             return folder.read(plan);
         } catch (IllegalArgumentException other) {
-            throw new ParameterException(
-                    spec.commandLine(), "cannot resume from " + folder.part() + ": " + other.getMessage(), other);
+            throw new UsageException("cannot resume from " + folder.part() + ": " + other.getMessage(), other);
         }
     }
 

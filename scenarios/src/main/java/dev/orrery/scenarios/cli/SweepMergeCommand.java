@@ -2,9 +2,9 @@ package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.cli.options.OutputOptions;
-import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.SweepOutput;
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.sweep.Merge;
 import dev.orrery.scenarios.sweep.Merge.MergeException;
 import dev.orrery.scenarios.sweep.Part;
@@ -15,14 +15,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code orrery sweep merge PART…}: merges the parts of a sweep. */
 @Command(
@@ -33,10 +29,6 @@ import picocli.CommandLine.Spec;
             "The parts may come from different machines. The summary is the same as for an unsharded sweep."
                     + " Duplicate parts count once, and missing seeds are reported."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
-        sortOptions = false,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0, 1, 3:as for the whole sweep",
             " 2:parts are missing or do not match, or a file cannot be read or written"
@@ -46,10 +38,7 @@ import picocli.CommandLine.Spec;
             "  orrery sweep merge runs/raft-nemesis/sweep/0x0..0x270F/part-*.json",
             "  orrery sweep merge machine1/part-1-of-2.json machine2/part-2-of-2.json --json"
         })
-final class SweepMergeCommand implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
+final class SweepMergeCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "PART",
@@ -77,7 +66,7 @@ final class SweepMergeCommand implements Callable<Integer> {
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    public Integer call() throws FolderException {
+    int execute() throws FolderException {
         List<Part> parts = new ArrayList<>();
         for (Path file : files) {
             parts.add(read(file));
@@ -86,13 +75,13 @@ final class SweepMergeCommand implements Callable<Integer> {
             Summary summary = new Summary(Merge.of(parts));
             SweepFolder folder = SweepFolder.of(out, summary.plan());
             folder.keep(summary);
-            SweepOutput output = new SweepOutput(outputOptions.of(spec.commandLine(), json));
+            SweepOutput output = new SweepOutput(outputOptions.of(json));
             output.beginMerge(summary.plan(), parts.size());
             output.end(summary, null, coverage);
             output.printPath("summary", folder.summary());
             return ExitCode.of(summary);
         } catch (MergeException noWhole) {
-            throw new ParameterException(spec.commandLine(), noWhole.getMessage(), noWhole);
+            throw new UsageException(noWhole);
         }
     }
 
@@ -102,8 +91,7 @@ final class SweepMergeCommand implements Callable<Integer> {
         } catch (IOException failed) {
             throw FolderException.of("read", file, failed);
         } catch (IllegalArgumentException noPart) {
-            throw new ParameterException(
-                    spec.commandLine(), "cannot merge " + file + ": " + noPart.getMessage(), noPart);
+            throw new UsageException("cannot merge " + file + ": " + noPart.getMessage(), noPart);
         }
     }
 }

@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 
 /**
  * {@code orrery run --system A,B}: the same scenario with the same seed on several systems, and a page that compares them.
@@ -29,21 +28,13 @@ import picocli.CommandLine;
  * @param overrides values that are set in it
  */
 record SystemComparisonRun(
-        CommandLine command,
-        SingleRun run,
-        SchedulerOptions scheduler,
-        List<String> systems,
-        ScenarioText text,
-        Overrides overrides) {
+        SingleRun run, SchedulerOptions scheduler, List<String> systems, ScenarioText text, Overrides overrides) {
 
     /** Runs the scenario on each system; returns the first exit code other than 0. */
     int run(ScenarioArgument argument, Seed seed) throws FolderException {
         List<ScenarioArgument> arguments = new ArrayList<>();
         for (String system : systems) {
-            ScenarioArgument onSystem = text.parse(command, system, overrides);
-            if (onSystem == null) {
-                return ExitCode.USAGE;
-            }
+            ScenarioArgument onSystem = text.parse(system, overrides);
             arguments.add(onSystem);
         }
         List<SystemResult> results = new ArrayList<>();

@@ -1,23 +1,16 @@
 package dev.orrery.scenarios.cli;
 
-import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.cli.options.OverrideOption;
-import dev.orrery.scenarios.cli.options.ScenarioSource;
-import dev.orrery.scenarios.cli.options.VersionProvider;
+import dev.orrery.scenarios.cli.options.ScenarioText;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.document.JsonText;
-import dev.orrery.scenarios.input.TextDecoder;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.InputNotes;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.Problem;
 import dev.orrery.scenarios.language.ProblemReport;
 import dev.orrery.scenarios.language.SourceText;
-import dev.orrery.scenarios.language.YamlReader;
-import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,14 +18,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code orrery validate FILE…}: reports all errors in scenarios, without running them. */
 @Command(
@@ -42,10 +31,6 @@ import picocli.CommandLine.Spec;
             "",
             "Reports every error with its line and column. Warnings are also shown, but do not prevent a run."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
-        sortOptions = false,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:no file has an error", " 2:a file has an error or cannot be read"},
         footer = {
             "%nExamples:%n",
@@ -53,10 +38,7 @@ import picocli.CommandLine.Spec;
             "  orrery validate scenarios/*.yaml --json | jq '.[].code'",
             "  cat my-scenario.yaml | orrery validate -"
         })
-final class ValidateCommand implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
+final class ValidateCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "FILE",
@@ -74,7 +56,7 @@ final class ValidateCommand implements Callable<Integer> {
     private OverrideOption override = new OverrideOption();
 
     @Override
-    public Integer call() {
+    int execute() {
         List<SourceText> sources = new ArrayList<>();
         List<Problem> problems = new ArrayList<>();
         List<String> good = new ArrayList<>();
@@ -89,11 +71,11 @@ final class ValidateCommand implements Callable<Integer> {
                     InputNotes.in(Objects.requireNonNullElse(reading.resolved(), ""))
                             .forEach(note -> good.add("  " + note));
                 }
-            } catch (ParameterException none) {
+            } catch (UsageException none) {
                 unread.add(String.valueOf(none.getMessage()));
             }
         }
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         if (json) {
             out.print(JsonText.of(problems.stream().map(ValidateCommand::json).toList()));
         } else {
@@ -102,26 +84,16 @@ final class ValidateCommand implements Callable<Integer> {
         }
         out.flush();
         if (!unread.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), String.join("\nerror: ", unread));
+            throw new UsageException(String.join("\nerror: ", unread));
         }
         return problems.stream().allMatch(problem -> problem.code().isWarning()) ? ExitCode.OK : ExitCode.USAGE;
     }
 
     private ScenarioReader.Reading read(String file) {
-        try (InputStream in = ScenarioSource.open(spec.commandLine(), file)) {
-            byte[] bytes = TextFile.bytes(in, YamlReader.MAX_BYTES);
-            Overrides values = override.values(spec.commandLine(), TextDecoder.decodeLeniently(bytes));
-            override.warnOfUnusedFiles(spec.commandLine());
-            return ScenarioReader.read(
-                    ScenarioSource.name(file),
-                    new ByteArrayInputStream(bytes),
-                    values,
-                    Catalog.onClassPath(),
-                    ScenarioSource.directory(file));
-        } catch (IOException broken) {
-            throw new ParameterException(
-                    spec.commandLine(), "cannot read '" + file + "': " + broken.getMessage(), broken);
-        }
+        ScenarioText text = ScenarioText.read(file);
+        Overrides values = override.values(text.text());
+        override.warnOfUnusedFiles();
+        return text.reading(values);
     }
 
     private static Map<String, Object> json(Problem problem) {

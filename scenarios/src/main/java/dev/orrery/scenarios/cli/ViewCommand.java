@@ -2,35 +2,26 @@ package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.Report;
 import dev.orrery.reports.run.RunFolderException;
-import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.Browser;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.invocation.UsageException;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.net.BindException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code orrery view RUN}: shows the page of a run in the browser. */
 @Command(
         name = "view",
         description = {"Opens a run's HTML report in the browser.", "", "The report opens at the first violation."},
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
-        sortOptions = false,
-        exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             " 0:the report was opened, or its path was printed if there is no browser",
             " 2:the run does not exist, or the port is in use"
@@ -40,11 +31,8 @@ import picocli.CommandLine.Spec;
             "  orrery view runs/latest",
             "  orrery view runs/latest --port 8000   serves the report, e.g. for a tunnel"
         })
-final class ViewCommand implements Callable<Integer> {
+final class ViewCommand extends Subcommand {
     private static final int HIGHEST_PORT = 65_535;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(paramLabel = "RUN", description = "A run directory.")
     private Path run = Path.of("");
@@ -56,24 +44,18 @@ final class ViewCommand implements Callable<Integer> {
     private @Nullable Integer port;
 
     @Override
-    public Integer call() throws FolderException, InterruptedException {
+    int execute() throws RunFolderException, FolderException, InterruptedException {
         if (!Files.isDirectory(run)) {
-            throw new ParameterException(spec.commandLine(), "the directory " + run + " does not exist");
+            throw new UsageException("the directory " + run + " does not exist");
         }
         if (port != null && (port < 0 || port > HIGHEST_PORT)) {
-            throw new ParameterException(
-                    spec.commandLine(), "--port must be from 0 to " + HIGHEST_PORT + ", not " + port);
+            throw new UsageException("--port must be from 0 to " + HIGHEST_PORT + ", not " + port);
         }
         try {
             Path page = page();
             return port == null ? open(page) : serve(page, port);
-        } catch (RunFolderException none) {
-            throw new ParameterException(spec.commandLine(), String.valueOf(none.getMessage()), none);
         } catch (BindException taken) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "port " + port + " is in use: choose another port, or 0 for any free port",
-                    taken);
+            throw new UsageException("port " + port + " is in use: choose another port, or 0 for any free port", taken);
         } catch (IOException failed) {
             throw FolderException.of("show the report of", run, failed);
         }
@@ -97,25 +79,18 @@ final class ViewCommand implements Callable<Integer> {
 
     private int open(Path page) {
         if (!Browser.open(page)) {
-            report("no browser found; open " + page + " manually, or serve it with --port N");
+            report("orrery: no browser found; open " + page + " manually, or serve it with --port N");
         }
         return ExitCode.OK;
     }
 
     private int serve(Path page, int wanted) throws IOException, InterruptedException {
         try (PageServer server = PageServer.start(page, wanted)) {
-            PrintWriter out = spec.commandLine().getOut();
-            out.println(server.address());
-            out.flush();
-            report("serving the report; press Ctrl-C to stop");
+            out().println(server.address());
+            out().flush();
+            report("orrery: serving the report; press Ctrl-C to stop");
             new CountDownLatch(1).await();
         }
         return ExitCode.OK;
-    }
-
-    private void report(String message) {
-        PrintWriter err = spec.commandLine().getErr();
-        err.println("orrery: " + message);
-        err.flush();
     }
 }

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.cli.options.HistoryArgument;
+import dev.orrery.scenarios.cli.options.InvalidScenarioException;
 import dev.orrery.scenarios.cli.options.NodeList;
 import dev.orrery.scenarios.cli.options.OverrideOption;
-import dev.orrery.scenarios.cli.options.ScenarioArgument;
 import dev.orrery.scenarios.cli.options.ScenarioText;
 import dev.orrery.scenarios.keys.KeyFields;
 import dev.orrery.scenarios.keys.KeyFileException;
@@ -24,6 +24,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Each way in which a command reads a user's file, with a sample and its values. Line 2 of each sample is not ASCII. */
@@ -110,21 +112,29 @@ enum InputReader {
     }
 
     private static String scenario(Path file) throws IOException {
-        StringWriter errors = new StringWriter();
-        CommandLine command = new CommandLine(CommandSpec.create()).setErr(new PrintWriter(errors));
-        ScenarioArgument parsed = ScenarioText.read(command, file.toString()).parse(command, null, Overrides.NONE);
-        if (parsed == null) {
-            throw new IOException(errors.toString().replaceAll("\\s+", " "));
+        try {
+            return ScenarioText.read(file.toString())
+                    .parse(null, Overrides.NONE)
+                    .subject()
+                    .text();
+        } catch (InvalidScenarioException invalid) {
+            throw new IOException(String.valueOf(invalid.getMessage()).replaceAll("\\s+", " "), invalid);
         }
-        return parsed.subject().text();
+    }
+
+    /** A command with only the options that set values. */
+    @Command
+    private static final class WithOverrides {
+        @Mixin
+        private OverrideOption option = new OverrideOption();
     }
 
     private static String configuration(Path file) {
-        OverrideOption option = new OverrideOption();
+        WithOverrides parsed = new WithOverrides();
         PrintWriter ignored = new PrintWriter(new StringWriter());
-        CommandLine command = new CommandLine(option).setOut(ignored).setErr(ignored);
+        CommandLine command = new CommandLine(parsed).setOut(ignored).setErr(ignored);
         command.parseArgs("--config", file.toString());
-        return option.values(command, "system: {like: etcd-3.5}").arguments().toString();
+        return parsed.option.values("system: {like: etcd-3.5}").arguments().toString();
     }
 
     private static String matches(String pattern, String text) {

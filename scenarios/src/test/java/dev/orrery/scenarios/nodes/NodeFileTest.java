@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.cli.options.ChosenPlacement;
 import dev.orrery.scenarios.cli.options.UnreadableFileException;
+import dev.orrery.scenarios.invocation.UsageException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import picocli.CommandLine.ParameterException;
 
 /** Node files are read correctly or rejected. In the tables, ~ is a line break. */
 final class NodeFileTest {
@@ -111,7 +111,7 @@ final class NodeFileTest {
             a\u200b~b
             """)
     void ambiguousFileIsAnErrorOrAWarning(String text) throws Exception {
-        assertContains("--nodes", assertThrows(ParameterException.class, () -> read(text, "")));
+        assertContains("--nodes", assertThrows(UsageException.class, () -> read(text, "")));
         assertEquals(
                 1,
                 Chosen.by("-n @" + directory.resolve("nodes"), false).warnings().size());
@@ -126,7 +126,7 @@ final class NodeFileTest {
             p:~  distribution: random~  servers:~  - a:1:1                | twemproxy | distribution: random
             """)
     void balancingThatCannotBeComputedNeedsAnAlgorithm(String text, String product, String reason) throws Exception {
-        ParameterException error = assertThrows(ParameterException.class, () -> read(text, ""));
+        UsageException error = assertThrows(UsageException.class, () -> read(text, ""));
         assertContains(reason, error);
         assertContains("add --algorithm " + product, error);
         assertWarns(reason, read(text, "-a " + product));
@@ -147,8 +147,7 @@ final class NodeFileTest {
     @Test
     void changedUpstreamThatLostItsHashIsAmbiguous() throws Exception {
         Path next = Files.writeString(directory.resolve("next"), "upstream cache { server a:80; }");
-        assertContains(
-                "no longer hashes", assertThrows(ParameterException.class, () -> read(NGINX, "--then @" + next)));
+        assertContains("no longer hashes", assertThrows(UsageException.class, () -> read(NGINX, "--then @" + next)));
     }
 
     @Test
@@ -168,10 +167,10 @@ final class NodeFileTest {
         String both = NGINX.replace("least_conn", "ip_hash");
         assertContains(
                 "--upstream NAME, since this file has api, cache",
-                assertThrows(ParameterException.class, () -> read(both, "")));
+                assertThrows(UsageException.class, () -> read(both, "")));
         assertEquals("api:80=1", nodes(read(both, "--upstream api")));
         assertContains(
-                "web is not in this file", assertThrows(ParameterException.class, () -> read(both, "--upstream web")));
+                "web is not in this file", assertThrows(UsageException.class, () -> read(both, "--upstream web")));
     }
 
     @Test
@@ -199,19 +198,18 @@ final class NodeFileTest {
     void clusterWithUnassignedSlotsIsRejected() {
         assertContains(
                 "no master owns 100 slots, starting at slot 0",
-                assertThrows(
-                        ParameterException.class, () -> read(ID + " a:1@2 master - 0 0 1 connected 100-16383", "")));
+                assertThrows(UsageException.class, () -> read(ID + " a:1@2 master - 0 0 1 connected 100-16383", "")));
     }
 
     @Test
     void emptyFileIsRejected() {
-        assertContains("this file has no nodes", assertThrows(ParameterException.class, () -> read("# none", "")));
+        assertContains("this file has no nodes", assertThrows(UsageException.class, () -> read("# none", "")));
     }
 
     @Test
     void keyFileInsteadOfANodeFileIsRejected() {
         assertContains(
-                "Did you mean --keys?", assertThrows(ParameterException.class, () -> read("k~".repeat(1_000_001), "")));
+                "Did you mean --keys?", assertThrows(UsageException.class, () -> read("k~".repeat(1_000_001), "")));
     }
 
     private ChosenPlacement read(String text, String arguments) throws Exception {

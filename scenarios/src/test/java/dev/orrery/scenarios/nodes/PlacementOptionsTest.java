@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.scenarios.cli.options.ChosenPlacement;
+import dev.orrery.scenarios.invocation.UsageException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -14,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import picocli.CommandLine.ParameterException;
 
 /** The options that {@code place} and {@code balance} share. */
 final class PlacementOptionsTest {
@@ -70,7 +70,7 @@ final class PlacementOptionsTest {
         assertTrue(warning.contains(fix), warning);
         assertEquals(
                 warning,
-                assertThrows(ParameterException.class, () -> Chosen.by(arguments, true))
+                assertThrows(UsageException.class, () -> Chosen.by(arguments, true))
                         .getMessage());
     }
 
@@ -111,7 +111,7 @@ final class PlacementOptionsTest {
             -n 0 -a kafka                      | the number of partitions must be
             """)
     void invalidCombinationIsRejected(String arguments, String reason) {
-        String message = assertThrows(ParameterException.class, () -> Chosen.by(arguments, false))
+        String message = assertThrows(UsageException.class, () -> Chosen.by(arguments, false))
                 .getMessage();
         assertTrue(String.valueOf(message).contains(reason), message);
     }

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.cli.maelstrom;
 
 import dev.orrery.scenarios.cli.output.Suggestions;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
@@ -22,7 +23,6 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -209,7 +209,7 @@ public final class MaelstromOptions {
         List<MaelstromWorkload> all = List.of(MaelstromWorkload.values());
         List<String> known = all.stream().map(MaelstromWorkload::text).toList();
         if (!known.contains(workload)) {
-            throw wrong(Suggestions.message("unknown workload", workload, known));
+            throw new UsageException(Suggestions.message("unknown workload", workload, known));
         }
         return all.get(known.indexOf(workload));
     }
@@ -223,25 +223,27 @@ public final class MaelstromOptions {
         requirePositive("--max-txn-length", BigDecimal.valueOf(maxSteps));
         requirePositive("--max-writes-per-key", BigDecimal.valueOf(maxWrites));
         if (nodeCount != null && (nodeCount < 1 || nodeCount > MAX_SERVERS)) {
-            throw wrong("--node-count must be from 1 to " + MAX_SERVERS + ", not " + nodeCount);
+            throw new UsageException("--node-count must be from 1 to " + MAX_SERVERS + ", not " + nodeCount);
         }
         if (latency.signum() < 0) {
-            throw wrong("--latency must not be negative");
+            throw new UsageException("--latency must not be negative");
         }
         if (nemesis != null && !nemesis.equals("partition")) {
-            throw wrong("--nemesis can only be partition, not " + nemesis
+            throw new UsageException("--nemesis can only be partition, not " + nemesis
                     + "; for other faults, edit the scenario that this command writes");
         }
         if (!readable.isEmpty() && !isScript()) {
-            throw wrong("--readable applies only to scripts; a WebAssembly program can access only its node's disk");
+            throw new UsageException(
+                    "--readable applies only to scripts; a WebAssembly program can access only its node's disk");
         }
         for (Path path : readable) {
             if (Files.notExists(path)) {
-                throw wrong("--readable specifies " + path + ", which does not exist");
+                throw new UsageException("--readable specifies " + path + ", which does not exist");
             }
         }
         if (arguments().stream().anyMatch(argument -> argument.isEmpty() || argument.contains(" "))) {
-            throw wrong("a program argument must not be empty or contain a space; pass each argument separately");
+            throw new UsageException(
+                    "a program argument must not be empty or contain a space; pass each argument separately");
         }
         // Web pages often turn two hyphens into such a dash.
         arguments().stream()
@@ -254,14 +256,14 @@ public final class MaelstromOptions {
                                                 + "' starts with a typographic dash, so it is passed to your program; to use it as an option, type two hyphens"));
         spec.commandLine().getErr().flush();
         if (!Files.isRegularFile(program)) {
-            throw wrong("--bin specifies " + program + ", which "
+            throw new UsageException("--bin specifies " + program + ", which "
                     + (Files.exists(program) ? "is not a file" : "does not exist"));
         }
         SystemProvider system =
                 Objects.requireNonNull(Catalog.onClassPath().systems().get(system()));
         String objection = system.objection(1, Options.of(system.options(), Map.of("program", program.toString())));
         if (objection != null) {
-            throw wrong(objection);
+            throw new UsageException(objection);
         }
     }
 
@@ -272,12 +274,8 @@ public final class MaelstromOptions {
 
     private void requirePositive(String option, BigDecimal value) {
         if (value.signum() <= 0) {
-            throw wrong(option + " must be greater than 0, not " + value.toPlainString());
+            throw new UsageException(option + " must be greater than 0, not " + value.toPlainString());
         }
-    }
-
-    ParameterException wrong(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 
     List<String> arguments() {
@@ -296,7 +294,7 @@ public final class MaelstromOptions {
         for (String threshold : thresholds) {
             Matcher parts = THRESHOLD.matcher(threshold);
             if (!parts.matches()) {
-                throw wrong("--threshold '" + threshold
+                throw new UsageException("--threshold '" + threshold
                         + "' is not a metric with a limit; put it in quotes, such as 'msgs-per-op < 30'");
             }
             limits.computeIfAbsent(parts.group(1), first -> new ArrayList<>()).add(parts.group(2));
@@ -306,7 +304,7 @@ public final class MaelstromOptions {
 
     private String percentage(String share) {
         if (!share.matches("total|1(\\.0*)?|0|0?\\.[0-9]+")) {
-            throw wrong("--availability must be total or a number from 0 to 1, not " + share);
+            throw new UsageException("--availability must be total or a number from 0 to 1, not " + share);
         }
         return new BigDecimal(share.equals("total") ? "1" : share)
                         .movePointRight(2)
@@ -341,7 +339,8 @@ public final class MaelstromOptions {
 
     int clients(int servers) {
         if (!concurrency.matches("[1-9][0-9]{0,4}n?")) {
-            throw wrong("--concurrency must be a number greater than 0, such as 10 or 2n, not " + concurrency);
+            throw new UsageException(
+                    "--concurrency must be a number greater than 0, such as 10 or 2n, not " + concurrency);
         }
         return Integer.parseInt(concurrency.replace("n", "")) * (concurrency.endsWith("n") ? servers : 1);
     }

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.cli.maelstrom;
 
 import dev.orrery.scenarios.cli.options.ScenarioArgument;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.sim.time.Durations;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -8,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import picocli.CommandLine.ParameterException;
 
 /** The scenario for a command line of Maelstrom. */
 public final class MaelstromScenario {
@@ -34,7 +34,7 @@ public final class MaelstromScenario {
     /**
      * Creates the scenario.
      *
-     * @throws ParameterException if an option has a wrong value
+     * @throws UsageException if an option has a wrong value
      */
     public MaelstromScenario(MaelstromOptions options) {
         this.options = options;
@@ -119,7 +119,7 @@ public final class MaelstromScenario {
         long end = options.timeLimit * 1000L;
         long interval = Math.min(options.nemesisInterval.movePointRight(3).longValue(), end / 2);
         if (interval * 2 * MAX_PARTITIONS < end) {
-            throw options.wrong(
+            throw new UsageException(
                     "--nemesis-interval gives more than " + MAX_PARTITIONS + " partitions; use a longer interval");
         }
         List<String> shapes = servers < MIN_SERVERS_OF_ALL_SHAPES ? SHAPES.subList(0, 1) : SHAPES;

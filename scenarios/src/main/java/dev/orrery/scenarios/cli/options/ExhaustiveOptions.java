@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.cli.options;
 
 import dev.orrery.scenarios.explore.ClientBounds;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.sim.explore.Bounds;
 import dev.orrery.sim.explore.Search.Order;
 import java.util.ArrayList;
@@ -10,10 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The options of an exhaustive search: its bounds, and the order in which it visits states. */
 public final class ExhaustiveOptions {
@@ -27,9 +25,6 @@ public final class ExhaustiveOptions {
             return name().toLowerCase(Locale.ROOT);
         }
     }
-
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec spec = CommandSpec.create();
 
     /** Explains the scheduler here and not with the others, since only {@code orrery run} has it. */
     private static final String HEADING = "%nWith --scheduler exhaustive, Orrery explores all event orders within"
@@ -121,7 +116,7 @@ public final class ExhaustiveOptions {
                     chosen.highest,
                     or(chosen.states, Bounds.DEFAULT.maxStates()));
         } catch (IllegalArgumentException wrong) {
-            throw new ParameterException(spec.commandLine(), String.valueOf(wrong.getMessage()), wrong);
+            throw new UsageException(wrong);
         }
     }
 
@@ -132,7 +127,7 @@ public final class ExhaustiveOptions {
                     or(chosen.clients, ClientBounds.DEFAULT.clients()),
                     or(chosen.operations, ClientBounds.DEFAULT.operations()));
         } catch (IllegalArgumentException wrong) {
-            throw new ParameterException(spec.commandLine(), String.valueOf(wrong.getMessage()), wrong);
+            throw new UsageException(wrong);
         }
     }
 
@@ -178,13 +173,13 @@ public final class ExhaustiveOptions {
     /**
      * Rejects all of these options, for another scheduler.
      *
-     * @throws ParameterException if one is given
+     * @throws UsageException if one is given
      */
     public void requireUnused() {
         List<String> given = words().stream()
                 .filter(word -> word.startsWith("--"))
                 .distinct()
                 .toList();
-        SchedulerOptions.requireNone(spec.commandLine(), given, SchedulerOptions.Scheduler.EXHAUSTIVE);
+        SchedulerOptions.requireNone(given, SchedulerOptions.Scheduler.EXHAUSTIVE);
     }
 }

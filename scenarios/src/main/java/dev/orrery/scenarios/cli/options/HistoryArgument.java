@@ -8,6 +8,7 @@ import dev.orrery.scenarios.history.HistoryFile;
 import dev.orrery.scenarios.history.format.HistoryFormat;
 import dev.orrery.scenarios.input.NotTextException;
 import dev.orrery.scenarios.input.TextDecoder;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.log.LogDetector;
 import dev.orrery.sim.history.file.HistoryText;
 import dev.orrery.sim.history.file.UnreadableHistoryException;
@@ -22,20 +23,12 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
-import picocli.CommandLine.Spec.Target;
 
 /** The argument that names a history, with its format. */
 public final class HistoryArgument {
     private static final String IN_A_RUN = "history.edn";
-
-    @Spec(Target.MIXEE)
-    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
             paramLabel = "HISTORY",
@@ -59,9 +52,9 @@ public final class HistoryArgument {
      *
      * @param format the name of the format; null to detect it
      */
-    public static HistoryArgument of(CommandSpec spec, List<String> words, @Nullable String format) {
+    public static HistoryArgument of(List<String> words, @Nullable String format) {
         HistoryArgument argument = new HistoryArgument();
-        argument.spec = spec;
+
         argument.words = List.copyOf(words);
         argument.format = format;
         return argument;
@@ -96,7 +89,7 @@ public final class HistoryArgument {
     /**
      * Reads the history.
      *
-     * @throws ParameterException if it does not exist, or the format is unknown
+     * @throws UsageException if it does not exist, or the format is unknown
      * @throws FolderException if the file cannot be read
      * @throws UnreadableFileException if the text is not a history
      */
@@ -166,8 +159,8 @@ public final class HistoryArgument {
 
     private HistoryFormat format(String name) {
         return HistoryFormat.named(name)
-                .orElseThrow(() -> new ParameterException(
-                        spec.commandLine(), Suggestions.message("unknown format", name, HistoryFormat.names())));
+                .orElseThrow(
+                        () -> new UsageException(Suggestions.message("unknown format", name, HistoryFormat.names())));
     }
 
     /** Reads all files; each begins on a line of its own. */
@@ -221,9 +214,8 @@ public final class HistoryArgument {
         }
         Path file = Files.isDirectory(path) ? latest(path).resolve(IN_A_RUN) : path;
         if (!Files.exists(file)) {
-            CommandLine command = spec.commandLine();
-            throw new ParameterException(
-                    command,
+
+            throw new UsageException(
                     file.equals(path)
                             ? "the file " + path + " does not exist"
                             : path + " is not a run directory: it has no " + IN_A_RUN);
@@ -231,7 +223,7 @@ public final class HistoryArgument {
         size = HistorySize.of(file);
         long heap = Runtime.getRuntime().maxMemory();
         if (size.exceeds(heap)) {
-            throw new ParameterException(spec.commandLine(), size.tooLargeFor(heap));
+            throw new UsageException(size.tooLargeFor(heap));
         }
         return Files.newInputStream(file);
     }

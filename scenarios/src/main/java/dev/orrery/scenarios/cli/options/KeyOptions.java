@@ -5,6 +5,7 @@ import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.ReplicatedPlacement;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.keys.KeyFileException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +16,6 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The options for the key file and for the replicas of each key, shared by {@code place} and {@code balance}. */
@@ -78,18 +78,15 @@ public final class KeyOptions {
     /**
      * Returns the number of nodes for each key.
      *
-     * @throws ParameterException if the placement cannot provide that many
+     * @throws UsageException if the placement cannot provide that many
      */
     public int replicas(ChosenPlacement chosen) {
         int max = chosen.placement().members().size();
         if (replicas < 1 || replicas > max) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "--replicas must be from 1 to " + max + ", the number of nodes, not " + replicas);
+            throw new UsageException("--replicas must be from 1 to " + max + ", the number of nodes, not " + replicas);
         }
         if (replicas > 1 && !(chosen.placement() instanceof ReplicatedPlacement)) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw new UsageException(
                     chosen.algorithm() + " supports only one node per key; for replicas, use " + replicating());
         }
         return replicas;

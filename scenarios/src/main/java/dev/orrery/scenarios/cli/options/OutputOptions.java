@@ -6,7 +6,9 @@ import dev.orrery.scenarios.cli.output.Terminal;
 import java.util.Locale;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options for colours and the amount of output. */
 public final class OutputOptions {
@@ -22,6 +24,9 @@ public final class OutputOptions {
             return name().toLowerCase(Locale.ROOT);
         }
     }
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec = CommandSpec.create();
 
     @Option(
             names = "--color",
@@ -48,7 +53,8 @@ public final class OutputOptions {
      *
      * @param json whether the result is printed as JSON, and nothing else
      */
-    public CommandOutput of(CommandLine command, boolean json) {
+    public CommandOutput of(boolean json) {
+        CommandLine command = spec.commandLine();
         Ansi ansi = switch (colour) {
             case ALWAYS -> Ansi.ON;
             case NEVER -> Ansi.OFF;

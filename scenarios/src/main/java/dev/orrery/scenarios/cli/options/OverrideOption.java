@@ -5,11 +5,14 @@ import dev.orrery.scenarios.config.ConfigurationException;
 import dev.orrery.scenarios.config.ProductConfiguration;
 import dev.orrery.scenarios.config.Source;
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlNode.Scalar;
 import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.language.keys.Profile;
+import dev.orrery.sim.random.Seed;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,13 +24,17 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import picocli.CommandLine;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** The option that sets values of a scenario. */
 public final class OverrideOption {
     private static final String LIKE = "system.like=";
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec = CommandSpec.create();
 
     @Option(
             names = Overrides.OPTION,
@@ -50,29 +57,29 @@ public final class OverrideOption {
      * Returns the values from configuration files, followed by the values that were set. Prints the notes and warnings about the files.
      *
      * @param scenario the text of the scenario, which may specify the product
-     * @throws ParameterException if an argument is not a key and a value, or a file cannot be read
+     * @throws UsageException if an argument is not a key and a value, or a file cannot be read
      */
-    public Overrides values(CommandLine command, String scenario) {
-        Overrides set = values(command, arguments);
+    public Overrides values(String scenario) {
+        Overrides set = values(arguments);
         if (configurations.isEmpty()) {
             return set;
         }
         try {
             List<Source> sources =
-                    configurations.stream().map(file -> source(command, file)).toList();
+                    configurations.stream().map(OverrideOption::source).toList();
             configuration = product(scenario, set)
                     .map(product -> ProductConfiguration.read(product, sources))
                     .orElse(ProductConfiguration.NONE);
         } catch (ConfigurationException invalid) {
-            throw new ParameterException(command, String.valueOf(invalid.getMessage()), invalid);
+            throw new UsageException(invalid);
         }
-        rejectNamedSystem(command, scenario, set);
-        configuration.notes().forEach(command.getErr()::println);
-        configuration.warnings().forEach(warning -> command.getErr().println("warning: " + warning));
+        rejectNamedSystem(scenario, set);
+        configuration.notes().forEach(spec.commandLine().getErr()::println);
+        warn(configuration.warnings());
         Set<String> all = new LinkedHashSet<>(configuration.values());
         all.removeAll(arguments);
         all.addAll(arguments);
-        return values(command, List.copyOf(all));
+        return values(List.copyOf(all));
     }
 
     /** Returns what {@link #values} read from the configuration files, with its notes and warnings. */
@@ -81,17 +88,17 @@ public final class OverrideOption {
     }
 
     /** Warns about unused files, and settings that void the result. Call this next to the verdict, which may otherwise seem to be about the files. */
-    public void warnOfUnusedFiles(CommandLine command) {
-        warn(command, configuration.verdictWarnings());
+    public void warnOfUnusedFiles() {
+        warn(configuration.verdictWarnings());
     }
 
     /** Prints all warnings about the files. Call this next to the verdict if the earlier warnings are far above it. */
-    public void repeatWarnings(CommandLine command) {
-        warn(command, configuration.allWarnings());
+    public void repeatWarnings() {
+        warn(configuration.allWarnings());
     }
 
     /** Rejects files that chose a product if the scenario already has a system by name. */
-    private void rejectNamedSystem(CommandLine command, String scenario, Overrides set) {
+    private void rejectNamedSystem(String scenario, Overrides set) {
         String chosen = configuration.values().stream()
                 .filter(value -> value.startsWith(LIKE))
                 .map(value -> value.substring(LIKE.length()))
@@ -100,29 +107,43 @@ public final class OverrideOption {
         if (root(scenario, set).map(root -> root.find("system")).orElse(null) instanceof Mapping system
                 && system.find("name") instanceof Scalar name
                 && !chosen.isEmpty()) {
-            throw new ParameterException(
-                    command,
-                    "--config: the settings are for " + chosen + ", but the scenario's system.name is " + name.text()
-                            + "; replace system.name with `like: " + chosen + "`, or specify another file");
+            throw new UsageException("--config: the settings are for " + chosen + ", but the scenario's system.name is "
+                    + name.text() + "; replace system.name with `like: " + chosen + "`, or specify another file");
         }
     }
 
-    private static void warn(CommandLine command, List<String> warnings) {
-        command.getOut().flush();
-        warnings.forEach(warning -> command.getErr().println("warning: " + warning));
-        command.getErr().flush();
+    private void warn(List<String> warnings) {
+        spec.commandLine().getOut().flush();
+        warnings.forEach(warning -> spec.commandLine().getErr().println("warning: " + warning));
+        spec.commandLine().getErr().flush();
     }
 
-    boolean isEmpty() {
-        return arguments.isEmpty() && configurations.isEmpty();
+    /** Reads a scenario, and sets the values in it. */
+    public ScenarioArgument scenario(String word) {
+        ScenarioText text = ScenarioText.read(word);
+        Overrides values = values(text.text());
+        warnOfUnusedFiles();
+        return text.parse(null, values);
     }
 
-    private static Source source(CommandLine command, Path file) {
+    /** Reads a run as {@link RunArgument#read} does. Values can be set only if the word is a scenario. */
+    public RunArgument run(String word, @Nullable Seed seed) {
+        if (!ScenarioSource.isFolder(word)) {
+            return RunArgument.of(scenario(word), seed);
+        }
+        if (!arguments.isEmpty() || !configurations.isEmpty()) {
+            throw new UsageException(Overrides.OPTION + " changes a scenario, but " + word + " is a run: specify "
+                    + Path.of(word, RunFolder.SCENARIO) + " and --seed N instead");
+        }
+        return RunArgument.read(word, seed);
+    }
+
+    private static Source source(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             return Source.of(file.toString(), TextFile.bytes(in, YamlReader.MAX_BYTES));
         } catch (IOException unreadable) {
-            throw new ParameterException(
-                    command, FolderException.of("read", file, unreadable).getMessage(), unreadable);
+            throw new UsageException(
+                    FolderException.of("read", file, unreadable).getMessage(), unreadable);
         }
     }
 
@@ -143,11 +164,11 @@ public final class OverrideOption {
         }
     }
 
-    static Overrides values(CommandLine command, List<String> arguments) {
+    static Overrides values(List<String> arguments) {
         try {
             return new Overrides(arguments);
         } catch (IllegalArgumentException wrong) {
-            throw new ParameterException(command, Overrides.OPTION + ": " + wrong.getMessage(), wrong);
+            throw new UsageException(Overrides.OPTION + ": " + wrong.getMessage(), wrong);
         }
     }
 }

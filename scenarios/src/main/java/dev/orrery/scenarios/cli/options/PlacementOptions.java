@@ -4,19 +4,14 @@ import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.reports.nodes.NodeGroup;
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.sim.history.ControlCharacters;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The options that select the nodes and the placement algorithm, shared by {@code place} and {@code balance}. */
 public final class PlacementOptions {
-
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec spec = CommandSpec.create();
 
     @Option(
             names = {"-a", "--algorithm"},
@@ -92,7 +87,7 @@ public final class PlacementOptions {
      * Reads the nodes and creates their placement.
      *
      * @param strict whether ambiguous input is an error instead of a warning
-     * @throws ParameterException if the options are invalid
+     * @throws UsageException if the options are invalid
      * @throws UnreadableFileException if a node file is invalid
      * @throws FolderException if a node file cannot be read
      */
@@ -107,9 +102,9 @@ public final class PlacementOptions {
         try {
             return choose(strict, simulates);
         } catch (IllegalArgumentException impossible) {
-            throw wrong(ControlCharacters.escape(String.valueOf(impossible.getMessage())));
+            throw new UsageException(ControlCharacters.escape(String.valueOf(impossible.getMessage())));
         } catch (OutOfMemoryError full) {
-            throw wrong(
+            throw new UsageException(
                     "the lookup table does not fit into memory; use a lower --size or lower weights, or increase the"
                             + " heap, for example with JAVA_TOOL_OPTIONS=-Xmx8g");
         }
@@ -122,7 +117,7 @@ public final class PlacementOptions {
                 new PlacementChooser(requested, method, hash, hashTag, order, size, client, simulates);
         NodeGroup group = NodeList.read(nodes, requested, upstream, "");
         if (upstream != null && group.name().isEmpty()) {
-            throw wrong("--upstream needs a configuration file with named upstreams, backends or pools");
+            throw new UsageException("--upstream needs a configuration file with named upstreams, backends or pools");
         }
         PlacementChooser.Choice first = chooser.first(NodeList.origin("--nodes", nodes), group);
         Placement changed = null;
@@ -131,7 +126,7 @@ public final class PlacementOptions {
             changed = chooser.next(first, group, NodeList.origin("--then", then), next);
         }
         if (strict && !chooser.ambiguities().isEmpty()) {
-            throw wrong(chooser.ambiguities().get(0));
+            throw new UsageException(chooser.ambiguities().get(0));
         }
         return chooser.result(first, group, changed);
     }
@@ -139,16 +134,13 @@ public final class PlacementOptions {
     /**
      * Rejects an argument with bytes that are not text in the locale. Java replaces such bytes, which would change the hash.
      *
-     * @throws ParameterException if the argument contains the replacement character
+     * @throws UsageException if the argument contains the replacement character
      */
     public void checkText(String word) {
         if (word.indexOf('\uFFFD') >= 0) {
-            throw wrong("'" + word + "' contains bytes that are not valid in this locale: write it to a file (--keys"
-                    + " FILE, --nodes @FILE), or set LC_ALL=C.UTF-8");
+            throw new UsageException(
+                    "'" + word + "' contains bytes that are not valid in this locale: write it to a file (--keys"
+                            + " FILE, --nodes @FILE), or set LC_ALL=C.UTF-8");
         }
-    }
-
-    private ParameterException wrong(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 }

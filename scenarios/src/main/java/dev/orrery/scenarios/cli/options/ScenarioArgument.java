@@ -14,9 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
-import picocli.CommandLine.ParameterException;
+import java.util.stream.Stream;
 
 /**
  * A scenario that is named on the command line.
@@ -39,24 +37,6 @@ public record ScenarioArgument(String word, List<String> options, Subject subjec
     }
 
     /**
-     * Reads a scenario.
-     *
-     * @return null if the scenario is invalid, which has been reported
-     * @throws ParameterException if it does not exist
-     */
-    public static @Nullable ScenarioArgument read(CommandLine command, String word, Overrides overrides) {
-        return ScenarioText.read(command, word).parse(command, null, overrides);
-    }
-
-    /** Reads a scenario, as {@link #read(CommandLine, String, Overrides)} does, with the values of the command line. */
-    public static @Nullable ScenarioArgument read(CommandLine command, String word, OverrideOption option) {
-        ScenarioText text = ScenarioText.read(command, word);
-        Overrides values = option.values(command, text.text());
-        option.warnOfUnusedFiles(command);
-        return text.parse(command, null, values);
-    }
-
-    /**
      * Returns the name of the folder of its runs: the name of the scenario, with its folder if it is bundled. A variant with
      * other values has a subfolder.
      */
@@ -70,6 +50,13 @@ public record ScenarioArgument(String word, List<String> options, Subject subjec
     /** Returns the name of the folder of a scenario or study in which some values are set. */
     public static String folder(String name, Overrides overrides) {
         return overrides.isEmpty() ? name : name + "/" + FolderName.of(String.join(",", overrides.arguments()));
+    }
+
+    /** Returns the options that set some values. */
+    public static List<String> options(Overrides overrides) {
+        return overrides.arguments().stream()
+                .flatMap(value -> Stream.of(Overrides.OPTION, value))
+                .toList();
     }
 
     /** Returns a variant of this scenario, made by further options. */

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.cli.options;
 
 import dev.orrery.scenarios.cli.output.Suggestions;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.library.Library;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -15,8 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntSupplier;
-import picocli.CommandLine;
-import picocli.CommandLine.ParameterException;
 
 /** Opens the text of a scenario: a file, a bundled scenario, or standard input. */
 public final class ScenarioSource {
@@ -46,10 +45,10 @@ public final class ScenarioSource {
     /**
      * Opens the file with a name, otherwise the bundled scenario.
      *
-     * @throws ParameterException if neither exists; the message suggests a similar name
+     * @throws UsageException if neither exists; the message suggests a similar name
      * @throws IOException if the file cannot be opened
      */
-    public static InputStream open(CommandLine command, String word) throws IOException {
+    public static InputStream open(String word) throws IOException {
         if (word.equals(STANDARD_INPUT)) {
             return System.in;
         }
@@ -64,11 +63,11 @@ public final class ScenarioSource {
             return Library.open(word);
         }
         if (isFolder(word)) {
-            throw new ParameterException(command, "'" + word + "' is a directory, not a scenario");
+            throw new UsageException("'" + word + "' is a directory, not a scenario");
         }
         List<String> known = new ArrayList<>(Library.namesWithReal());
         known.addAll(Library.studies());
-        throw new ParameterException(command, unknown("unknown file or bundled scenario", word, known));
+        throw new UsageException(unknown("unknown file or bundled scenario", word, known));
     }
 
     /** Returns the directory of the data files that a scenario refers to: the scenario's directory, or else the working directory. */
@@ -98,7 +97,8 @@ public final class ScenarioSource {
         }
     }
 
-    private static boolean isFolder(String word) {
+    /** Returns whether there is a directory with this name. */
+    public static boolean isFolder(String word) {
         try {
             return Files.isDirectory(Path.of(word));
         } catch (InvalidPathException noPath) {

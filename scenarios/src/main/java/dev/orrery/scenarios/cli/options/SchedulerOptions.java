@@ -1,5 +1,7 @@
 package dev.orrery.scenarios.cli.options;
 
+import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.run.PctEstimates;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.schedule.Schedule.Pct;
@@ -9,11 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The options for the order of events, of all commands that run a scenario. */
 public final class SchedulerOptions {
@@ -29,9 +27,6 @@ public final class SchedulerOptions {
             return name().toLowerCase(Locale.ROOT);
         }
     }
-
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec spec = CommandSpec.create();
 
     @Option(
             names = "--scheduler",
@@ -67,24 +62,25 @@ public final class SchedulerOptions {
      *
      * @param events runs the scenario in the order of time and counts its events; called only if the command line does not say
      *     how many there are
-     * @throws ParameterException if an option does not belong to the scheduler
+     * @throws UsageException if an option does not belong to the scheduler
      */
     public ScenarioArgument apply(ScenarioArgument argument, ToLongFunction<Subject> events) {
-        Subject subject = apply(argument.subject(), events);
+        Subject subject = argument.subject().scheduled(schedule(argument.subject(), events));
         return subject.equals(argument.subject())
                 ? argument
                 : argument.with(subject, words(subject.scenario().schedule()));
     }
 
-    /** Returns a scenario with the scheduler of the command line, if it is not an argument. */
-    public Subject apply(Subject subject, ToLongFunction<Subject> events) {
-        return subject.scheduled(schedule(subject, events));
+    /** Returns a run with the scheduler of the command line. */
+    public RunArgument apply(RunArgument run) {
+        Schedule schedule = schedule(run.subject(), inTime -> PctEstimates.events(inTime, run.seed()));
+        return run.with(run.subject().scheduled(schedule));
     }
 
     /**
      * Checks the options, without running the scenario.
      *
-     * @throws ParameterException if an option does not belong to the scheduler
+     * @throws UsageException if an option does not belong to the scheduler
      */
     public void check(Subject subject) {
         schedule(subject, inTime -> 1);
@@ -92,11 +88,10 @@ public final class SchedulerOptions {
 
     private Schedule schedule(Subject subject, ToLongFunction<Subject> counter) {
         if (isExhaustive()) {
-            throw new ParameterException(
-                    command(), "--scheduler exhaustive works only with orrery run, and on one system");
+            throw new UsageException("--scheduler exhaustive works only with orrery run, and on one system");
         }
         if (scheduler != Scheduler.PCT) {
-            requireNone(command(), ofPctAlone(), Scheduler.PCT);
+            requireNone(ofPctAlone(), Scheduler.PCT);
             return scheduler == null ? subject.scenario().schedule() : Schedule.TIME;
         }
         try {
@@ -108,7 +103,7 @@ public final class SchedulerOptions {
                     ? Pct.of(bugDepth, Math.max(1, counter.applyAsLong(subject.scheduled(Schedule.TIME))), maxDelay)
                     : checked;
         } catch (IllegalArgumentException wrong) {
-            throw new ParameterException(command(), String.valueOf(wrong.getMessage()), wrong);
+            throw new UsageException(wrong);
         }
     }
 
@@ -120,7 +115,7 @@ public final class SchedulerOptions {
     /** Returns the maximum depth of an exhaustive search; null if it is unlimited. */
     @Nullable
     public Integer depthOfSearch() {
-        requireNone(command(), ofPctAlone(), Scheduler.PCT);
+        requireNone(ofPctAlone(), Scheduler.PCT);
         return depth;
     }
 
@@ -140,16 +135,11 @@ public final class SchedulerOptions {
     }
 
     /** Rejects options that were given without the scheduler to which they belong. */
-    static void requireNone(CommandLine command, List<String> given, Scheduler owner) {
+    static void requireNone(List<String> given, Scheduler owner) {
         if (!given.isEmpty()) {
-            throw new ParameterException(
-                    command,
+            throw new UsageException(
                     String.join(", ", given) + (given.size() == 1 ? " needs" : " need") + " --scheduler " + owner);
         }
-    }
-
-    private CommandLine command() {
-        return spec.commandLine();
     }
 
     /** Returns the options for a schedule, for the command that reproduces a run. */

@@ -1,13 +1,12 @@
 package dev.orrery.scenarios.cli.options;
 
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.sweep.Part;
 import dev.orrery.scenarios.sweep.SweepEngine;
 import dev.orrery.scenarios.sweep.SweepPlan;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** The options for the engine of a sweep. */
 public final class SweepEngineOptions {
@@ -44,31 +43,29 @@ public final class SweepEngineOptions {
     /**
      * Checks the options.
      *
-     * @throws ParameterException if one is invalid
+     * @throws UsageException if one is invalid
      */
-    public void check(CommandLine command) {
+    public void check() {
         if (seedsPerTask < 1) {
-            throw new ParameterException(command, "--task-seeds must be at least 1, not " + seedsPerTask);
+            throw new UsageException("--task-seeds must be at least 1, not " + seedsPerTask);
         }
         if (!isLocal()) {
-            find(command);
+            find();
         }
     }
 
     /** Runs a complete sweep on the engine. */
-    public Part run(CommandLine command, Subject subject, SweepPlan plan) {
-        return find(command).run(subject, plan, master, seedsPerTask);
+    public Part run(Subject subject, SweepPlan plan) {
+        return find().run(subject, plan, master, seedsPerTask);
     }
 
-    private SweepEngine find(CommandLine command) {
+    private SweepEngine find() {
         for (SweepEngine engine : SweepEngine.all()) {
             if (engine.name().equals(name)) {
                 return engine;
             }
         }
-        throw new ParameterException(
-                command,
-                "this build does not include the engine '" + name + "'"
-                        + (name.equals("spark") ? ": build with mvn -Pspark (see docs/sweeps.md)" : ""));
+        throw new UsageException("this build does not include the engine '" + name + "'"
+                + (name.equals("spark") ? ": build with mvn -Pspark (see docs/sweeps.md)" : ""));
     }
 }

@@ -5,9 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 
 /** The options that make several variants of a scenario. */
 public final class VariantOptions {
@@ -80,17 +78,13 @@ public final class VariantOptions {
     /**
      * Returns the variants of a scenario, the unchanged one first.
      *
-     * @return null if one of them is invalid, which has been reported
-     * @throws ParameterException if an argument is not a key and a value
+     * @throws UsageException if an argument is not a key and a value
      */
-    public @Nullable List<ScenarioArgument> variants(CommandLine command, ScenarioText text) {
+    public List<ScenarioArgument> variants(ScenarioText text) {
         List<ScenarioArgument> variants = new ArrayList<>();
         for (String system : systems()) {
-            for (Overrides overrides : combinations(command)) {
-                ScenarioArgument variant = text.parse(command, system, overrides);
-                if (variant == null) {
-                    return null;
-                }
+            for (Overrides overrides : combinations()) {
+                ScenarioArgument variant = text.parse(system, overrides);
                 variants.add(variant);
             }
         }
@@ -98,13 +92,13 @@ public final class VariantOptions {
     }
 
     /** Returns all combinations of values, after one without any. Each begins with the values for all variants. */
-    private List<Overrides> combinations(CommandLine command) {
-        Overrides common = OverrideOption.values(command, base);
+    private List<Overrides> combinations() {
+        Overrides common = OverrideOption.values(base);
         List<Overrides> combinations = List.of(common);
         for (String argument : arguments) {
             int equals = argument.indexOf('=') + 1;
             List<Overrides> values = split(argument.substring(equals)).stream()
-                    .map(value -> OverrideOption.values(command, List.of(argument.substring(0, equals) + value)))
+                    .map(value -> OverrideOption.values(List.of(argument.substring(0, equals) + value)))
                     .toList();
             combinations = combinations.stream()
                     .flatMap(earlier -> values.stream().map(earlier::and))

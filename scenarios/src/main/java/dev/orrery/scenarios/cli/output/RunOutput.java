@@ -104,16 +104,6 @@ public final class RunOutput {
         }
     }
 
-    /** Shows the report in the desktop's browser. */
-    public void open(RunFolder folder) {
-        Path report = folder.path().resolve(RunFolder.REPORT);
-        if (Files.notExists(report)) {
-            output.report("orrery: the run has no report");
-        } else if (!Browser.open(report)) {
-            output.report("orrery: no browser found; the report is at " + report.toAbsolutePath());
-        }
-    }
-
     /** Prints the stack trace of an exception of the system under test, if there was one and details are wanted. */
     public void printException(@Nullable SimulationException thrown) {
         if (thrown != null && output.verbose()) {

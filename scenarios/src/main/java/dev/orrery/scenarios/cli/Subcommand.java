@@ -1,0 +1,61 @@
+package dev.orrery.scenarios.cli;
+
+import dev.orrery.reports.run.RunFolderException;
+import dev.orrery.scenarios.cli.options.InvalidScenarioException;
+import dev.orrery.scenarios.cli.options.VersionProvider;
+import dev.orrery.scenarios.cli.output.Reproduction;
+import dev.orrery.scenarios.cli.output.Terminal;
+import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.replay.UnreadableRunException;
+import java.io.PrintWriter;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** A command that reports its outcome in its exit code. It provides the standard options, and reports invalid input. */
+@Command(
+        mixinStandardHelpOptions = true,
+        versionProvider = VersionProvider.class,
+        sortOptions = false,
+        exitCodeListHeading = "%nExit codes:%n")
+abstract class Subcommand implements Callable<Integer> {
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    /** Runs the command with its parsed options, and returns the exit code. */
+    abstract int execute() throws Exception;
+
+    @Override
+    public final Integer call() throws Exception {
+        try {
+            return execute();
+        } catch (UsageException | RunFolderException | UnreadableRunException invalid) {
+            throw new ParameterException(spec.commandLine(), String.valueOf(invalid.getMessage()), invalid);
+        } catch (InvalidScenarioException invalid) {
+            report(String.valueOf(invalid.getMessage()));
+            return ExitCode.USAGE;
+        } finally {
+            out().flush();
+        }
+    }
+
+    final PrintWriter out() {
+        return spec.commandLine().getOut();
+    }
+
+    /** Prints text that is not part of the result. */
+    final void report(String text) {
+        Terminal.printFitted(text, spec.commandLine().getErr());
+    }
+
+    final boolean isGiven(String option) {
+        return spec.commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    /** Returns the whole command line, for a report that shows how it was made. */
+    final String typedCommand() {
+        return Reproduction.anywhere(spec.root().commandLine().getParseResult().originalArgs());
+    }
+}
