@@ -18,7 +18,7 @@ final class OneWriterRules {
             "reports.chart.Fonts",
             "scenarios.keys.KeyStore",
             "scenarios.export.TraceFormat",
-            "scenarios.cli.output.BrowserScreenshot",
+            "scenarios.browser.BrowserScreenshot",
             "scenarios.start.ClassArchive",
             "scenarios.link.Linker",
             "scenarios.bench.(ProcessWork|RaftBenchmarks|ReportBenchmarks)",

@@ -26,6 +26,7 @@ final class PlayArchitectureTest {
             .resideInAnyPackage("dev.orrery.play.engine..", "dev.orrery.play.standin..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("dev.orrery.scenarios.cli..", "dev.orrery.play.build..")
+            .resideInAnyPackage(
+                    "dev.orrery.scenarios.cli..", "dev.orrery.scenarios.browser..", "dev.orrery.play.build..")
             .because("it runs in the browser");
 }

@@ -2,10 +2,8 @@ package dev.orrery.scenarios.cli;
 
 import dev.orrery.scenarios.cli.options.HistoryArgument;
 import dev.orrery.scenarios.cli.options.OutputOptions;
-import dev.orrery.scenarios.cli.options.UnreadableFileException;
 import dev.orrery.scenarios.cli.output.CheckedHistory;
 import dev.orrery.scenarios.cli.output.CommandOutput;
-import dev.orrery.scenarios.cli.output.Suggestions;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.history.DefaultLevel;
 import dev.orrery.scenarios.history.HistoryChecker;
@@ -14,7 +12,9 @@ import dev.orrery.scenarios.history.InitialValueHint;
 import dev.orrery.scenarios.history.ModelGuess;
 import dev.orrery.scenarios.history.RunChecks;
 import dev.orrery.scenarios.history.format.HistoryFormat;
+import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.language.UnknownWord;
 import dev.orrery.sim.check.CheckResult;
 import dev.orrery.sim.check.SearchBudget;
 import dev.orrery.sim.check.Witness;
@@ -193,7 +193,7 @@ final class CheckCommand extends Subcommand {
                     + "; choose one with --model: " + String.join(", ", names));
         }
         return HistoryChecker.named(named.get())
-                .orElseThrow(() -> new UsageException(Suggestions.message("unknown model", named.get(), names)));
+                .orElseThrow(() -> new UsageException(UnknownWord.message("unknown model", named.get(), names)));
     }
 
     private HistoryChecker withInitialValue(HistoryChecker checker) {
@@ -230,7 +230,7 @@ final class CheckCommand extends Subcommand {
                     + asked.orElse(checker.levels().get(0)));
         }
         throw new UsageException(
-                Suggestions.message("model " + checker.model() + " has no level", level, checker.levels()));
+                UnknownWord.message("model " + checker.model() + " has no level", level, checker.levels()));
     }
 
     private SearchBudget searchBudget() {

@@ -2,7 +2,6 @@ package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.scenarios.cli.options.OutputOptions;
-import dev.orrery.scenarios.cli.options.RunArgument;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.DifferenceSummary;
 import dev.orrery.scenarios.diff.ComparedRun;
@@ -18,6 +17,7 @@ import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.Recording;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
+import dev.orrery.scenarios.source.RunArgument;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.orrery.scenarios.cli;
 
-import dev.orrery.scenarios.cli.options.UnreadableFileException;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.sim.system.SetupException;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;

@@ -3,11 +3,7 @@ package dev.orrery.scenarios.cli;
 import dev.orrery.reports.export.Window;
 import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.HistoryArgument;
-import dev.orrery.scenarios.cli.options.RunArgument;
-import dev.orrery.scenarios.cli.options.ScenarioSource;
-import dev.orrery.scenarios.cli.options.UnreadableFileException;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
-import dev.orrery.scenarios.cli.output.Suggestions;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.export.ExportedRun;
 import dev.orrery.scenarios.export.RunFormat;
@@ -19,7 +15,11 @@ import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.history.HistoryKeys;
 import dev.orrery.scenarios.history.format.HistoryFormat;
 import dev.orrery.scenarios.history.format.UnwritableHistoryException;
+import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.language.UnknownWord;
+import dev.orrery.scenarios.source.RunArgument;
+import dev.orrery.scenarios.source.ScenarioSource;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.random.Seed;
 import java.io.BufferedWriter;
@@ -151,7 +151,7 @@ final class ExportCommand extends Subcommand {
     private Document history() throws FolderException, UnreadableFileException {
         HistoryFormat format = HistoryFormat.named(to)
                 .filter(HistoryFormat::isWritable)
-                .orElseThrow(() -> new UsageException(Suggestions.message("cannot write the format", to, formats())
+                .orElseThrow(() -> new UsageException(UnknownWord.message("cannot write the format", to, formats())
                         + " (" + String.join(", ", formats()) + ")"));
         History history = ofKey(argument.read().history());
         StringBuilder text = new StringBuilder();

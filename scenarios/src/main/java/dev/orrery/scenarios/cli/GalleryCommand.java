@@ -2,8 +2,8 @@ package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.chart.ChartMode;
 import dev.orrery.reports.chart.PlotFiles;
+import dev.orrery.scenarios.browser.BrowserScreenshot;
 import dev.orrery.scenarios.cli.options.VersionProvider;
-import dev.orrery.scenarios.cli.output.BrowserScreenshot;
 import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;

@@ -3,8 +3,8 @@ package dev.orrery.scenarios.cli;
 import dev.orrery.scenarios.cli.help.ManPage;
 import dev.orrery.scenarios.cli.help.NarrowHelp;
 import dev.orrery.scenarios.cli.options.VersionProvider;
-import dev.orrery.scenarios.cli.output.Suggestions;
 import dev.orrery.scenarios.cli.output.Terminal;
+import dev.orrery.scenarios.language.UnknownWord;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +48,7 @@ final class HelpCommand implements Runnable {
             command = known.get(word);
             if (command == null) {
                 throw new ParameterException(
-                        spec.commandLine(), Suggestions.message("unknown command", word, known.keySet()));
+                        spec.commandLine(), UnknownWord.message("unknown command", word, known.keySet()));
             }
         }
         print(command, out);

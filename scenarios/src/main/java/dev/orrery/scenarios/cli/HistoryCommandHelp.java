@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.cli;
 
-import dev.orrery.scenarios.cli.output.TextLayout;
+import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.export.RunFormat;
 import dev.orrery.scenarios.history.HistoryChecker;
 import dev.orrery.scenarios.history.format.HistoryFormat;

@@ -1,14 +1,14 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.text.Format;
-import dev.orrery.scenarios.cli.options.Listing;
+import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.cli.options.VersionProvider;
-import dev.orrery.scenarios.cli.output.ListingDetails;
-import dev.orrery.scenarios.cli.output.Suggestions;
 import dev.orrery.scenarios.cli.output.Terminal;
-import dev.orrery.scenarios.cli.output.TextLayout;
 import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.document.ReleasedNames;
+import dev.orrery.scenarios.language.UnknownWord;
+import dev.orrery.scenarios.listing.Listing;
+import dev.orrery.scenarios.listing.ListingDetails;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -145,7 +145,7 @@ final class ListCommand implements Runnable {
             throw new ParameterException(
                     spec.commandLine(),
                     words.size() == 1 && kinds.size() > 1
-                            ? Suggestions.message("nothing mentions", words.get(0), known)
+                            ? UnknownWord.message("nothing mentions", words.get(0), known)
                             : "none of the " + (kinds.size() > 1 ? "items" : kinds.get(0)) + " mentions "
                                     + String.join(" and ", words));
         }

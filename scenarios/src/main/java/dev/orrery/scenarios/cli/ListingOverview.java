@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.cli;
 
-import dev.orrery.scenarios.cli.options.Listing;
-import dev.orrery.scenarios.cli.output.TextLayout;
+import dev.orrery.reports.text.TextLayout;
+import dev.orrery.scenarios.listing.Listing;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,11 +2,11 @@ package dev.orrery.scenarios.cli;
 
 import dev.orrery.scenarios.cli.maelstrom.MaelstromOptions;
 import dev.orrery.scenarios.cli.maelstrom.MaelstromScenario;
-import dev.orrery.scenarios.cli.options.ScenarioSource;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputFile;
 import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.source.ScenarioSource;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

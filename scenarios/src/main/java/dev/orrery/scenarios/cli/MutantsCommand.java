@@ -10,9 +10,7 @@ import dev.orrery.scenarios.campaign.MutantsPage;
 import dev.orrery.scenarios.campaign.Search;
 import dev.orrery.scenarios.cli.options.JobsOption;
 import dev.orrery.scenarios.cli.options.OutputOptions;
-import dev.orrery.scenarios.cli.options.ScenarioText;
 import dev.orrery.scenarios.cli.output.MutantsTable;
-import dev.orrery.scenarios.cli.output.Suggestions;
 import dev.orrery.scenarios.corpus.SavedCase;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputFile;
@@ -20,9 +18,11 @@ import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.invocation.Invocation;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.language.UnknownWord;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.shrink.ShrinkResult;
 import dev.orrery.scenarios.shrink.Shrinker;
+import dev.orrery.scenarios.source.ScenarioText;
 import dev.orrery.sim.Progress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -183,7 +183,7 @@ final class MutantsCommand extends Subcommand {
         List<String> known = family == null ? MutantFamily.allCodes() : family.codes();
         for (String code : codes) {
             if (!known.contains(code)) {
-                throw new UsageException(Suggestions.message("--mutant: unknown bug", code, known));
+                throw new UsageException(UnknownWord.message("--mutant: unknown bug", code, known));
             }
         }
         if (correct && !codes.isEmpty()) {

@@ -1,12 +1,12 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.cli.output.Reproduction;
-import dev.orrery.scenarios.cli.output.Suggestions;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputFile;
 import dev.orrery.scenarios.folder.OutputKind;
+import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.language.UnknownWord;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.library.Library;
 import java.io.IOException;
@@ -108,7 +108,7 @@ final class NewCommand extends Subcommand {
     private String rendered() {
         String copied = template == null ? USUAL : template;
         if (!Library.has(copied)) {
-            throw new UsageException(Suggestions.message("unknown bundled scenario", copied, Library.namesWithReal()));
+            throw new UsageException(UnknownWord.message("unknown bundled scenario", copied, Library.namesWithReal()));
         }
         String body = body(copied).replaceFirst("^# yaml-language-server: .*\\R", "");
         String named = NAME_LINE.matcher(body).replaceFirst(Matcher.quoteReplacement("name: " + name));

@@ -1,20 +1,20 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.Report;
-import dev.orrery.scenarios.cli.options.ScenarioArgument;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
-import dev.orrery.scenarios.cli.output.Reproduction;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.folder.TracedRun;
+import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.run.Breakpoint;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.source.ScenarioArgument;
 import dev.orrery.sim.random.Seed;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.run.RunFolderException;
-import dev.orrery.scenarios.cli.options.InvalidScenarioException;
 import dev.orrery.scenarios.cli.options.VersionProvider;
-import dev.orrery.scenarios.cli.output.Reproduction;
 import dev.orrery.scenarios.cli.output.Terminal;
+import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.replay.UnreadableRunException;
+import dev.orrery.scenarios.source.InvalidScenarioException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

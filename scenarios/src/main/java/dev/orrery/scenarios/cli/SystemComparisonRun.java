@@ -1,18 +1,18 @@
 package dev.orrery.scenarios.cli;
 
-import dev.orrery.scenarios.cli.options.ScenarioArgument;
-import dev.orrery.scenarios.cli.options.ScenarioText;
 import dev.orrery.scenarios.cli.options.SchedulerOptions;
 import dev.orrery.scenarios.cli.output.CommandOutput;
-import dev.orrery.scenarios.cli.output.Reproduction;
 import dev.orrery.scenarios.cli.output.RunOutput;
-import dev.orrery.scenarios.cli.output.SystemComparison;
-import dev.orrery.scenarios.cli.output.SystemResult;
+import dev.orrery.scenarios.compare.SystemComparison;
+import dev.orrery.scenarios.compare.SystemResult;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.scenarios.source.ScenarioArgument;
+import dev.orrery.scenarios.source.ScenarioText;
 import dev.orrery.sim.random.Seed;
 import java.nio.file.Path;
 import java.util.ArrayList;

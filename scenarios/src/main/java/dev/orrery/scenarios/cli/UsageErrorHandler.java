@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.cli;
 
-import dev.orrery.scenarios.cli.output.Suggestions;
 import dev.orrery.scenarios.cli.output.Terminal;
+import dev.orrery.scenarios.language.UnknownWord;
 import dev.orrery.sim.history.ControlCharacters;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -79,7 +79,7 @@ final class UsageErrorHandler implements IParameterExceptionHandler {
         String what =
                 argument instanceof OptionSpec option ? "value of " + option.longestName() : argument.paramLabel();
         List<String> known = words(argument);
-        return Suggestions.message("unknown " + what, word, known) + " (" + String.join(", ", known) + ")";
+        return UnknownWord.message("unknown " + what, word, known) + " (" + String.join(", ", known) + ")";
     }
 
     private static List<String> words(ArgSpec choice) {
@@ -110,6 +110,6 @@ final class UsageErrorHandler implements IParameterExceptionHandler {
             what = "unknown command";
             known.addAll(command.getSubcommands().keySet());
         }
-        return Suggestions.message(what, word, known);
+        return UnknownWord.message(what, word, known);
     }
 }

@@ -1,7 +1,6 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.scenarios.cli.options.OverrideOption;
-import dev.orrery.scenarios.cli.options.ScenarioText;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.invocation.UsageException;
@@ -11,6 +10,7 @@ import dev.orrery.scenarios.language.Problem;
 import dev.orrery.scenarios.language.ProblemReport;
 import dev.orrery.scenarios.language.SourceText;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.source.ScenarioText;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

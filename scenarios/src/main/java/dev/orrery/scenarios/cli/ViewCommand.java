@@ -2,7 +2,8 @@ package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.Report;
 import dev.orrery.reports.run.RunFolderException;
-import dev.orrery.scenarios.cli.output.Browser;
+import dev.orrery.scenarios.browser.Browser;
+import dev.orrery.scenarios.browser.PageServer;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.UsageException;

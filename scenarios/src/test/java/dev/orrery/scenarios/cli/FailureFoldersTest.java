@@ -3,10 +3,11 @@ package dev.orrery.scenarios.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.orrery.scenarios.brittle.Brittle;
-import dev.orrery.scenarios.cli.options.ScenarioArgument;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.SeedRange;
+import dev.orrery.scenarios.source.ScenarioArgument;
+import dev.orrery.scenarios.sweep.FailureFolders;
 import dev.orrery.scenarios.sweep.Summary;
 import dev.orrery.scenarios.sweep.Sweep;
 import dev.orrery.scenarios.sweep.SweepPlan;

@@ -4,14 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.cli.options.HistoryArgument;
-import dev.orrery.scenarios.cli.options.InvalidScenarioException;
-import dev.orrery.scenarios.cli.options.NodeList;
 import dev.orrery.scenarios.cli.options.OverrideOption;
-import dev.orrery.scenarios.cli.options.ScenarioText;
 import dev.orrery.scenarios.keys.KeyFields;
 import dev.orrery.scenarios.keys.KeyFileException;
 import dev.orrery.scenarios.keys.KeyReader;
 import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.placement.NodeList;
+import dev.orrery.scenarios.source.InvalidScenarioException;
+import dev.orrery.scenarios.source.ScenarioText;
 import dev.orrery.sim.history.History;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,7 +26,6 @@ import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** Each way in which a command reads a user's file, with a sample and its values. Line 2 of each sample is not ASCII. */
 enum InputReader {
@@ -95,9 +94,8 @@ enum InputReader {
     }
 
     private static String writtenValues(Path file) throws Exception {
-        History history = HistoryArgument.of(CommandSpec.create(), List.of(file.toString()), null)
-                .read()
-                .history();
+        History history =
+                HistoryArgument.of(List.of(file.toString()), null).read().history();
         List<String> written = new ArrayList<>();
         for (int i = 0; i < history.size(); i++) {
             written.add(String.valueOf(history.get(i).input()));

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
-import dev.orrery.scenarios.cli.options.Listing;
 import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.history.HistoryChecker;
 import dev.orrery.scenarios.history.format.HistoryFormat;
@@ -16,6 +15,8 @@ import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.FaultKeys;
 import dev.orrery.scenarios.language.keys.ScenarioReference;
 import dev.orrery.scenarios.library.Library;
+import dev.orrery.scenarios.listing.Listing;
+import dev.orrery.scenarios.listing.WordExplanation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

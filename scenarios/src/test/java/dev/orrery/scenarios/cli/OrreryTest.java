@@ -4,8 +4,8 @@ import static dev.orrery.scenarios.cli.CommandLineRun.orrery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
-import dev.orrery.scenarios.cli.output.TextLayout;
 import dev.orrery.scenarios.language.ProblemCode;
 import org.junit.jupiter.api.Test;
 

@@ -24,8 +24,12 @@ final class ClassPath {
     private static final String STAND_INS = "dev/orrery/play/standin/";
 
     /** Prefixes of entries that the compiler does not need. A change to them must not make it run again. */
-    private static final List<String> LEFT_OUT =
-            List.of("META-INF/versions/", "dev/orrery/play/site/", "dev/orrery/scenarios/cli/", "org/commonmark/");
+    private static final List<String> LEFT_OUT = List.of(
+            "META-INF/versions/",
+            "dev/orrery/play/site/",
+            "dev/orrery/scenarios/browser/",
+            "dev/orrery/scenarios/cli/",
+            "org/commonmark/");
 
     /** The system that the page omits, because it would add every hashing algorithm to the download. */
     private static final String OMITTED_SYSTEM = LoadBalancer.class.getName();

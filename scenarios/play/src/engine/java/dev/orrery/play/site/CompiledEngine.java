@@ -1,6 +1,6 @@
 package dev.orrery.play.site;
 
-import dev.orrery.scenarios.cli.output.PlayPage;
+import dev.orrery.scenarios.browser.PlayPage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Base64;

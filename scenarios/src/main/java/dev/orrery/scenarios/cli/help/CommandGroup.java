@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.cli.help;
 
-import dev.orrery.scenarios.cli.output.TextLayout;
+import dev.orrery.reports.text.TextLayout;
 import java.util.List;
 import picocli.CommandLine.Help;
 

@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.cli.maelstrom;
 
-import dev.orrery.scenarios.cli.output.Suggestions;
 import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.language.UnknownWord;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
@@ -209,7 +209,7 @@ public final class MaelstromOptions {
         List<MaelstromWorkload> all = List.of(MaelstromWorkload.values());
         List<String> known = all.stream().map(MaelstromWorkload::text).toList();
         if (!known.contains(workload)) {
-            throw new UsageException(Suggestions.message("unknown workload", workload, known));
+            throw new UsageException(UnknownWord.message("unknown workload", workload, known));
         }
         return all.get(known.indexOf(workload));
     }

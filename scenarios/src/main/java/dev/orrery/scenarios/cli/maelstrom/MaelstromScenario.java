@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.cli.maelstrom;
 
-import dev.orrery.scenarios.cli.options.ScenarioArgument;
 import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.source.ScenarioArgument;
 import dev.orrery.sim.time.Durations;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

@@ -1,15 +1,18 @@
 package dev.orrery.scenarios.cli.options;
 
 import dev.orrery.reports.text.TextFile;
-import dev.orrery.scenarios.cli.output.Suggestions;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.history.HistoryFile;
 import dev.orrery.scenarios.history.format.HistoryFormat;
 import dev.orrery.scenarios.input.NotTextException;
 import dev.orrery.scenarios.input.TextDecoder;
+import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.language.UnknownWord;
 import dev.orrery.scenarios.log.LogDetector;
+import dev.orrery.scenarios.source.HistorySize;
+import dev.orrery.scenarios.source.ScenarioSource;
 import dev.orrery.sim.history.file.HistoryText;
 import dev.orrery.sim.history.file.UnreadableHistoryException;
 import java.io.IOException;
@@ -160,7 +163,7 @@ public final class HistoryArgument {
     private HistoryFormat format(String name) {
         return HistoryFormat.named(name)
                 .orElseThrow(
-                        () -> new UsageException(Suggestions.message("unknown format", name, HistoryFormat.names())));
+                        () -> new UsageException(UnknownWord.message("unknown format", name, HistoryFormat.names())));
     }
 
     /** Reads all files; each begins on a line of its own. */

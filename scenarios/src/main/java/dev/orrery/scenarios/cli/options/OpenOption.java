@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.cli.options;
 
-import dev.orrery.scenarios.cli.output.Browser;
+import dev.orrery.scenarios.browser.Browser;
 import dev.orrery.scenarios.invocation.Invocation;
 import java.nio.file.Files;
 import java.nio.file.Path;

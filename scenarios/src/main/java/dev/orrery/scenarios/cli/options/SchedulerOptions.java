@@ -3,6 +3,8 @@ package dev.orrery.scenarios.cli.options;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.run.PctEstimates;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.source.RunArgument;
+import dev.orrery.scenarios.source.ScenarioArgument;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.schedule.Schedule.Pct;
 import dev.orrery.sim.time.Durations;

@@ -1,6 +1,8 @@
 package dev.orrery.scenarios.cli.options;
 
 import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.source.ScenarioArgument;
+import dev.orrery.scenarios.source.ScenarioText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,8 +1,10 @@
 package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.text.Format;
+import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.assess.Assessment;
+import dev.orrery.scenarios.assess.AssessmentText;
 import dev.orrery.scenarios.assess.FailureMode.Evidence;
 import dev.orrery.scenarios.assess.Finding;
 import dev.orrery.scenarios.assess.Mitigation;

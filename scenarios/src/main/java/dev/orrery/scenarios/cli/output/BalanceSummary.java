@@ -5,6 +5,7 @@ import dev.orrery.reports.balance.SimulationReport;
 import dev.orrery.reports.balance.Threshold;
 import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.text.Format;
+import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.result.Verdict;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.text.Format;
+import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.diff.ComparedEvent;
 import dev.orrery.scenarios.diff.ComparedRun.Latency;
 import dev.orrery.scenarios.diff.RunDifference;

@@ -2,6 +2,7 @@ package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.latency.LogReport;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.result.RunResult;
 import java.nio.file.Path;
 import java.util.List;

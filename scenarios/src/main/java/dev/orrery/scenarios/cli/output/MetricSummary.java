@@ -2,6 +2,7 @@ package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.series.BackendTable;
 import dev.orrery.reports.text.Format;
+import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.result.AttemptFigures;
 import dev.orrery.scenarios.result.CapacityFigures;

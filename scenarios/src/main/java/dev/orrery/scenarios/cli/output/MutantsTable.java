@@ -7,6 +7,7 @@ import dev.orrery.scenarios.campaign.MutantFamily;
 import dev.orrery.scenarios.coverage.Holes.Hole;
 import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.document.ReleasedNames;
+import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.shrink.ShrinkResult;
 import dev.orrery.sim.Progress;
 import java.nio.file.Path;

@@ -1,7 +1,9 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.replay.LineDifference;

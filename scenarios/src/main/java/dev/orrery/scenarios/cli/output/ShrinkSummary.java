@@ -1,9 +1,11 @@
 package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.text.Format;
+import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.document.ReleasedNames;
+import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.shrink.RunSize;
 import dev.orrery.scenarios.shrink.ShrinkResult;

@@ -1,7 +1,9 @@
 package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.text.Format;
+import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.folder.NotDeterministicException;
+import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.Ending;

@@ -1,0 +1,54 @@
+package dev.orrery.scenarios.invocation;
+
+import dev.orrery.sim.random.Seed;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The command that reproduces a run, ready to paste into a shell.
+ *
+ * @param scenario the name of a bundled scenario, or a file
+ * @param seed the seed of the run
+ * @param options all other options that influence the run
+ */
+public record Reproduction(String scenario, Seed seed, List<String> options) {
+    /** The path by which the launcher was called; the launcher sets it. */
+    private static final String PROGRAM = System.getProperty("orrery.command", "orrery");
+
+    /** Returns the command with the path by which this program was called. */
+    public String typed() {
+        return line(PROGRAM, words());
+    }
+
+    /** Returns the command for any place where {@code orrery} is on the path. */
+    public String anywhere() {
+        return anywhere(words());
+    }
+
+    /** Returns a command with the path by which this program was called. */
+    public static String typed(String... words) {
+        return line(PROGRAM, List.of(words));
+    }
+
+    /** Returns a command for any place where {@code orrery} is on the path. */
+    public static String anywhere(List<String> words) {
+        return line("orrery", words);
+    }
+
+    private List<String> words() {
+        List<String> words = new ArrayList<>(List.of("run", scenario, "--seed", seed.brief()));
+        words.addAll(options);
+        return words;
+    }
+
+    private static String line(String program, List<String> words) {
+        StringBuilder line = new StringBuilder(quoted(program));
+        words.forEach(word -> line.append(' ').append(quoted(word)));
+        return line.toString();
+    }
+
+    /** Quotes a word for a POSIX shell, if necessary. */
+    static String quoted(String word) {
+        return word.matches("[A-Za-z0-9_./:=@%+,-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+}

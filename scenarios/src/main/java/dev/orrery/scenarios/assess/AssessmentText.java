@@ -1,0 +1,199 @@
+package dev.orrery.scenarios.assess;
+
+import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.assess.FailureMode.Evidence;
+import dev.orrery.scenarios.assess.Mitigation.Effect;
+import dev.orrery.sim.time.Durations;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+
+/** The cells and sentences that an assessment's terminal output and its HTML report have in common. */
+public record AssessmentText(Assessment assessment) {
+    /** The headings of a {@link #row}. */
+    public static final List<String> COLUMNS =
+            List.of("failure mode", "evidence", "outage (worst)", "writes lost", "p99", "errors");
+
+    private static final String UNTIL_THE_END = "until the fault ends";
+    private static final String TO = " → ";
+
+    /** The length in nanoseconds below which a gap between responses is just latency. */
+    static final double NO_OUTAGE = 1e8;
+
+    /** Returns the cells for a failure mode. */
+    public List<String> row(Finding finding) {
+        return List.of(
+                finding.mode().name(),
+                evidence(finding).words(),
+                outageWithWorst(finding),
+                lost(finding),
+                duration(finding.mean(Sample::latency)),
+                percent(finding.errorsBeyond(assessment.baseline())));
+    }
+
+    static Evidence evidence(Finding finding) {
+        return finding.isInconclusive() ? Evidence.CANNOT_SAY : finding.mode().evidence();
+    }
+
+    private static String outage(double nanos, boolean isStuck) {
+        return isStuck ? UNTIL_THE_END : nanos < NO_OUTAGE ? "none" : duration(nanos);
+    }
+
+    private static String meanOutage(Finding finding) {
+        return outage(
+                finding.mean(Sample::outage),
+                finding.stuck() == finding.samples().size());
+    }
+
+    private static String outageWithWorst(Finding finding) {
+        String mean = meanOutage(finding);
+        String worst = outage(finding.worst(Sample::outage), finding.stuck() > 0);
+        return mean.equals(worst) ? mean : mean + " (" + worst + ")";
+    }
+
+    /** Returns the mean. A rare loss is rounded up, so that it does not read as none. */
+    private static String lost(Finding finding) {
+        double mean = finding.mean(Sample::lost);
+        boolean isPartial = finding.samples().stream().anyMatch(sample -> Double.isNaN(sample.lost()));
+        if (isPartial && finding.broken().stream().anyMatch(Sample::isLoss)) {
+            return "some";
+        }
+        return isPartial || Double.isNaN(mean) ? "unknown" : Format.count(Math.max(mean > 0 ? 1 : 0, Math.round(mean)));
+    }
+
+    private static String duration(double nanos) {
+        return Double.isNaN(nanos) ? "-" : Durations.brief(Math.round(nanos));
+    }
+
+    private static String percent(double value) {
+        return Double.isNaN(value)
+                ? "-"
+                : String.format(Locale.ROOT, value < 0.05 || value >= 1 ? "%.0f%%" : "%.1f%%", value);
+    }
+
+    /** Describes a change, such as {@code outage 1.3s → 620ms}. */
+    public String change(Effect effect) {
+        Finding without = effect.without();
+        Finding with = effect.with();
+        String ofRuns = " of " + Format.count(with.samples().size(), "run");
+        return switch (effect.metric()) {
+            case GUARANTEES ->
+                effect.isGain()
+                        ? "all guarantees hold"
+                        : String.join(
+                                ", ",
+                                with.broken().stream()
+                                        .filter(name -> !without.broken().contains(name))
+                                        .toList());
+            case WRITES_LOST -> "writes lost " + lost(without) + TO + lost(with);
+            case OUTAGE -> outageChange(without, with, effect.isGain());
+            case FAILOVERS -> "a failover in " + without.failovers() + TO + with.failovers() + ofRuns;
+            case LATENCY ->
+                "p99 " + duration(without.mean(Sample::latency)) + TO + duration(with.mean(Sample::latency));
+            case ERRORS -> "errors " + percent(without.mean(Sample::errors)) + TO + percent(with.mean(Sample::errors));
+        };
+    }
+
+    private static String outageChange(Finding without, Finding with, boolean isGain) {
+        if (meanOutage(without).equals(UNTIL_THE_END) && meanOutage(with).equals(UNTIL_THE_END)) {
+            double change = with.mean(Sample::outage) - without.mean(Sample::outage);
+            return "outage " + duration(Math.abs(change)) + (change < 0 ? " shorter" : " longer") + ", and still "
+                    + UNTIL_THE_END;
+        }
+        return "outage "
+                + (isGain
+                        ? meanOutage(without) + TO + meanOutage(with)
+                        : outageWithWorst(without) + TO + outageWithWorst(with));
+    }
+
+    /** Returns the words for a mitigation without a cost. They include the number of seeds, because few seeds can miss a rare cost. */
+    public String noCost() {
+        return "nothing in " + Format.count(assessment.tested().size(), "failure mode") + " with "
+                + Format.count(assessment.baseline().samples().size(), "seed") + " each";
+    }
+
+    /** Returns a clause such as {@code if the leader loses power}. */
+    public String when(Finding finding) {
+        String name = finding.mode().name();
+        return (finding.equals(assessment.baseline()) ? "in the " : name.contains(" the load") ? "with " : "if ")
+                + name;
+    }
+
+    /** Returns the words after the verdict. */
+    public String conclusion() {
+        List<Finding> known = assessment.tested().stream()
+                .filter(finding -> evidence(finding) != Evidence.CANNOT_SAY)
+                .toList();
+        List<String> parts = new ArrayList<>();
+        List<Finding> breaches = assessment.breaches();
+        String voids = String.join(", ", assessment.product().voids());
+        if (!breaches.isEmpty()) {
+            int others = breaches.size() - 1;
+            parts.add("guarantees violated " + when(breaches.get(0))
+                    + (others == 0 ? "" : ", and in " + Format.count(others, "more failure mode")));
+            if (!voids.isEmpty()) {
+                parts.add("not simulated: " + voids);
+            }
+        } else if (assessment.isInterrupted()) {
+            parts.add("no violation in the runs so far");
+        } else if (!voids.isEmpty()) {
+            parts.add("no run failed, but the result depends on what is not simulated: " + voids);
+        } else if (!assessment.timing().outlastsTimeouts()) {
+            parts.add(
+                    "no run failed, but faults do not outlast timeouts above " + Durations.format(Timing.MAX_TIMEOUT));
+        } else if (assessment.lacksWrites()) {
+            parts.add("no run failed, but no write succeeded, so lost writes were not tested (check workload.mix)");
+        } else if (assessment.all().stream().anyMatch(Finding::isInconclusive)) {
+            parts.add("no run failed, but some had no verdict");
+        } else {
+            long validated = count(Evidence.VALIDATED);
+            parts.add("all guarantees held in " + Format.count(known.size(), "failure mode")
+                    + (count(Evidence.MODELLED) > 0
+                            ? " (" + (validated == 0 ? "none" : validated) + " validated)"
+                            : ""));
+        }
+        if (count(Evidence.CANNOT_SAY) > 0) {
+            parts.add("cannot say for " + Format.count(count(Evidence.CANNOT_SAY), "failure mode"));
+        }
+        known.stream()
+                .filter(finding -> breaches.isEmpty() && finding.worst(Sample::lost) > 0)
+                .findFirst()
+                .ifPresent(finding -> parts.add("writes are lost " + when(finding) + ", which your checks allow"));
+        known.stream()
+                .filter(finding -> finding.worst(Sample::outage) >= NO_OUTAGE)
+                .filter(finding -> finding.stuck() == 0)
+                .max(Comparator.comparingDouble(finding -> finding.worst(Sample::outage)))
+                .ifPresent(finding ->
+                        parts.add("outages of up to " + duration(finding.worst(Sample::outage)) + " " + when(finding)));
+        List<Finding> stuck =
+                known.stream().filter(finding -> finding.stuck() > 0).toList();
+        if (!stuck.isEmpty()) {
+            parts.add("no recovery " + UNTIL_THE_END + " " + when(stuck.get(0))
+                    + (stuck.size() == 1 ? "" : ", and in " + (stuck.size() - 1) + " more"));
+        }
+        return String.join("; ", parts);
+    }
+
+    private long count(Evidence evidence) {
+        return assessment.modes().stream()
+                .filter(finding -> evidence(finding) == evidence)
+                .count();
+    }
+
+    /** Returns what the results rest on, and what they omit. */
+    public String limits() {
+        Product product = assessment.product();
+        if (assessment.baseline().mode().evidence() == Evidence.REAL) {
+            return "The installed servers ran with a simulated network, disks and clocks. Their CPU time is not measured.";
+        } else if (product.name().isEmpty()) {
+            return "The system is Orrery's own implementation, and stands for no specific product.";
+        }
+        return product.name()
+                + (product.validated().isEmpty()
+                        ? " is unvalidated: it has not been measured against the real product. "
+                        : " is a model. In validated failure modes, it agreed with the real product within 30% or 1 s. ")
+                + (product.assumption().isEmpty() ? "" : product.assumption() + " ")
+                + product.omissions();
+    }
+}

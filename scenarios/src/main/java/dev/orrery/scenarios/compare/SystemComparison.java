@@ -1,0 +1,130 @@
+package dev.orrery.scenarios.compare;
+
+import dev.orrery.reports.page.StudyPage;
+import dev.orrery.reports.plot.Axis;
+import dev.orrery.reports.plot.LinePlot;
+import dev.orrery.reports.plot.Plot;
+import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.text.Format;
+import dev.orrery.reports.text.TextLayout;
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.scenarios.result.ResultJson;
+import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.request.RequestCounts;
+import dev.orrery.sim.time.Durations;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The results of a scenario on several systems, with the same seed. */
+public record SystemComparison(Scenario scenario, Seed seed, List<SystemResult> results) {
+    private static final List<String> HEADING = List.of(
+            "system", "verdict", "ok", "failed", "unknown", "unavailable", "p50", "p99", "p99.9", "messages/op");
+
+    /** Keeps a copy of the list. */
+    public SystemComparison {
+        results = List.copyOf(results);
+    }
+
+    /** Returns the lines of a table with a row for each system. */
+    public List<String> table() {
+        return TextLayout.table(HEADING, rows(), 2);
+    }
+
+    private List<List<String>> rows() {
+        return results.stream().map(SystemComparison::row).toList();
+    }
+
+    private static List<String> row(SystemResult result) {
+        LatencyFigures latency = result.requests().latency(LatencyFigures.ALL).orElse(null);
+        RequestCounts counts = result.requests().counts();
+        Double messages = result.messagesPerCommit();
+        return List.of(
+                result.system(),
+                result.verdict().word(),
+                Format.count(counts.ok()),
+                Format.count(counts.failedOrLate()),
+                Format.count(counts.unknown()),
+                Durations.brief(result.unavailable()),
+                latency == null ? "-" : Durations.brief(latency.p50()),
+                latency == null ? "-" : Durations.brief(latency.p99()),
+                latency == null ? "-" : Durations.brief(latency.p999()),
+                messages == null ? "-" : String.format(Locale.ROOT, "%.2f", messages));
+    }
+
+    /**
+     * Returns a page with the table, and with throughput and latency of all systems in one chart each.
+     *
+     * @param reproduce the command that repeats the comparison
+     */
+    public String page(String reproduce) {
+        String systems = results.stream().map(SystemResult::system).collect(Collectors.joining(" and "));
+        return new StudyPage(
+                        scenario.name() + " on " + systems,
+                        scenario.description(),
+                        reproduce,
+                        List.of(
+                                "The scenario and the seed are the same: clients send the same requests at the same"
+                                        + " times, and faults that target a role hit the node that has the role.",
+                                "messages/op counts the messages between servers per completed operation, including"
+                                        + " heartbeats and elections."),
+                        List.of(new Table("systems", "Comparison", HEADING, rows())),
+                        plots())
+                .html();
+    }
+
+    private List<Plot> plots() {
+        return List.of(
+                new LinePlot(
+                        "answered",
+                        "Completed operations",
+                        Axis.linear("time (s)"),
+                        Axis.linear("operations per second"),
+                        results.stream().map(SystemResult::throughput).toList(),
+                        results.stream().map(SystemResult::faults).toList()),
+                new LinePlot(
+                        "latency",
+                        "Operation latency",
+                        Axis.logarithmic("latency (ms)"),
+                        Axis.percent("requests (%)"),
+                        results.stream().map(SystemResult::latencies).toList(),
+                        List.of()));
+    }
+
+    /** Returns the results as a JSON document. */
+    public String json() {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("format", "orrery-comparison");
+        json.put("v", 1);
+        json.put("scenario", scenario.name());
+        json.put("seed", seed.toString());
+        json.put("runs", results.stream().map(SystemComparison::json).toList());
+        return JsonText.of(json);
+    }
+
+    private static Map<String, Object> json(SystemResult result) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("system", result.system());
+        json.put("verdict", result.verdict().word());
+        json.put("ok", result.operations().ok());
+        json.put("fail", result.operations().fail());
+        json.put("unknown", result.operations().info() + result.operations().open());
+        json.put("unavailableNanos", result.unavailable());
+        LatencyFigures latency = result.latency();
+        if (latency != null) {
+            Map<String, Object> percentiles = new LinkedHashMap<>();
+            percentiles.put("p50", latency.p50());
+            percentiles.put("p99", latency.p99());
+            percentiles.put("p999", latency.p999());
+            json.put("latencyNanos", percentiles);
+        }
+        json.put("messages", result.messages());
+        json.put("messagesPerCommit", result.messagesPerCommit());
+        json.put("requests", ResultJson.REQUESTS.json(result.requests()));
+        return json;
+    }
+}

@@ -1,0 +1,133 @@
+package dev.orrery.scenarios.compare;
+
+import dev.orrery.reports.plot.LinePlot.Band;
+import dev.orrery.reports.plot.LinePlot.Line;
+import dev.orrery.reports.plot.LinePlot.Point;
+import dev.orrery.reports.plot.LinePlot.Reach;
+import dev.orrery.reports.plot.LinePlot.Stroke;
+import dev.orrery.reports.series.Throughput;
+import dev.orrery.reports.series.TimeWindows;
+import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.scenarios.result.OperationCounts;
+import dev.orrery.scenarios.result.RequestFigures;
+import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.sim.fault.ExecutedFault;
+import dev.orrery.sim.request.LatencyDistribution;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of a run, for the comparison with the same scenario on other systems.
+ *
+ * @param system the name of the system
+ * @param verdict the verdict of the run
+ * @param operations the numbers of operations by outcome
+ * @param unavailable the longest outage, in virtual nanoseconds: clients waited, and no operation completed
+ * @param latency of all completed operations; null if there are none
+ * @param messages the number of messages sent between servers
+ * @param throughput completed operations per second, over the virtual time in seconds
+ * @param latencies the distribution of the latency in milliseconds
+ * @param faults the times at which faults were active, as high as the highest throughput
+ * @param requests all requests that were due after the warm-up
+ */
+public record SystemResult(
+        String system,
+        Verdict verdict,
+        OperationCounts operations,
+        long unavailable,
+        @Nullable LatencyFigures latency,
+        long messages,
+        Line throughput,
+        Line latencies,
+        Band faults,
+        RequestFigures requests) {
+    private static final double NANOS_PER_SECOND = 1e9;
+    private static final double NANOS_PER_MS = 1e6;
+
+    /** The maximum number of points of a line; more would make no visible difference. */
+    private static final int MAX_POINTS = 1000;
+
+    /** Returns the result of a run. */
+    public static SystemResult of(FinishedRun run) {
+        RunResult result = run.result();
+        String system = result.system().name();
+        long duration = result.extent().virtualNanos();
+        Line throughput = new Line(system, Stroke.STEPS, throughput(Throughput.of(run.history(), duration)));
+        double highest =
+                throughput.points().stream().mapToDouble(Point::y).max().orElse(0);
+        return new SystemResult(
+                system,
+                result.outcome().verdict(),
+                result.operations(),
+                run.requests().longestOutage(),
+                result.latency().stream()
+                        .filter(each -> each.f().equals(LatencyFigures.ALL))
+                        .findFirst()
+                        .orElse(null),
+                run.messagesAmongServers(),
+                throughput,
+                latencies(system, run),
+                new Band("faults, " + system, faults(run.faults(), duration, highest)),
+                result.requests());
+    }
+
+    /**
+     * Returns the number of messages between servers for each completed operation, heartbeats and elections included; null if
+     * no operation completed.
+     */
+    @Nullable
+    Double messagesPerCommit() {
+        return operations.ok() == 0 ? null : (double) messages / operations.ok();
+    }
+
+    private static List<Point> throughput(Throughput throughput) {
+        TimeWindows windows = throughput.windows();
+        List<Point> points = new ArrayList<>();
+        for (int i = 0; i < windows.count(); i++) {
+            points.add(new Point(
+                    windows.start(i) / NANOS_PER_SECOND,
+                    windows.perSecond(i, throughput.counts().get(i).ok())));
+        }
+        return points;
+    }
+
+    private static Line latencies(String system, FinishedRun run) {
+        LatencyDistribution all = LatencyDistribution.of(run.requests().ledger().timed());
+        if (all.count() == 0) {
+            return new Line(system, Stroke.STEPS, List.of());
+        }
+        List<Double> sample = new ArrayList<>();
+        long points = Math.min(all.count(), MAX_POINTS);
+        for (long i = 1; i <= points; i++) {
+            sample.add(all.quantile((double) i / points) / NANOS_PER_MS);
+        }
+        return Line.distribution(system, sample);
+    }
+
+    /** Returns the outline of the times with faults; faults that overlap or follow each other are one area. */
+    private static List<Reach> faults(List<ExecutedFault> faults, long duration, double height) {
+        List<Reach> outline = new ArrayList<>();
+        long end = -1;
+        for (ExecutedFault fault : faults) {
+            long until = fault.until() == ExecutedFault.NEVER ? duration : fault.until();
+            if (fault.at() > end) {
+                close(outline, end);
+                outline.add(new Reach(fault.at() / NANOS_PER_SECOND, 0, 0));
+                outline.add(new Reach(fault.at() / NANOS_PER_SECOND, 0, height));
+            }
+            end = Math.max(end, until);
+            outline.add(new Reach(end / NANOS_PER_SECOND, 0, height));
+        }
+        close(outline, end);
+        return outline;
+    }
+
+    private static void close(List<Reach> outline, long end) {
+        if (end >= 0) {
+            outline.add(new Reach(end / NANOS_PER_SECOND, 0, 0));
+        }
+    }
+}

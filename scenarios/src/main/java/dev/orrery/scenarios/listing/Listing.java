@@ -1,0 +1,260 @@
+package dev.orrery.scenarios.listing;
+
+import dev.orrery.algorithms.hashing.Algorithm;
+import dev.orrery.scenarios.Measure;
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.StandingCheck;
+import dev.orrery.scenarios.StudySpec;
+import dev.orrery.scenarios.history.HistoryChecker;
+import dev.orrery.scenarios.history.format.HistoryFormat;
+import dev.orrery.scenarios.language.form.Key;
+import dev.orrery.scenarios.language.keys.Catalog;
+import dev.orrery.scenarios.language.keys.DriverKeys;
+import dev.orrery.scenarios.language.keys.FaultKeys;
+import dev.orrery.scenarios.language.keys.PlannedOperationKeys;
+import dev.orrery.scenarios.language.keys.Profile;
+import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.library.Library;
+import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.SystemProvider;
+import dev.orrery.sim.workload.WorkloadProvider;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The kinds of items that {@code orrery list} shows. */
+public enum Listing {
+    SCENARIOS {
+        @Override
+        public List<Map<String, Object>> all() {
+            List<Map<String, Object>> scenarios = new ArrayList<>();
+            for (Library.Topic topic : Library.topics()) {
+                for (String name : topic.names()) {
+                    if (Library.namesWithReal().contains(name)) {
+                        scenarios.add(scenario(name, topic.title()));
+                    }
+                }
+            }
+            return scenarios;
+        }
+    },
+    STUDIES {
+        @Override
+        public List<Map<String, Object>> all() {
+            return Library.studies().stream().map(Listing::study).toList();
+        }
+    },
+    SYSTEMS {
+        @Override
+        public List<Map<String, Object>> all() {
+            return Catalog.onClassPath().systems().values().stream()
+                    .map(Listing::system)
+                    .toList();
+        }
+    },
+    WORKLOADS {
+        @Override
+        public List<Map<String, Object>> all() {
+            return Catalog.onClassPath().workloads().values().stream()
+                    .map(Listing::workload)
+                    .toList();
+        }
+    },
+    CHECKS {
+        @Override
+        public List<Map<String, Object>> all() {
+            Map<String, Map<String, Object>> inOrder = new TreeMap<>();
+            for (StandingCheck check : StandingCheck.values()) {
+                inOrder.put(check.text(), check(check.text(), check.description(), ""));
+            }
+            for (Catalog.Origin origin : Catalog.onClassPath().checks()) {
+                String name = origin.check().name();
+                // Several workloads may have a check with the same name.
+                inOrder.put(
+                        name + " " + origin.owner(), check(name, origin.check().description(), origin.owner()));
+            }
+            return List.copyOf(inOrder.values());
+        }
+
+        private Map<String, Object> check(String name, String description, String owner) {
+            return item(name, description, "of", owner.isEmpty() ? List.of() : List.of(owner.split(", ", -1)));
+        }
+    },
+    FAULTS {
+        @Override
+        public List<Map<String, Object>> all() {
+            return FaultKeys.kinds().stream().map(Listing::fault).toList();
+        }
+    },
+    MEASURES {
+        @Override
+        public List<Map<String, Object>> all() {
+            return Measure.LIMITED.stream()
+                    .map(measure -> item(measure.example(), measure.description()))
+                    .toList();
+        }
+    },
+    PROFILES {
+        @Override
+        public List<Map<String, Object>> all() {
+            return Arrays.stream(Profile.values())
+                    .flatMap(kind -> kind.descriptions().entrySet().stream()
+                            .map(profile ->
+                                    item(profile.getKey(), profile.getValue(), "use", kind.example(profile.getKey()))))
+                    .toList();
+        }
+    },
+    MODELS {
+        @Override
+        public List<Map<String, Object>> all() {
+            return HistoryChecker.all().stream()
+                    .map(checker -> item(checker.model(), checker.description(), "levels", checker.levels()))
+                    .toList();
+        }
+    },
+    FORMATS {
+        @Override
+        public List<Map<String, Object>> all() {
+            return Arrays.stream(HistoryFormat.values())
+                    .map(format -> item(format.text(), format.description(), "writable", format.isWritable()))
+                    .toList();
+        }
+    },
+    ALGORITHMS {
+        @Override
+        public List<Map<String, Object>> all() {
+            return Arrays.stream(Algorithm.values())
+                    .map(algorithm -> item(
+                            algorithm.toString(),
+                            algorithm.description(),
+                            "size",
+                            algorithm.size().isEmpty() ? List.of() : List.of(algorithm.size())))
+                    .toList();
+        }
+    };
+
+    /**
+     * Returns all items of this kind, in order. Each has a {@code name}, a {@code description}, and further properties whose
+     * values are texts, lists of texts, or lists of such items.
+     */
+    public abstract List<Map<String, Object>> all();
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    private static Map<String, Object> scenario(String name, String topic) {
+        try (InputStream in = Library.open(name)) {
+            Scenario scenario = ScenarioReader.read(name, in).scenario();
+            if (scenario == null) {
+                throw new IllegalStateException(
+                        "the bundled scenario " + name + " has errors: orrery validate " + name);
+            }
+            return item(
+                    name,
+                    scenario.description(),
+                    "system",
+                    scenario.system().provider().name(),
+                    "expect",
+                    scenario.expectedFailure().orElse("pass"),
+                    "topic",
+                    topic);
+        } catch (IOException broken) {
+            throw new UncheckedIOException("cannot read the bundled scenario " + name, broken);
+        }
+    }
+
+    private static Map<String, Object> study(String name) {
+        try (InputStream in = Library.open(name)) {
+            StudySpec study = ScenarioReader.read(name, in).study();
+            if (study == null) {
+                throw new IllegalStateException("the bundled study " + name + " has errors: orrery validate " + name);
+            }
+            return item(
+                    name,
+                    study.description(),
+                    "study",
+                    study.provider().name(),
+                    "options",
+                    options(study.provider().options()));
+        } catch (IOException broken) {
+            throw new UncheckedIOException("cannot read the bundled study " + name, broken);
+        }
+    }
+
+    private static Map<String, Object> system(SystemProvider system) {
+        List<Object> events = new ArrayList<>();
+        for (SystemProvider.EventType event : system.events()) {
+            events.add(item(event.name(), event.description(), "field", event.field()));
+        }
+        List<Object> errors = new ArrayList<>();
+        system.errors().forEach((code, meaning) -> errors.add(item(code, meaning)));
+        return item(
+                system.name(),
+                system.description(),
+                "operations",
+                system.operations(),
+                "roles",
+                system.roles(),
+                "checks",
+                system.checks().stream().map(check -> check.name()).toList(),
+                "options",
+                options(system.options()),
+                "driver",
+                DriverKeys.supportedBy(system),
+                "events",
+                events,
+                "errors",
+                errors);
+    }
+
+    private static Map<String, Object> workload(WorkloadProvider workload) {
+        return item(
+                workload.name(),
+                workload.description(),
+                "mix",
+                workload.mix().parts(),
+                "operations",
+                workload.plannable().stream()
+                        .map(PlannedOperationKeys::example)
+                        .map(example -> example.entrySet().stream()
+                                .map(entry -> entry.getKey() + ": " + entry.getValue())
+                                .collect(Collectors.joining(", ", "{", "}")))
+                        .toList(),
+                "options",
+                options(workload.options()));
+    }
+
+    private static List<Object> options(List<Option<?>> table) {
+        List<Object> options = new ArrayList<>();
+        table.forEach(option -> options.add(item(option.name(), option.description(), "default", option.initial())));
+        return options;
+    }
+
+    private static Map<String, Object> fault(Key<?, ?> key) {
+        return item(
+                key.name(),
+                key.description(),
+                "example",
+                key.name() + ": " + key.examples().get(0));
+    }
+
+    private static Map<String, Object> item(String name, String description, Object... more) {
+        Map<String, Object> item = new LinkedHashMap<>();
+        item.put("name", name);
+        item.put("description", description);
+        for (int i = 0; i < more.length; i += 2) {
+            item.put((String) more[i], more[i + 1]);
+        }
+        return item;
+    }
+}

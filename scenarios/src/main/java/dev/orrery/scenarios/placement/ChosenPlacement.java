@@ -1,0 +1,45 @@
+package dev.orrery.scenarios.placement;
+
+import dev.orrery.algorithms.hashing.Algorithm;
+import dev.orrery.algorithms.hashing.Placement;
+import dev.orrery.algorithms.hashing.PlacementSettings;
+import dev.orrery.reports.nodes.NodeGroup;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The placement that {@link PlacementOptions} and the node files select.
+ *
+ * @param description the algorithm and its settings, such as {@code nginx (hash consistent)}
+ * @param then the placement for the nodes of {@code --then}, which may use another hash function
+ * @param notes what was detected in the node files
+ * @param warnings reasons why the result may not be what the user meant
+ * @param keyField what the configuration hashes, as a field of an access log, such as {@code url}. If there is no such field, this is
+ *     the expression from the configuration. It is null if the configuration does not say.
+ * @param hashedPart a function from a key to the part that decides its node, such as a hash tag
+ * @param assumed whether the configuration does not hash, and the user has not asked what hashing would do
+ * @param group the nodes of {@code --nodes}, with the rest of their configuration
+ * @param isConfigured whether no option changes how the configuration chooses a server
+ * @param simulated the same placement for the {@code load-balancer} system; null unless it is to be simulated
+ */
+public record ChosenPlacement(
+        Algorithm algorithm,
+        String description,
+        Placement placement,
+        @Nullable Placement then,
+        List<String> notes,
+        List<String> warnings,
+        @Nullable String keyField,
+        UnaryOperator<byte[]> hashedPart,
+        boolean assumed,
+        NodeGroup group,
+        boolean isConfigured,
+        @Nullable PlacementSettings simulated) {
+
+    /** Copies the lists. */
+    public ChosenPlacement {
+        notes = List.copyOf(notes);
+        warnings = List.copyOf(warnings);
+    }
+}

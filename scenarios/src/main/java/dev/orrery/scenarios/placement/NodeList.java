@@ -1,0 +1,90 @@
+package dev.orrery.scenarios.placement;
+
+import dev.orrery.algorithms.hashing.Algorithm;
+import dev.orrery.algorithms.hashing.Members;
+import dev.orrery.reports.nodes.NodeFile;
+import dev.orrery.reports.nodes.NodeFileException;
+import dev.orrery.reports.nodes.NodeGroup;
+import dev.orrery.reports.nodes.PlainList;
+import dev.orrery.reports.text.TextFile;
+import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.input.TextDecoder;
+import dev.orrery.scenarios.input.UnreadableFileException;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the value of {@code --nodes} or {@code --then}: a list of nodes, or {@code @} and the name of a file. */
+public final class NodeList {
+    private static final String FILE = "@";
+    private static final int MAX_MEGABYTES = 32;
+
+    /** A comment. It may be in any encoding, since the load balancers do not read it either. */
+    private static final Pattern COMMENT = Pattern.compile("(?<![^\\s;])#[^\r\n]*");
+
+    private NodeList() {}
+
+    /**
+     * Reads only the nodes.
+     *
+     * @throws IllegalArgumentException if a node in the option is invalid
+     * @throws UnreadableFileException if a line of the file is invalid
+     * @throws FolderException if the file cannot be read
+     */
+    public static Members read(String text) throws FolderException, UnreadableFileException {
+        return read(text, null, null, "").members();
+    }
+
+    /**
+     * Reads the nodes and their settings.
+     *
+     * @param algorithm the algorithm, if it is already known
+     * @param upstream the value of {@code --upstream}
+     * @param preferred the upstream to select if the file has it and the option is absent
+     */
+    public static NodeGroup read(
+            String text, @Nullable Algorithm algorithm, @Nullable String upstream, String preferred)
+            throws FolderException, UnreadableFileException {
+        if (!text.startsWith(FILE)) {
+            return looksLikeFile(text)
+                    ? PlainList.fileName(text)
+                    : PlainList.inline(text, algorithm == Algorithm.KAFKA, algorithm == Algorithm.TWEMPROXY);
+        }
+        String name = text.substring(1);
+        String content = content(name);
+        try {
+            return NodeFile.read(content, upstream, preferred);
+        } catch (NodeFileException invalid) {
+            throw new UnreadableFileException(name, content, invalid.line(), 1, String.valueOf(invalid.getMessage()));
+        } catch (IllegalArgumentException invalid) {
+            throw new IllegalArgumentException(name + ": " + invalid.getMessage(), invalid);
+        }
+    }
+
+    /** Returns the name of the file, or else the name of the option, to start a message with. */
+    public static String origin(String option, String text) {
+        return text.startsWith(FILE) ? text.substring(1) : option;
+    }
+
+    private static boolean looksLikeFile(String text) {
+        return text.matches("[^,=]+\\.(txt|conf|cfg|ya?ml|csv|list)")
+                || (!text.contains(",") && new File(text).isFile());
+    }
+
+    private static String content(String name) throws FolderException {
+        try (InputStream in = Files.newInputStream(Path.of(name))) {
+            byte[] bytes = TextFile.bytes(in, MAX_MEGABYTES << 20);
+            if (bytes.length > MAX_MEGABYTES << 20) {
+                throw new IllegalArgumentException(name + " is larger than " + MAX_MEGABYTES
+                        + " MB, the limit for a node file. Did you mean --keys?");
+            }
+            return TextDecoder.decode(bytes, COMMENT);
+        } catch (IOException failed) {
+            throw FolderException.of("read", Path.of(name), failed);
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package dev.orrery.scenarios.source;
+
+import dev.orrery.reports.text.TextFile;
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.StudySpec;
+import dev.orrery.scenarios.input.TextDecoder;
+import dev.orrery.scenarios.invocation.Invocation;
+import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.language.InputNotes;
+import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.language.ProblemReport;
+import dev.orrery.scenarios.language.YamlReader;
+import dev.orrery.scenarios.language.keys.Catalog;
+import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.run.Subject;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The text of a scenario that is named on the command line, from which variants can be made. */
+public final class ScenarioText {
+    private final String word;
+    private final byte[] bytes;
+    private final Path directory;
+
+    private ScenarioText(String word, byte[] bytes, Path directory) {
+        this.word = word;
+        this.bytes = bytes;
+        this.directory = directory;
+    }
+
+    /**
+     * Reads the text.
+     *
+     * @param word the name of a file or a bundled scenario, or {@value ScenarioSource#STANDARD_INPUT}
+     * @throws UsageException if it does not exist or cannot be read
+     */
+    public static ScenarioText read(String word) {
+        try (InputStream in = ScenarioSource.open(word)) {
+            return new ScenarioText(word, TextFile.bytes(in, YamlReader.MAX_BYTES), ScenarioSource.directory(word));
+        } catch (IOException failed) {
+            throw new UsageException("cannot read " + word + ": " + failed.getMessage(), failed);
+        }
+    }
+
+    /** Returns the text as it was written. */
+    public String text() {
+        return TextDecoder.decodeLeniently(bytes);
+    }
+
+    /**
+     * Parses a scenario. A study is an error.
+     *
+     * @param system the name of the system on which to run the scenario; null for its own
+     * @param overrides values that are set in the scenario
+     * @throws InvalidScenarioException if the text has errors
+     */
+    public ScenarioArgument parse(@Nullable String system, Overrides overrides) {
+        return variant(system, overrides).scenario();
+    }
+
+    /** Parses a scenario that a run has stored. Error messages refer to it by the given name. */
+    public static Subject parseStored(String name, String text) {
+        return new ScenarioText(name, text.getBytes(StandardCharsets.UTF_8), Path.of(""))
+                .parse(null, Overrides.NONE)
+                .subject();
+    }
+
+    /** Parses a scenario or a study, as {@link #parse} does. Reports the warnings to the user. */
+    public Parsed variant(@Nullable String system, Overrides overrides) {
+        String text = system == null ? text() : OtherSystem.replace(system, text());
+        List<String> options = new ArrayList<>();
+        ScenarioReader.Reading reading;
+        if (system == null || text.equals(text())) {
+            reading = reading(overrides);
+        } else {
+            options.addAll(List.of(ScenarioArgument.SYSTEM, system));
+            reading = reading(
+                    ScenarioSource.name(word) + " " + String.join(" ", options),
+                    text.getBytes(StandardCharsets.UTF_8),
+                    overrides);
+        }
+        options.addAll(ScenarioArgument.options(overrides));
+        String report = new ProblemReport(reading.sources(), reading.problems()).text();
+        Scenario scenario = reading.scenario();
+        if (scenario == null && reading.study() == null) {
+            throw new InvalidScenarioException(report);
+        }
+        Invocation.report(report);
+        if (scenario == null) {
+            return new Parsed(word, null, reading.study());
+        }
+        String resolved =
+                reading.resolved() != null ? reading.resolved() : InputNotes.withoutOverridden(text, overrides);
+        return new Parsed(word, new ScenarioArgument(word, options, Subject.of(scenario, resolved, overrides)), null);
+    }
+
+    /** A valid text, which is either a scenario or a study. */
+    public record Parsed(
+            String word,
+            @Nullable ScenarioArgument argument,
+            @Nullable StudySpec study) {
+        /** Returns the scenario, and rejects a study. */
+        public ScenarioArgument scenario() {
+            if (argument == null) {
+                throw new UsageException("'" + word + "' is a study, which only `orrery run` accepts");
+            }
+            return argument;
+        }
+    }
+
+    /** Parses the text, and returns its problems without reporting them. */
+    public ScenarioReader.Reading reading(Overrides overrides) {
+        return reading(ScenarioSource.name(word), bytes, overrides);
+    }
+
+    private ScenarioReader.Reading reading(String name, byte[] content, Overrides overrides) {
+        try {
+            return ScenarioReader.read(
+                    name, new ByteArrayInputStream(content), overrides, Catalog.onClassPath(), directory);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package dev.orrery.scenarios.sweep;
+
+import dev.orrery.reports.Report;
+import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.NotDeterministicException;
+import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.folder.TracedRun;
+import dev.orrery.scenarios.result.Signature;
+import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.scenarios.run.RunOptions;
+import dev.orrery.scenarios.source.ScenarioArgument;
+import dev.orrery.sim.Progress;
+import dev.orrery.sim.random.Seed;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Writes folders for the failures of a sweep: a few runs of each of the most frequent signatures are repeated, this time with
+ * all files of a run.
+ *
+ * @param argument the scenario
+ * @param base the folder of all runs
+ * @param progress cancelled when the command is interrupted; no folder is replaced after that
+ */
+public record FailureFolders(ScenarioArgument argument, Path base, Progress progress) {
+    /** The maximum number of signatures with folders. */
+    private static final int MAX_SIGNATURES = 10;
+
+    /**
+     * Writes the folders.
+     *
+     * @return the paths of the folders
+     * @throws FolderException if a folder cannot be written
+     * @throws NotDeterministicException if a repeated run differs from that of the sweep
+     */
+    public List<Path> write(Summary summary) throws FolderException, NotDeterministicException {
+        List<Path> written = new ArrayList<>();
+        for (Group group : summary.failures().stream().limit(MAX_SIGNATURES).toList()) {
+            for (long seed : group.signature().isCrash() ? List.<Long>of() : group.examples()) {
+                if (!progress.isCancelled()) {
+                    write(new Seed(seed), group.signature()).ifPresent(written::add);
+                }
+            }
+        }
+        return written;
+    }
+
+    /** Writes the folder of a seed; returns empty if the command is interrupted before the run has failed again. */
+    private Optional<Path> write(Seed seed, Signature signature) throws FolderException, NotDeterministicException {
+        try (RunFolder folder = RunFolder.begin(
+                base, argument.folder(), seed, argument.subject().text())) {
+            RunOptions options = RunOptions.DEFAULT.progress(progress);
+            FinishedRun run = repeat(new TracedRun(argument.subject(), seed, options, folder), seed);
+            boolean same = Signature.of(run.result()).filter(signature::equals).isPresent();
+            if (progress.isCancelled()) {
+                return Optional.empty();
+            }
+            if (!same) {
+                throw new NotDeterministicException("seed " + seed.brief() + " failed in the sweep with " + signature
+                        + ", but not when it was replayed");
+            }
+            String reproduce =
+                    argument.reproduction(folder.path(), seed, List.of()).anywhere();
+            Report.writePage(folder, SavedRun.save(folder, argument.subject(), run, reproduce));
+            folder.finish();
+            folder.link();
+            return Optional.of(folder.path());
+        }
+    }
+
+    private static FinishedRun repeat(TracedRun run, Seed seed) throws FolderException, NotDeterministicException {
+        try {
+            return run.ifItFails();
+        } catch (NotDeterministicException different) {
+            throw new NotDeterministicException("seed " + seed.brief() + ": " + different.getMessage());
+        }
+    }
+}
