@@ -1,6 +1,9 @@
 package dev.orrery.acceptance;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -24,6 +27,17 @@ import org.jspecify.annotations.NullMarked;
 /** The rules of the architecture: the direction of dependencies, and the forbidden contents of packages. */
 @AnalyzeClasses(packages = "dev.orrery", importOptions = ProductClasses.class)
 final class ArchitectureTest {
+    /** The checkers, their workloads and the history files. Certificates are plain results, which the engine passes on. */
+    private static final DescribedPredicate<JavaClass> CHECKERS_AND_FILE_READERS = resideInAnyPackage(
+                    "dev.orrery.sim.[check|history|workload].*..", "dev.orrery.sim.explore..")
+            .and(resideOutsideOfPackage("dev.orrery.sim.check.certificate"));
+
+    /** Hashing, locks and Raft, with the packages that they are built from. */
+    private static final DescribedPredicate<JavaClass> CORE_ALGORITHMS = resideInAnyPackage(
+            "dev.orrery.algorithms",
+            "dev.orrery.algorithms.[hashing|lock|raft]..",
+            "dev.orrery.algorithms.[encoding|mutant|procedure|statemachine]..");
+
     @ArchTest
     static final ArchTests oneWriter = ArchTests.in(OneWriterRules.class);
 
@@ -81,6 +95,20 @@ final class ArchitectureTest {
             .whereLayer("balance")
             .mayOnlyBeAccessedByLayers("scenarios")
             .ensureAllClassesAreContainedInArchitecture();
+
+    @ArchTest
+    static final ArchRule engineNeedsNoCheckerOrFileReader = noClasses()
+            .that(resideInAnyPackage("dev.orrery.sim..").and(not(CHECKERS_AND_FILE_READERS)))
+            .should()
+            .dependOnClassesThat(CHECKERS_AND_FILE_READERS)
+            .because("the engine must be readable on its own");
+
+    @ArchTest
+    static final ArchRule hashingLocksAndRaftNeedNoOtherSystem = noClasses()
+            .that(CORE_ALGORITHMS)
+            .should()
+            .dependOnClassesThat(resideInAnyPackage("dev.orrery.algorithms..").and(not(CORE_ALGORITHMS)))
+            .because("hashing, locks and Raft must be readable on their own");
 
     @ArchTest
     static final ArchRule packagesFormNoCycle =
