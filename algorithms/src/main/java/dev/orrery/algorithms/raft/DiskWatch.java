@@ -24,11 +24,16 @@ final class DiskWatch implements ReplicaStorage.Listener {
         }
         host.note("recovered", "entries", persistent.log().lastIndex());
         if (server.options().reads().mode() == ReadOptions.ReadMode.LEASE
-                && server.rules().assumesLeaseAfterRestart()) {
+                && !server.bugs().forgetsLeaseInRestart()) {
+            // Before its crash, the server may have confirmed a lease that still holds.
             server.elections().heardOfLease();
         }
-        boolean leads = server.rules().leadsAfterRestart(persistent, server.self());
-        server.become(leads ? new Leader(server) : new Follower(server));
+        if (server.bugs().leadsAfterRestart(persistent, server.self())) {
+            server.become(new Leader(server));
+        } else {
+            // Servers start as followers (§5.2).
+            server.become(new Follower(server));
+        }
         persistent.flush();
     }
 

@@ -89,9 +89,10 @@ final class Follower extends Role {
         holds(log.lastIndex() >= request.lastNewIndex(), "the log has all entries that the leader sent");
     }
 
+    /** Acknowledges the log up to the last received entry (§5.3). Later entries may come from another leader. */
     private void accept(NodeId from, AppendEntries request, PersistentState persistent) {
         RaftRules rules = server.rules();
-        long index = rules.acknowledgedIndex(request.lastNewIndex(), persistent.log());
+        long index = server.bugs().acknowledgedIndex(request.lastNewIndex(), persistent.log());
         rules.acknowledge(
                 persistent,
                 server.outbox(),

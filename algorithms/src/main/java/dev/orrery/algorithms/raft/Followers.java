@@ -56,8 +56,9 @@ final class Followers {
         return electorate(configuration.voters(), configuration);
     }
 
+    /** Returns the servers that count towards a majority: voters, but not learners (dissertation §4.2.1). */
     private Electorate electorate(List<NodeId> half, Configuration configuration) {
-        List<NodeId> counted = server.rules().counted(half, configuration);
+        List<NodeId> counted = server.bugs().counted(half, configuration);
         Progress[] others = counted.stream()
                 .map(this::progress)
                 .filter(progress -> progress != null)
@@ -87,11 +88,11 @@ final class Followers {
 
     /** Returns the latest round of heartbeats that enough servers have confirmed for reads (dissertation §6.4). */
     long confirmedRound(long latest) {
-        long round = voters.reachedBy(server.rules().readQuorum(voters.majority()), latest, Progress::round);
+        long round = voters.reachedBy(server.bugs().readQuorum(voters.majority()), latest, Progress::round);
         Electorate half = outgoing;
         return half == null
                 ? round
-                : Math.min(round, half.reachedBy(server.rules().readQuorum(half.majority()), latest, Progress::round));
+                : Math.min(round, half.reachedBy(server.bugs().readQuorum(half.majority()), latest, Progress::round));
     }
 
     /** Whether a majority was heard from after a time, in nanoseconds by the leader's monotonic clock (dissertation §6.2). */

@@ -100,12 +100,12 @@ final class Leader extends Role {
                 && !followers.hasActiveMajority(server.clock().monotonic() - electionTimeout);
     }
 
-    /** Keeps the entries after a snapshot that is being sent, since the follower needs them next. */
+    /** Keeps the entries after a snapshot that is being sent, since the follower needs them next. A follower that is down gets a snapshot later (§7). */
     @Override
     long neededAfter() {
         long index = Long.MAX_VALUE;
         for (Progress progress : followers.all()) {
-            index = Math.min(index, server.rules().keptAfter(progress.neededAfter(), progress.matchIndex()));
+            index = Math.min(index, server.bugs().keptAfter(progress.neededAfter(), progress.matchIndex()));
         }
         return index;
     }
@@ -138,7 +138,7 @@ final class Leader extends Role {
     @Override
     void clientRequest(NodeId client, ClientRequest request) {
         Command command = request.command();
-        if (!server.rules().goesThroughLog(command)) {
+        if (server.bugs().skipsLog(command)) {
             server.replyFromState(client, command);
         } else if (transfer.isUnderWay()) {
             server.reply(client, ClientReply.notLeader(command.sequenceNum(), null));

@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
 final class Membership {
     private final Configuration initial;
     private final PersistentState persistent;
-    private final RaftRules rules;
+    private final BugHooks bugs;
     private Configuration latest;
     private @Nullable Members members;
 
     /** @param initial the configuration of the new cluster, before the first entry */
-    Membership(Configuration initial, PersistentState persistent, RaftRules rules) {
+    Membership(Configuration initial, PersistentState persistent, BugHooks bugs) {
         this.initial = initial;
         this.persistent = persistent;
-        this.rules = rules;
+        this.bugs = bugs;
         this.latest = initial;
     }
 
@@ -39,7 +39,7 @@ final class Membership {
         long entry = persistent.log().lastConfiguration(index);
         Snapshot snapshot = persistent.snapshot();
         if (snapshot != null && entry <= snapshot.lastIncludedIndex() && index >= snapshot.lastIncludedIndex()) {
-            return rules.restored(snapshot.configuration());
+            return bugs.restored(snapshot.configuration());
         }
         Configuration configuration =
                 entry == 0 ? null : persistent.log().entry(entry).configuration();

@@ -55,7 +55,8 @@ final class MembershipChanges {
         this.contact = contact;
         this.resign = resign;
         settled = server.membership().at(server.commitIndex());
-        active = server.rules().completesChanges()
+        // A new leader completes the changes that earlier leaders have started (§6).
+        active = !server.bugs().abandonsChanges()
                 && (settled.isJoint() || server.membership().currentIndex() > server.commitIndex());
     }
 

@@ -3,13 +3,11 @@ package dev.orrery.algorithms.raft;
 import dev.orrery.algorithms.raft.RaftMessage.AppendEntriesReply;
 import dev.orrery.algorithms.raft.RaftMessage.InstallSnapshot;
 import dev.orrery.algorithms.raft.RaftMessage.RequestVoteReply;
-import dev.orrery.algorithms.statemachine.Command;
 import dev.orrery.algorithms.statemachine.EffectListener;
 import dev.orrery.algorithms.statemachine.Sessions;
 import dev.orrery.algorithms.statemachine.StateMachine;
 import dev.orrery.sim.node.NodeId;
 import java.util.Collection;
-import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +17,22 @@ import org.jspecify.annotations.Nullable;
  * <p>They are separate from the code that carries them out, so that a planted bug can override a single one. None has any state.
  */
 public class RaftRules {
+    private final BugHooks bugs;
+
+    /** Creates the paper's rules. */
+    public RaftRules() {
+        this(new BugHooks());
+    }
+
+    /** Creates the paper's rules for a server with a bug that is planted outside them. */
+    public RaftRules(BugHooks bugs) {
+        this.bugs = bugs;
+    }
+
+    /** Returns the hooks for planted bugs, which are not part of Raft. */
+    public final BugHooks bugs() {
+        return bugs;
+    }
 
     // Elections.
 
@@ -98,14 +112,6 @@ public class RaftRules {
         return leaderTerm >= currentTerm;
     }
 
-    /** Called when a leader or candidate becomes a follower within its term. It keeps its vote, since it has one per term (§5.2). */
-    public void stepDown(PersistentState persistent) {}
-
-    /** Whether a restarted server leads at once: never, since leaders are elected (§5.2: "start as followers"). */
-    public boolean leadsAfterRestart(PersistentState persistent, NodeId self) {
-        return false;
-    }
-
     /**
      * Writes term and vote to stable storage (Fig. 2), in one record, so that a crash cannot separate them.
      *
@@ -126,21 +132,28 @@ public class RaftRules {
     // Replication.
 
     /**
+     * Whether a follower's log equals the leader's up to the entry just before the new ones (§5.3), so that they may be appended
+     * there. An entry that the follower has discarded is committed, so the leader has it too (§7).
+     */
+    public boolean agrees(LogView log, long prevLogIndex, long prevLogTerm) {
+        return log.matches(prevLogIndex, prevLogTerm);
+    }
+
+    /**
+     * Whether a follower already has an entry that its leader sends (§5.3): its log has one with the same index and term, or a
+     * snapshot includes it. Snapshots include committed entries only (§7).
+     *
+     * @param prevLogIndex the index before the first entry of the message
+     */
+    public boolean isKnown(LogView log, long prevLogIndex, long index, long term) {
+        return index < log.firstIndex() || log.matches(index, term);
+    }
+
+    /**
      * Acknowledges entries to the leader once they are durable (Fig. 2: "updated on stable storage before responding to RPCs").
      */
     public void acknowledge(PersistentState persistent, Outbox outbox, NodeId leader, AppendEntriesReply reply) {
         outbox.whenDurable(leader, reply);
-    }
-
-    /**
-     * Returns the index up to which a follower confirms that its log equals the leader's: the last of the received entries
-     * (§5.3). Later entries of its log may come from another leader.
-     *
-     * @param lastNewIndex the last received entry, or the one before them if there are none
-     * @param log the follower's, with these entries
-     */
-    public long acknowledgedIndex(long lastNewIndex, LogView log) {
-        return lastNewIndex;
     }
 
     /**
@@ -172,56 +185,6 @@ public class RaftRules {
     }
 
     /**
-     * Whether a follower's log equals the leader's up to the entry just before the new ones (§5.3), so that they may be appended
-     * there. An entry that the follower has discarded is committed, so the leader has it too (§7).
-     */
-    public boolean agrees(LogView log, long prevLogIndex, long prevLogTerm) {
-        return log.matches(prevLogIndex, prevLogTerm);
-    }
-
-    /**
-     * Whether a follower already has an entry that its leader sends (§5.3): its log has one with the same index and term, or a
-     * snapshot includes it. Snapshots include committed entries only (§7).
-     *
-     * @param prevLogIndex the index before the first entry of the message
-     */
-    public boolean isKnown(LogView log, long prevLogIndex, long index, long term) {
-        return index < log.firstIndex() || log.matches(index, term);
-    }
-
-    /**
-     * Returns the index after which a leader keeps entries for a follower: those that it needs to catch up now. One that is down for long
-     * gets a snapshot when it returns (§7).
-     *
-     * @param needed that of a follower that is catching up, else {@code Long.MAX_VALUE}
-     * @param matchIndex the last entry that the follower is known to have
-     */
-    public long keptAfter(long needed, long matchIndex) {
-        return needed;
-    }
-
-    /** Whether a chunk of a snapshot is accepted: if it arrived undamaged. */
-    public boolean acceptsChunk(InstallSnapshot chunk) {
-        return chunk.isWhole();
-    }
-
-    /**
-     * Whether a snapshot is received and installed: only if it includes more than is committed here, so that the applied state
-     * never goes back.
-     */
-    public boolean isNewer(long lastIncludedIndex, long commitIndex) {
-        return lastIncludedIndex > commitIndex;
-    }
-
-    /**
-     * Whether a follower keeps the rest of its log when it installs a snapshot (Fig. 13, receiver 6 and 7): only if it has the
-     * snapshot's last entry. Otherwise the log conflicts with committed entries, or ends before them, and is discarded.
-     */
-    public boolean keepsLog(LogView log, long lastIncludedIndex, long lastIncludedTerm) {
-        return log.matches(lastIncludedIndex, lastIncludedTerm);
-    }
-
-    /**
      * Whether a leader may commit an entry by counting its replicas (§5.4.2): only entries of its own term. Earlier ones are
      * committed indirectly with them (Fig. 8).
      */
@@ -247,11 +210,6 @@ public class RaftRules {
 
     // Membership.
 
-    /** Returns the servers that count towards a majority of voters: the voters alone, not learners (dissertation §4.2.1). */
-    public List<NodeId> counted(List<NodeId> voters, Configuration configuration) {
-        return voters;
-    }
-
     /**
      * Returns the index up to which a log is replicated while a joint configuration is in force (§6): both majorities must have
      * it.
@@ -271,25 +229,30 @@ public class RaftRules {
         return committedTerm == currentTerm;
     }
 
-    /** Whether a new leader completes the membership changes that earlier leaders have started (§6). */
-    public boolean completesChanges() {
-        return true;
+    // Snapshots.
+
+    /** Whether a chunk of a snapshot is accepted: if it arrived undamaged. */
+    public boolean acceptsChunk(InstallSnapshot chunk) {
+        return chunk.isWhole();
     }
 
-    /** Returns the configuration to use after restoring a snapshot (§7): the snapshot's, joint or not. */
-    public Configuration restored(Configuration configuration) {
-        return configuration;
+    /**
+     * Whether a snapshot is received and installed: only if it includes more than is committed here, so that the applied state
+     * never goes back.
+     */
+    public boolean isNewer(long lastIncludedIndex, long commitIndex) {
+        return lastIncludedIndex > commitIndex;
+    }
+
+    /**
+     * Whether a follower keeps the rest of its log when it installs a snapshot (Fig. 13, receiver 6 and 7): only if it has the
+     * snapshot's last entry. Otherwise the log conflicts with committed entries, or ends before them, and is discarded.
+     */
+    public boolean keepsLog(LogView log, long lastIncludedIndex, long lastIncludedTerm) {
+        return log.matches(lastIncludedIndex, lastIncludedTerm);
     }
 
     // Clients.
-
-    /**
-     * Whether a leader appends a command to its log: always, even for reads, since it cannot be sure that it still leads
-     * (dissertation §6.4).
-     */
-    public boolean goesThroughLog(Command command) {
-        return true;
-    }
 
     /**
      * Returns the index that must be applied before a read is answered: the commit index, but at least that of the leader's
@@ -299,11 +262,6 @@ public class RaftRules {
      */
     public long readIndex(long commitIndex, long firstOfTerm) {
         return Math.max(commitIndex, firstOfTerm);
-    }
-
-    /** Returns the number of servers, including the leader, that must confirm a round of heartbeats before reads are answered. */
-    public int readQuorum(int majority) {
-        return majority;
     }
 
     /**
@@ -325,19 +283,6 @@ public class RaftRules {
      */
     public boolean leaseHolds(long now, long leaseUntil) {
         return now < leaseUntil;
-    }
-
-    /**
-     * Whether a leader gives up its lease before it asks another server to stand for election (dissertation §6.4.1). Voters do not wait for the
-     * end of a lease in that election.
-     */
-    public boolean givesUpLeaseForTransfer() {
-        return true;
-    }
-
-    /** Whether a restarted server ignores candidates for an election timeout: before its crash, it may have confirmed a lease that still holds. */
-    public boolean assumesLeaseAfterRestart() {
-        return true;
     }
 
     /** Creates the sessions that apply each command exactly once, even if its client repeats it (dissertation §6.3). */

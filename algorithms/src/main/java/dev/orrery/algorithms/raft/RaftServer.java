@@ -70,7 +70,7 @@ public final class RaftServer implements Process, RaftState, TrackedProcess {
         this.rules = rules;
         persistent = new PersistentState(host, rules, new DiskWatch(this, host));
         blockingStorage = new BlockingStorage(persistent, options.performance());
-        membership = new Membership(Configuration.initial(servers), persistent, rules);
+        membership = new Membership(Configuration.initial(servers), persistent, rules.bugs());
         outbox = new Outbox(host, persistent);
         applier = new Applier(
                 host,
@@ -220,9 +220,9 @@ public final class RaftServer implements Process, RaftState, TrackedProcess {
         }
     }
 
-    /** Becomes a follower within the current term. */
+    /** Becomes a follower within the current term. The server keeps its vote, since it has one per term (§5.2). */
     void stepDown() {
-        rules.stepDown(persistent);
+        bugs().steppingDown(persistent);
         become(new Follower(this));
     }
 
@@ -349,6 +349,10 @@ public final class RaftServer implements Process, RaftState, TrackedProcess {
 
     RaftRules rules() {
         return rules;
+    }
+
+    BugHooks bugs() {
+        return rules.bugs();
     }
 
     BlockingStorage blockingStorage() {

@@ -77,7 +77,7 @@ final class Reads {
 
     /** Gives up leases, because another server shall take over and may be elected at any time (§3.10). */
     void giveUpLeases() {
-        leasesGivenUp = server.rules().givesUpLeaseForTransfer();
+        leasesGivenUp = !server.bugs().keepsLeaseInTransfer();
     }
 
     /** Starts a round if one is needed and none is in progress. Returns whether it did. */

@@ -7,7 +7,8 @@
  * followers, candidates and leaders. Storage is asynchronous (dissertation §10.2): what changes while the disk is busy
  * shares the next record and the next sync, and what depends on it waits in the {@link
  * dev.orrery.algorithms.raft.Outbox}. {@link dev.orrery.algorithms.raft.RaftRules} holds the decisions that safety rests
- * on, so that planted bugs can override one each.
+ * on, so that planted bugs can override one each. Calls to {@link dev.orrery.algorithms.raft.BugHooks} exist only for
+ * planted bugs, and you can skip them.
  */
 @NullMarked
 package dev.orrery.algorithms.raft;

@@ -1,5 +1,6 @@
 package dev.orrery.algorithms.raft.mutant;
 
+import dev.orrery.algorithms.raft.BugHooks;
 import dev.orrery.algorithms.raft.RaftRules;
 import dev.orrery.algorithms.statemachine.Command;
 import dev.orrery.algorithms.statemachine.EffectListener;
@@ -12,7 +13,7 @@ final class ClientBugs {
     private ClientBugs() {}
 
     /** R19: a leader partitioned with a minority returns stale values. */
-    static final class ReadsWithTooFew extends RaftRules {
+    static final class ReadsWithTooFew extends BugHooks {
         @Override
         public int readQuorum(int majority) {
             return Math.max(1, majority - 1);
@@ -20,10 +21,10 @@ final class ClientBugs {
     }
 
     /** R59: a leader that was deposed without knowing it returns stale values. */
-    static final class ReadsLocally extends RaftRules {
+    static final class ReadsLocally extends BugHooks {
         @Override
-        public boolean goesThroughLog(Command command) {
-            return !KeyValueStore.isRead(command.f());
+        public boolean skipsLog(Command command) {
+            return KeyValueStore.isRead(command.f());
         }
     }
 
@@ -57,18 +58,18 @@ final class ClientBugs {
     }
 
     /** R71: a successor that gets the request late is elected at once, while the old leader answers reads again. */
-    static final class KeepsLeaseInTransfer extends RaftRules {
+    static final class KeepsLeaseInTransfer extends BugHooks {
         @Override
-        public boolean givesUpLeaseForTransfer() {
-            return false;
+        public boolean keepsLeaseInTransfer() {
+            return true;
         }
     }
 
     /** R72: a server that restarts quickly helps to elect a new leader, while the old one still answers reads. */
-    static final class ForgetsLeaseInRestart extends RaftRules {
+    static final class ForgetsLeaseInRestart extends BugHooks {
         @Override
-        public boolean assumesLeaseAfterRestart() {
-            return false;
+        public boolean forgetsLeaseInRestart() {
+            return true;
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.orrery.algorithms.raft.mutant;
 
+import dev.orrery.algorithms.raft.BugHooks;
 import dev.orrery.algorithms.raft.LogView;
 import dev.orrery.algorithms.raft.Outbox;
 import dev.orrery.algorithms.raft.PersistentState;
@@ -61,9 +62,9 @@ final class ElectionBugs {
      * R05: a candidate or leader that becomes a follower votes for another candidate of the same term. The first symptom is
      * two votes in one term.
      */
-    static final class ForgetsVoteWhenSteppingDown extends RaftRules {
+    static final class ForgetsVoteWhenSteppingDown extends BugHooks {
         @Override
-        public void stepDown(PersistentState persistent) {
+        public void steppingDown(PersistentState persistent) {
             persistent.vote(null);
         }
     }
@@ -105,7 +106,7 @@ final class ElectionBugs {
      * term in their places. It takes its vote for itself and an entry of the term as proof that it was elected, so a
      * candidate that lost the election may lead as well, which breaks election safety.
      */
-    static final class LeadsAfterRestart extends RaftRules {
+    static final class LeadsAfterRestart extends BugHooks {
         @Override
         public boolean leadsAfterRestart(PersistentState persistent, NodeId self) {
             return self.equals(persistent.votedFor()) && persistent.log().lastTerm() == persistent.currentTerm();

@@ -1,5 +1,6 @@
 package dev.orrery.algorithms.raft.mutant;
 
+import dev.orrery.algorithms.raft.BugHooks;
 import dev.orrery.algorithms.raft.Configuration;
 import dev.orrery.algorithms.raft.RaftRules;
 import dev.orrery.sim.node.NodeId;
@@ -11,7 +12,7 @@ final class MembershipBugs {
     private MembershipBugs() {}
 
     /** R42: the server decides by the new majority alone, while the old majority may decide without it. */
-    static final class ForgetsOldHalf extends RaftRules {
+    static final class ForgetsOldHalf extends BugHooks {
         @Override
         public Configuration restored(Configuration configuration) {
             return new Configuration(
@@ -39,7 +40,7 @@ final class MembershipBugs {
     }
 
     /** R52: an entry that too few voters store is considered committed. */
-    static final class CountsLearners extends RaftRules {
+    static final class CountsLearners extends BugHooks {
         @Override
         public List<NodeId> counted(List<NodeId> voters, Configuration configuration) {
             List<NodeId> all = new ArrayList<>(voters);
@@ -49,10 +50,10 @@ final class MembershipBugs {
     }
 
     /** R68: two majorities must agree until an administrator requests another change. */
-    static final class LeavesChangesToOthers extends RaftRules {
+    static final class LeavesChangesToOthers extends BugHooks {
         @Override
-        public boolean completesChanges() {
-            return false;
+        public boolean abandonsChanges() {
+            return true;
         }
     }
 

@@ -41,7 +41,7 @@ public final class RaftMutants {
                             "stepping down within a term discards the vote",
                             "akka-raft #56",
                             "election safety",
-                            ElectionBugs.ForgetsVoteWhenSteppingDown::new),
+                            () -> new RaftRules(new ElectionBugs.ForgetsVoteWhenSteppingDown())),
                     mutant(
                             "R07",
                             "votes are counted instead of voters: a duplicated vote counts twice",
@@ -65,7 +65,7 @@ public final class RaftMutants {
                             "a restarted leader resumes leading its old term",
                             "KAFKA-10527",
                             "log matching",
-                            ElectionBugs.LeadsAfterRestart::new),
+                            () -> new RaftRules(new ElectionBugs.LeadsAfterRestart())),
                     mutant(
                             "R17",
                             "a candidate ignores the leader of its own term",
@@ -77,7 +77,7 @@ public final class RaftMutants {
                             "a leader serves reads with one acknowledgement too few",
                             "openraft d60f1e85",
                             "linearizable",
-                            ClientBugs.ReadsWithTooFew::new),
+                            () -> new RaftRules(new ClientBugs.ReadsWithTooFew())),
                     mutant(
                             "R20",
                             "an entry of an earlier term is committed by counting replicas",
@@ -113,7 +113,7 @@ public final class RaftMutants {
                             "a follower acknowledges its whole log",
                             "MicroRaft's own comment",
                             "leader completeness",
-                            ReplicationBugs.AcknowledgesWholeLog::new),
+                            () -> new RaftRules(new ReplicationBugs.AcknowledgesWholeLog())),
                     mutant(
                             "R33",
                             "a leader counts and applies its own entries before they are durable",
@@ -143,7 +143,7 @@ public final class RaftMutants {
                             "a snapshot restores only the new half of a joint configuration",
                             "etcd 37ab5bd",
                             "election safety",
-                            MembershipBugs.ForgetsOldHalf::new),
+                            () -> new RaftRules(new MembershipBugs.ForgetsOldHalf())),
                     mutant(
                             "R49",
                             "the membership is changed before an entry of the term is committed",
@@ -161,7 +161,7 @@ public final class RaftMutants {
                             "learners count towards a majority",
                             "MicroRaft c768342",
                             "leader completeness",
-                            MembershipBugs.CountsLearners::new),
+                            () -> new RaftRules(new MembershipBugs.CountsLearners())),
                     mutant(
                             "R55",
                             "a removed server keeps forcing leaders to step down",
@@ -173,7 +173,7 @@ public final class RaftMutants {
                             "a leader serves reads from its local state",
                             "Jepsen: etcd and Consul, 2014",
                             "linearizable",
-                            ClientBugs.ReadsLocally::new),
+                            () -> new RaftRules(new ClientBugs.ReadsLocally())),
                     mutant(
                             "R60",
                             "a leader serves reads before an entry of its term is committed",
@@ -209,7 +209,7 @@ public final class RaftMutants {
                             "a new leader does not complete the joint configuration of an earlier leader",
                             "etcd #12136",
                             "joint-consensus-completes",
-                            MembershipBugs.LeavesChangesToOthers::new),
+                            () -> new RaftRules(new MembershipBugs.LeavesChangesToOthers())),
                     mutant(
                             "R69",
                             "a pre-vote is granted although the voter hears from a leader",
@@ -221,19 +221,19 @@ public final class RaftMutants {
                             "a leader keeps the log for a follower, however long the follower is down",
                             "CockroachDB #27983",
                             "log-bounded",
-                            ReplicationBugs.KeepsLogForAll::new),
+                            () -> new RaftRules(new ReplicationBugs.KeepsLogForAll())),
                     mutant(
                             "R71",
                             "a leader keeps its lease while it hands over",
                             "dissertation §6.4.1",
                             "lease-safety",
-                            ClientBugs.KeepsLeaseInTransfer::new),
+                            () -> new RaftRules(new ClientBugs.KeepsLeaseInTransfer())),
                     mutant(
                             "R72",
                             "a restarted server votes while a lease that it acknowledged is still valid",
                             "a mutation by PIT",
                             "lease-safety",
-                            ClientBugs.ForgetsLeaseInRestart::new)));
+                            () -> new RaftRules(new ClientBugs.ForgetsLeaseInRestart()))));
 
     private RaftMutants() {}
 

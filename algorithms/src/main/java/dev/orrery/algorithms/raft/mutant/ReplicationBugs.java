@@ -1,5 +1,6 @@
 package dev.orrery.algorithms.raft.mutant;
 
+import dev.orrery.algorithms.raft.BugHooks;
 import dev.orrery.algorithms.raft.LogView;
 import dev.orrery.algorithms.raft.Outbox;
 import dev.orrery.algorithms.raft.PersistentState;
@@ -61,7 +62,7 @@ final class ReplicationBugs {
     }
 
     /** R29: the leader counts entries of a deposed leader as its own, and commits entries that only a minority has. */
-    static final class AcknowledgesWholeLog extends RaftRules {
+    static final class AcknowledgesWholeLog extends BugHooks {
         @Override
         public long acknowledgedIndex(long lastNewIndex, LogView log) {
             return log.lastIndex();
@@ -113,7 +114,7 @@ final class ReplicationBugs {
     }
 
     /** R70: the log grows until the follower returns, or the disk is full. */
-    static final class KeepsLogForAll extends RaftRules {
+    static final class KeepsLogForAll extends BugHooks {
         @Override
         public long keptAfter(long needed, long matchIndex) {
             return matchIndex;
