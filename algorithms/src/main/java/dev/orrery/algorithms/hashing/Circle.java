@@ -1,7 +1,6 @@
 package dev.orrery.algorithms.hashing;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongFunction;
 
@@ -38,7 +37,7 @@ final class Circle {
     /** Creates the circle of some points made by {@link #point(long, int)}, at least one. */
     static Circle of(long[] points) {
         long[] inOrder = new long[points.length + 1];
-        int[] first = index(points, points.length);
+        int[] first = index(points);
         int[] next = first.clone();
         int shift = shift(first.length);
         for (long point : points) {
@@ -101,15 +100,6 @@ final class Circle {
         return place;
     }
 
-    /** Returns the index of a point, or that at which it would be inserted. */
-    private int placeOf(long point) {
-        int place = search(point & ~OWNER_BITS);
-        while (place < size() && points[place] < point) {
-            place++;
-        }
-        return place;
-    }
-
     /**
      * Adds the owners from a hash on to a preference list, until it is full or the circle ends, since an owner may have no
      * points.
@@ -131,70 +121,12 @@ final class Circle {
         return table;
     }
 
-    /** Returns the circle with one more owner. The numbers of existing owners from this one on increase by 1. */
-    Circle plus(int owner, long[] joining) {
-        long[] added = joining.clone();
-        Arrays.sort(added);
-        long[] next = new long[points.length + added.length];
-        int from = 0;
-        for (int i = 0; i < added.length; i++) {
-            int to = placeOf(added[i]);
-            System.arraycopy(points, from, next, from + i, to - from);
-            from = to;
-        }
-        System.arraycopy(points, from, next, from + added.length, size() - from);
-        for (int place = 0; place < next.length; place++) {
-            // Adds 1 if the owner is not below the new one. Without a branch, the loop can be vectorized.
-            next[place] += (owner - 1 - (next[place] & OWNER_BITS)) >>> 63;
-        }
-        for (int i = 0; i < added.length; i++) {
-            next[placeOf(added[i]) + i] = added[i];
-        }
-        return new Circle(next, indexAfter(added, 1, next));
-    }
-
-    /** Returns the circle without an owner. The numbers of higher owners decrease by 1. */
-    Circle minus(int owner, long[] leaving) {
-        long[] gone = leaving.clone();
-        Arrays.sort(gone);
-        long[] next = new long[points.length - gone.length];
-        int from = 0;
-        for (int i = 0; i < gone.length; i++) {
-            // An owner may have two equal points; each is removed once.
-            int to = Math.max(from, placeOf(gone[i]));
-            System.arraycopy(points, from, next, from - i, to - from);
-            from = to + 1;
-        }
-        System.arraycopy(points, from, next, from - gone.length, size() - from);
-        for (int place = 0; place < next.length; place++) {
-            next[place] -= (owner - (next[place] & OWNER_BITS)) >>> 63;
-        }
-        return new Circle(next, indexAfter(gone, -1, next));
-    }
-
-    /** Returns the index after some points were added or removed; {@code step} is 1 or -1 for each of them. */
-    private int[] indexAfter(long[] changed, int step, long[] nextPoints) {
-        if (buckets(nextPoints.length - 1) != first.length) {
-            return index(nextPoints, nextPoints.length - 1);
-        }
-        int[] next = new int[first.length];
-        int bucket = 0;
-        for (int i = 0; i <= changed.length; i++) {
-            int end = i < changed.length ? 1 + (int) ((changed[i] ^ SIGN_BIT) >>> shift) : next.length;
-            int moved = i * step;
-            for (; bucket < end; bucket++) {
-                next[bucket] = first[bucket] + moved;
-            }
-        }
-        return next;
-    }
-
     /** Returns, for each value of the highest bits, the number of points before it. */
-    private static int[] index(long[] points, int size) {
-        int[] buckets = new int[buckets(size)];
+    private static int[] index(long[] points) {
+        int[] buckets = new int[buckets(points.length)];
         int shift = shift(buckets.length);
-        for (int i = 0; i < size; i++) {
-            buckets[(int) ((points[i] ^ SIGN_BIT) >>> shift)]++;
+        for (long point : points) {
+            buckets[(int) ((point ^ SIGN_BIT) >>> shift)]++;
         }
         int before = 0;
         for (int bucket = 0; bucket < buckets.length; bucket++) {

@@ -14,17 +14,13 @@ import org.apiguardian.api.API;
  * belongs to the member with the first point at or after the key's hash, wrapping around from the highest point to the lowest.
  *
  * <p>A member's points depend only on its name and weight, so the same members always produce the same ring. When a member joins, keys move
- * only to that member. When a member leaves, only its own keys move. A changed ring is derived from the previous ring, which is much faster
- * than rebuilding it.
+ * only to that member. When a member leaves, only its own keys move.
  *
  * <p>Sources: Karger et al., <i>Consistent Hashing and Random Trees</i>, STOC 1997; DeCandia et al., <i>Dynamo</i>, SOSP 2007, §4.2 for
  * virtual nodes and §4.3 for the preference list.
  */
 @API(status = STABLE, since = "0.1.0")
 public final class Ring extends CirclePlacement {
-    /** The number of changed members above which a ring is built from scratch. */
-    private static final int MANY_CHANGES = 8;
-
     private static final int MAX_POINTS = 1 << 30;
 
     private final int vnodes;
@@ -85,43 +81,7 @@ public final class Ring extends CirclePlacement {
 
     @Override
     public Ring with(Members next) {
-        List<Member> leaving = missing(members(), next);
-        List<Member> joining = missing(next, members());
-        if (leaving.size() + joining.size() > MANY_CHANGES
-                || leaving.size() == members().size()) {
-            return of(next, vnodes);
-        }
-        size(next, vnodes);
-        Circle changed = circle();
-        // In descending order, and then in ascending order, so that each index is right at that moment.
-        for (int i = leaving.size() - 1; i >= 0; i--) {
-            Member member = leaving.get(i);
-            int place = members().indexOf(member.name());
-            changed = changed.minus(place, points(member, place, vnodes));
-        }
-        for (Member member : joining) {
-            int place = next.indexOf(member.name());
-            changed = changed.plus(place, points(member, place, vnodes));
-        }
-        return new Ring(next, vnodes, changed);
-    }
-
-    /** Returns the members that the others lack, or have with another number of points, in order. */
-    private List<Member> missing(Members some, Members others) {
-        List<Member> missing = new ArrayList<>();
-        int place = 0;
-        for (Member member : some) {
-            while (place < others.size() && others.get(place).name().compareTo(member.name()) < 0) {
-                place++;
-            }
-            boolean kept = place < others.size()
-                    && others.get(place).name().equals(member.name())
-                    && count(others.get(place), vnodes) == count(member, vnodes);
-            if (!kept) {
-                missing.add(member);
-            }
-        }
-        return missing;
+        return of(next, vnodes);
     }
 
     /** Returns the total number of points (virtual nodes) on the ring. */

@@ -18,14 +18,6 @@ final class CircleTest {
         assertEquals(0, circle.ownerAt(at(-2)), "after the highest point, the lowest follows");
     }
 
-    @Test
-    void equalPointsAreAddedAndRemovedOneByOne() {
-        Circle without = Circle.of(points(0, 2));
-        assertPlaces("5:0 5:1 7:0 -3:0 -3:1 -3:1", without);
-        assertPlaces("5:0 5:1 7:0 -3:0 -3:1 -3:1", Circle.of(points(0, 1, 2)).minus(1, points(1, HASHES[1])));
-        assertPlaces("5:0 5:1 5:1 5:2 7:0 9:1 -3:0 -3:2 -3:2", without.plus(1, points(1, HASHES[1])));
-    }
-
     /** Returns the points of owners from 0 on, with the hashes of the given rows. */
     private static long[] points(int... rows) {
         LongStream.Builder points = LongStream.builder();

@@ -7,7 +7,6 @@ import dev.orrery.algorithms.hashing.Member;
 import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.algorithms.hashing.ReplicatedPlacement;
-import dev.orrery.algorithms.hashing.Ring;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,12 +14,8 @@ import java.util.Locale;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The lookup of a key, compared with the hash of the key alone; and a change of the ring, compared with building a new one.
- */
+/** The lookup of a key, compared with the hash of the key alone. */
 final class HashingBenchmarks {
-    private static final int VNODES = 100;
-
     /** The number of keys, of 16 characters each: small enough to leave the cache to the placement. */
     private static final int KEYS = 1 << 10;
 
@@ -48,13 +43,7 @@ final class HashingBenchmarks {
                 owner("jumpback", nodes, 0, new Goal("ratio", 1.7)),
                 owner("jump", nodes, 0, null),
                 threeReplicas("ring", nodes, null),
-                threeReplicas("choose-k", nodes, new Goal("ratio", 7)),
-                new BenchmarkCase(
-                        "change of a ring of " + nodes + ", vs. rebuild",
-                        FigureUnit.MICROSECONDS,
-                        () -> change(nodes),
-                        () -> rebuild(nodes),
-                        new Goal("value", 200)));
+                threeReplicas("choose-k", nodes, new Goal("ratio", 7)));
     }
 
     private static BenchmarkCase owner(String algorithm, int nodes, int size, @Nullable Goal goal) {
@@ -114,29 +103,6 @@ final class HashingBenchmarks {
             }
             // The sum is kept, so that the compiler cannot remove the work.
             sum[0] += results;
-            return events;
-        };
-    }
-
-    private static Work change(int nodes) {
-        Ring[] ring = {Ring.of(members(nodes), VNODES)};
-        return events -> {
-            for (long i = 0; i < events; i++) {
-                Members members = ring[0].members();
-                ring[0] = ring[0].with(
-                        members.size() == nodes ? members.join(new Member("node-x")) : members.leave("node-x"));
-            }
-            return events;
-        };
-    }
-
-    private static Work rebuild(int nodes) {
-        Members members = members(nodes);
-        long[] sum = {0};
-        return events -> {
-            for (long i = 0; i < events; i++) {
-                sum[0] += Ring.of(members, VNODES).locate(i);
-            }
             return events;
         };
     }
