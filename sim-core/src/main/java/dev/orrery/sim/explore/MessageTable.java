@@ -1,5 +1,7 @@
 package dev.orrery.sim.explore;
 
+import dev.orrery.sim.collection.IntList;
+import dev.orrery.sim.collection.LongIntMap;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.trace.RecordShapes;
 import java.util.ArrayList;

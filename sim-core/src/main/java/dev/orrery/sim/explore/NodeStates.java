@@ -1,6 +1,8 @@
 package dev.orrery.sim.explore;
 
 import dev.orrery.sim.ProcessFactory;
+import dev.orrery.sim.collection.IntList;
+import dev.orrery.sim.collection.LongIntMap;
 import dev.orrery.sim.explore.UntimedHost.TimerId;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;

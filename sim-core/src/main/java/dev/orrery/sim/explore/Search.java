@@ -3,6 +3,7 @@ package dev.orrery.sim.explore;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.orrery.sim.Progress;
+import dev.orrery.sim.collection.LongIntMap;
 import dev.orrery.sim.explore.Exploration.Ending;
 import dev.orrery.sim.explore.PathReplay.InFlight;
 import dev.orrery.sim.explore.UntimedHost.TimerId;

@@ -1,6 +1,7 @@
 package dev.orrery.sim.explore;
 
 import dev.orrery.sim.check.Invariant;
+import dev.orrery.sim.collection.LongIntMap;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.trace.RecordShapes;
 import java.util.ArrayList;
@@ -91,14 +92,10 @@ final class StatefulInvariant {
         long key = (long) before << 34 | (long) state << 2 | cause.code;
         int found = next.get(key);
         if (found == LongIntMap.NONE) {
-            found = encode(compute(before, state, cause));
+            found = compute(before, state, cause);
             next.put(key, found);
         }
-        return (found & 1) == 0 ? found >> 1 : -1 - (found >> 1);
-    }
-
-    private static int encode(int stateOrViolation) {
-        return stateOrViolation >= 0 ? stateOrViolation << 1 : (-1 - stateOrViolation) << 1 | 1;
+        return found;
     }
 
     /** Returns the message of a violation. */

@@ -1,6 +1,7 @@
 package dev.orrery.sim.explore;
 
 import dev.orrery.sim.check.Invariant;
+import dev.orrery.sim.collection.LongIntMap;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import java.util.ArrayList;

@@ -1,5 +1,8 @@
 package dev.orrery.sim.explore;
 
+import dev.orrery.sim.collection.IntList;
+import dev.orrery.sim.collection.LongIntMap;
+
 /** The visited states, by hash, each with the transition that led to it first. Takes some 30 bytes for each state. */
 final class VisitedStates {
     private static final int NO_PARENT = -1;

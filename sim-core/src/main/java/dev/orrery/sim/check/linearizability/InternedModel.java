@@ -1,6 +1,7 @@
 package dev.orrery.sim.check.linearizability;
 
 import dev.orrery.sim.check.model.Model;
+import dev.orrery.sim.collection.LongIntMap;
 import dev.orrery.sim.history.Operation;
 import java.util.ArrayList;
 import java.util.Arrays;

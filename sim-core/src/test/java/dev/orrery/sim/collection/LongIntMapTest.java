@@ -1,4 +1,4 @@
-package dev.orrery.sim.check.linearizability;
+package dev.orrery.sim.collection;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -34,5 +34,18 @@ final class LongIntMapTest {
             table.put(size, size);
             assertTrue(size < 64 || table.bytes() <= 24L * size, table.bytes() + " bytes for " + size + " entries");
         }
+    }
+
+    @Test
+    void anyKeyCanBeStoredAndReplaced() {
+        LongIntMap table = new LongIntMap();
+        long[] keys = {0, -1, Long.MIN_VALUE, Long.MAX_VALUE};
+        for (long key : keys) {
+            assertEquals(LongIntMap.NONE, table.get(key));
+            table.put(key, 0);
+            table.put(key, -1);
+            assertEquals(-1, table.get(key));
+        }
+        assertEquals(keys.length, table.size());
     }
 }
