@@ -2,6 +2,7 @@ package dev.orrery.algorithms.hashing;
 
 import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.orrery.sim.collection.Bisection;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -75,20 +76,8 @@ public final class Members implements Iterable<Member> {
 
     /** Returns the index of a member in name order, or a negative number if no member has the given name. */
     public int indexOf(String name) {
-        int low = 0;
-        int high = sorted.length - 1;
-        while (low <= high) {
-            int middle = (low + high) >>> 1;
-            int order = sorted[middle].name().compareTo(name);
-            if (order == 0) {
-                return middle;
-            } else if (order < 0) {
-                low = middle + 1;
-            } else {
-                high = middle - 1;
-            }
-        }
-        return -low - 1;
+        int index = Bisection.first(sorted.length, i -> sorted[i].name().compareTo(name) >= 0);
+        return index < sorted.length && sorted[index].name().equals(name) ? index : -index - 1;
     }
 
     /** Returns the number of zones. All members without a zone count as one zone. */

@@ -3,6 +3,7 @@ package dev.orrery.sim.history;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.orrery.sim.collection.IntList;
 import dev.orrery.sim.history.Operation.Outcome;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -78,12 +79,11 @@ public final class History {
     private long[] places = {};
 
     /** The events: the index of an operation for its invocation, {@code ~index} for its completion. */
-    private int[] events = new int[64];
+    private final IntList events = new IntList();
 
     /** The indices of the reads that are marked as final. */
     private final BitSet finalReads = new BitSet();
 
-    private int eventCount;
     private long lastAt;
     private boolean isTimed = true;
     private boolean hasClock = true;
@@ -349,7 +349,7 @@ public final class History {
     public void fault(String f, String what, long at) {
         requireName(f);
         requireNotBefore(at);
-        faults.add(new Fault(f, what, at, eventCount));
+        faults.add(new Fault(f, what, at, events.size()));
         lastAt = at;
     }
 
@@ -416,13 +416,13 @@ public final class History {
         return new AbstractList<>() {
             @Override
             public Event get(int i) {
-                int event = events[Objects.checkIndex(i, eventCount)];
+                int event = events.get(Objects.checkIndex(i, events.size()));
                 return event >= 0 ? new Event(operations.get(event), true) : new Event(operations.get(~event), false);
             }
 
             @Override
             public int size() {
-                return eventCount;
+                return events.size();
             }
         };
     }
@@ -450,10 +450,7 @@ public final class History {
     }
 
     private void append(int event, long at) {
-        if (eventCount == events.length) {
-            events = Arrays.copyOf(events, 2 * eventCount);
-        }
-        events[eventCount++] = event;
+        events.add(event);
         lastAt = at;
     }
 

@@ -5,6 +5,7 @@ import dev.orrery.sim.check.certificate.Explanation.Attempt;
 import dev.orrery.sim.check.explain.BruteForceSearch.Finding;
 import dev.orrery.sim.check.explain.Decider.Answer;
 import dev.orrery.sim.check.model.Model;
+import dev.orrery.sim.collection.Bisection;
 import dev.orrery.sim.history.Interval;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
@@ -132,17 +133,7 @@ public final class Explainer {
 
         /** Finds the first illegal return by bisection: once illegal, a growing prefix of the history stays illegal. */
         private static Interval firstIllegal(List<Interval> returns, List<Interval> minimal, Decider decider) {
-            int low = 0;
-            int high = returns.size() - 1;
-            while (low < high) {
-                int middle = (low + high) >>> 1;
-                if (decider.decide(openAfter(returns.get(middle).returned(), minimal)) == Answer.ILLEGAL) {
-                    high = middle;
-                } else {
-                    low = middle + 1;
-                }
-            }
-            return returns.get(high);
+            return returns.get(Bisection.first(returns.size() - 1, i -> decider.decide(openAfter(returns.get(i).returned(), minimal)) == Answer.ILLEGAL));
         }
 
         /** A legal order of the operations that had returned before the illegal one; null if none is found. */

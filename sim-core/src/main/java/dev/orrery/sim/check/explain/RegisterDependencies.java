@@ -1,6 +1,7 @@
 package dev.orrery.sim.check.explain;
 
 import dev.orrery.sim.check.model.Model;
+import dev.orrery.sim.collection.Bisection;
 import dev.orrery.sim.history.CompareAndSet;
 import dev.orrery.sim.history.Interval;
 import dev.orrery.sim.history.Operation;
@@ -135,16 +136,6 @@ final class RegisterDependencies implements Dependencies.Rule {
 
     /** The number of operations in a list that were invoked before a position in the history. */
     private int countInvokedBefore(int place, List<Integer> some) {
-        int low = 0;
-        int high = some.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (object.get(some.get(middle)).invoked() < place) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return Bisection.first(some.size(), i -> object.get(some.get(i)).invoked() >= place);
     }
 }

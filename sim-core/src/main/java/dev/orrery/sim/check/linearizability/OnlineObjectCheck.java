@@ -2,6 +2,7 @@ package dev.orrery.sim.check.linearizability;
 
 import dev.orrery.sim.check.linearizability.Search.Checkpoint;
 import dev.orrery.sim.check.model.Model;
+import dev.orrery.sim.collection.Bisection;
 import dev.orrery.sim.history.Interval;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
@@ -235,17 +236,8 @@ final class OnlineObjectCheck<S> {
     }
 
     private Retained<S> invokedAt(int place) {
-        int low = 0;
-        int high = retained.size() - 1;
-        while (low < high) {
-            int middle = (low + high + 1) >>> 1;
-            if (retained.get(middle).invoked <= place) {
-                low = middle;
-            } else {
-                high = middle - 1;
-            }
-        }
-        return retained.get(low);
+        int later = Bisection.first(retained.size(), i -> retained.get(i).invoked > place);
+        return retained.get(Math.max(0, later - 1));
     }
 
     private void moveTo(S next) {

@@ -4,6 +4,7 @@ import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.transaction.log.MicroOperation.Kind;
 import dev.orrery.sim.check.transaction.log.TransactionLog;
 import dev.orrery.sim.check.transaction.log.ValueText;
+import dev.orrery.sim.collection.Bisection;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -247,17 +248,8 @@ final class CausalOrder {
 
     /** The newest write among those of a session's first transactions. */
     private @Nullable Integer newestWrite(List<Integer> writes, int transactions) {
-        int low = 0;
-        int high = writes.size();
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (placeOf[log.transactionOf(writes.get(middle))] <= transactions) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low == 0 ? null : writes.get(low - 1);
+        int later = Bisection.first(writes.size(), i -> placeOf[log.transactionOf(writes.get(i))] > transactions);
+        return later == 0 ? null : writes.get(later - 1);
     }
 
     private SessionOrderCheck.Violation violation(int read, int write) {

@@ -7,6 +7,7 @@ import dev.orrery.sim.check.transaction.log.MicroOperation;
 import dev.orrery.sim.check.transaction.log.MicroOperation.Kind;
 import dev.orrery.sim.check.transaction.log.TransactionLog;
 import dev.orrery.sim.check.transaction.log.WriteTimes;
+import dev.orrery.sim.collection.Bisection;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation.Outcome;
 import java.util.ArrayList;
@@ -179,17 +180,7 @@ final class StaleReads implements HistoryCheck {
         }
 
         private int confirmedBefore(int time) {
-            int low = 0;
-            int high = confirmed.size();
-            while (low < high) {
-                int middle = (low + high) >>> 1;
-                if (log.completedAt(log.transactionOf(confirmed.get(middle))) < time) {
-                    low = middle + 1;
-                } else {
-                    high = middle;
-                }
-            }
-            return low;
+            return Bisection.first(confirmed.size(), i -> log.completedAt(log.transactionOf(confirmed.get(i))) >= time);
         }
     }
 }

@@ -1,10 +1,10 @@
 package dev.orrery.sim.check.unambiguous;
 
 import dev.orrery.sim.check.unambiguous.FastPath.Result;
+import dev.orrery.sim.collection.IntArrays;
 import dev.orrery.sim.history.Interval;
 import dev.orrery.sim.history.Operation;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -65,8 +65,7 @@ final class ListAndSetFastPath implements FastPath {
 
         Decision(List<Interval> object) {
             this.object = object;
-            place = new int[object.size()];
-            Arrays.fill(place, UNSEEN);
+            place = IntArrays.filled(object.size(), UNSEEN);
             firstRead = place.clone();
         }
 

@@ -5,6 +5,7 @@ import dev.orrery.sim.check.model.LockModels.MutexModel;
 import dev.orrery.sim.check.model.Model;
 import dev.orrery.sim.check.unambiguous.ClientHolds.Hold;
 import dev.orrery.sim.check.unambiguous.FastPath.Result;
+import dev.orrery.sim.collection.Bisection;
 import dev.orrery.sim.history.Interval;
 import dev.orrery.sim.history.Operation;
 import java.util.ArrayList;
@@ -263,17 +264,7 @@ final class LockFastPath implements FastPath {
 
         /** The last hold that begins in or before this gap, or -1. */
         private int lastBegun(int gap) {
-            int low = 0;
-            int high = holds.size();
-            while (low < high) {
-                int middle = (low + high) >>> 1;
-                if (begins[middle] <= gap) {
-                    low = middle + 1;
-                } else {
-                    high = middle;
-                }
-            }
-            return low - 1;
+            return Bisection.first(holds.size(), i -> begins[i] > gap) - 1;
         }
 
         /** The holds up to the last one whose acquisition was invoked before a position. */

@@ -1,5 +1,6 @@
 package dev.orrery.sim.check.unambiguous;
 
+import dev.orrery.sim.collection.Bisection;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -68,16 +69,6 @@ final class NonEmptyPeriods {
 
     /** The number of periods that begin before this gap. */
     private int countBegunBefore(int gap) {
-        int low = 0;
-        int high = periods.length;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (periods[middle].from() < gap) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return Bisection.first(periods.length, i -> periods[i].from() >= gap);
     }
 }

@@ -3,9 +3,9 @@ package dev.orrery.sim.check.unambiguous;
 import static dev.orrery.sim.check.unambiguous.ValueLifetimes.NONE;
 
 import dev.orrery.sim.check.unambiguous.FastPath.Result;
+import dev.orrery.sim.collection.IntArrays;
 import dev.orrery.sim.history.Interval;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -149,8 +149,7 @@ public final class QueueFastPath implements FastPath {
             this.lifetimes = lifetimes;
             isPlaced = new boolean[lifetimes.putInvoked().length];
             outBy = lifetimes.takeReturned().clone();
-            foundEmpty = new int[outBy.length];
-            Arrays.fill(foundEmpty, NONE);
+            foundEmpty = IntArrays.filled(outBy.length, NONE);
             unseen = IntStream.of(sorted(lifetimes.putReturned()))
                     .filter(value -> lifetimes.take(value) == NONE)
                     .toArray();

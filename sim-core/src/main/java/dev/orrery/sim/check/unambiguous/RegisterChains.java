@@ -4,6 +4,7 @@ import static dev.orrery.sim.check.unambiguous.RegisterClusters.INITIAL;
 import static dev.orrery.sim.check.unambiguous.RegisterClusters.NONE;
 
 import dev.orrery.sim.check.unambiguous.FastPath.Result;
+import dev.orrery.sim.collection.IntArrays;
 import dev.orrery.sim.history.Interval;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,9 +35,9 @@ final class RegisterChains {
         this.object = object;
         this.clusters = clusters;
         occurred = clusters.occurred(object);
-        successors = none(clusters.size());
-        firstReader = none(clusters.size());
-        lastReader = none(clusters.size());
+        successors = IntArrays.filled(clusters.size(), NONE);
+        firstReader = IntArrays.filled(clusters.size(), NONE);
+        lastReader = IntArrays.filled(clusters.size(), NONE);
         zones = new Zones(clusters.size());
         for (int i = 0; i < object.size(); i++) {
             int value = clusters.value(i);
@@ -45,12 +46,6 @@ final class RegisterChains {
                 firstReader[value] = firstToReturn(firstReader[value], i);
             }
         }
-    }
-
-    private static int[] none(int size) {
-        int[] none = new int[size];
-        Arrays.fill(none, NONE);
-        return none;
     }
 
     Result decide() {

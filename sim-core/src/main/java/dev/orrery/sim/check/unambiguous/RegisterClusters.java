@@ -1,5 +1,6 @@
 package dev.orrery.sim.check.unambiguous;
 
+import dev.orrery.sim.collection.IntArrays;
 import dev.orrery.sim.history.Interval;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -28,8 +29,7 @@ final class RegisterClusters {
     private int size;
 
     RegisterClusters(int operations) {
-        values = new int[operations];
-        Arrays.fill(values, NONE);
+        values = IntArrays.filled(operations, NONE);
         number(null);
     }
 

@@ -1,5 +1,6 @@
 package dev.orrery.sim.check.unambiguous;
 
+import dev.orrery.sim.collection.IntArrays;
 import java.util.Arrays;
 
 /**
@@ -22,10 +23,8 @@ final class Zones {
 
     /** Creates a number of empty groups, numbered from 0. */
     Zones(int groups) {
-        firstReturn = new int[groups];
-        lastInvocation = new int[groups];
-        Arrays.fill(firstReturn, Integer.MAX_VALUE);
-        Arrays.fill(lastInvocation, -1);
+        firstReturn = IntArrays.filled(groups, Integer.MAX_VALUE);
+        lastInvocation = IntArrays.filled(groups, -1);
     }
 
     /** Adds an operation to a group; the positions are those of an {@link dev.orrery.sim.history.Interval}, or -1. */

@@ -1,6 +1,6 @@
 package dev.orrery.sim.check.transaction.dependency;
 
-import java.util.Arrays;
+import dev.orrery.sim.collection.IntArrays;
 
 /**
  * Adds an edge from each transaction of one set to each of another one, without self-loops, through auxiliary nodes: the number of
@@ -17,8 +17,7 @@ public final class BipartiteEdges {
      */
     public BipartiteEdges(DependencyGraph.Builder graph, int transactions) {
         this.graph = graph;
-        this.placeOf = new int[transactions];
-        Arrays.fill(placeOf, -1);
+        this.placeOf = IntArrays.filled(transactions, -1);
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.orrery.sim.check.transaction.dependency;
 
 import dev.orrery.sim.check.transaction.dependency.Polygraph.Version;
+import dev.orrery.sim.collection.IntArrays;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -69,10 +70,8 @@ final class GreedySchedule {
             orders.add(new ArrayList<>());
         }
         unread = versions.stream().mapToInt(version -> version.readers().size()).toArray();
-        current = new int[keys.size()];
-        writer = new int[keys.size()];
-        Arrays.fill(current, NONE);
-        Arrays.fill(writer, NONE);
+        current = IntArrays.filled(keys.size(), NONE);
+        writer = IntArrays.filled(keys.size(), NONE);
         started = new boolean[transactions];
         waiting = new int[graph.nodes()];
         passed = new int[graph.nodes() + 1];

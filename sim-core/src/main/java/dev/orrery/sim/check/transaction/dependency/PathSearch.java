@@ -1,6 +1,6 @@
 package dev.orrery.sim.check.transaction.dependency;
 
-import java.util.Arrays;
+import dev.orrery.sim.collection.IntList;
 
 /**
  * Finds shortest paths, measured in transactions: auxiliary nodes add nothing to the length. Work is measured in edges visited.
@@ -76,19 +76,15 @@ final class PathSearch {
     }
 
     private int[] edges(int from, int to) {
-        int[] edges = new int[16];
-        int count = 0;
+        IntList edges = new IntList();
         int node = to;
         do {
-            if (count == edges.length) {
-                edges = Arrays.copyOf(edges, 2 * count);
-            }
-            edges[count++] = edgeTo[node];
+            edges.add(edgeTo[node]);
             node = nodeBefore[node];
         } while (node != from);
-        int[] path = new int[count];
-        for (int i = 0; i < count; i++) {
-            path[i] = edges[count - 1 - i];
+        int[] path = new int[edges.size()];
+        for (int i = 0; i < path.length; i++) {
+            path[i] = edges.get(path.length - 1 - i);
         }
         return path;
     }

@@ -1,6 +1,7 @@
 package dev.orrery.sim.check.transaction.dependency;
 
-import java.util.Arrays;
+import dev.orrery.sim.collection.IntArrays;
+import dev.orrery.sim.collection.IntList;
 
 /**
  * The strongly connected components of a graph, by Tarjan's algorithm (Depth-first search and linear graph algorithms, 1972). Not
@@ -8,9 +9,9 @@ import java.util.Arrays;
  */
 final class StrongComponents {
     private final int[] componentOf;
-    private final int[] sizes;
+    private final IntList sizes;
 
-    private StrongComponents(int[] componentOf, int[] sizes) {
+    private StrongComponents(int[] componentOf, IntList sizes) {
         this.componentOf = componentOf;
         this.sizes = sizes;
     }
@@ -22,7 +23,7 @@ final class StrongComponents {
 
     /** Returns the number of components. */
     int count() {
-        return sizes.length;
+        return sizes.size();
     }
 
     /** Returns the component of a node; components that can be reached from it have smaller numbers. */
@@ -32,12 +33,12 @@ final class StrongComponents {
 
     /** Returns the number of nodes in a component. */
     int size(int component) {
-        return sizes[component];
+        return sizes.get(component);
     }
 
     /** Returns whether a path leads from the node through another one back to itself. */
     boolean isOnCycle(int node) {
-        return sizes[componentOf[node]] > 1;
+        return sizes.get(componentOf[node]) > 1;
     }
 
     /** Returns whether both nodes are in the same component. */
@@ -63,15 +64,13 @@ final class StrongComponents {
         private final int[] open;
         private int openCount;
         private int discovered;
-        private int components;
-        private int[] sizes = new int[64];
+        private final IntList sizes = new IntList();
 
         Search(DependencyGraph graph, int dependencies) {
             this.graph = graph;
             this.dependencies = dependencies;
             int nodes = graph.nodes();
-            componentOf = new int[nodes];
-            Arrays.fill(componentOf, -1);
+            componentOf = IntArrays.filled(nodes, -1);
             number = new int[nodes];
             low = new int[nodes];
             nextEdge = new int[nodes];
@@ -85,7 +84,7 @@ final class StrongComponents {
                     explore(node);
                 }
             }
-            return new StrongComponents(componentOf, Arrays.copyOf(sizes, components));
+            return new StrongComponents(componentOf, sizes);
         }
 
         private void explore(int root) {
@@ -148,12 +147,9 @@ final class StrongComponents {
             }
             int at = openCount;
             do {
-                componentOf[open[--at]] = components;
+                componentOf[open[--at]] = sizes.size();
             } while (open[at] != node);
-            if (components == sizes.length) {
-                sizes = Arrays.copyOf(sizes, 2 * components);
-            }
-            sizes[components++] = openCount - at;
+            sizes.add(openCount - at);
             openCount = at;
         }
     }

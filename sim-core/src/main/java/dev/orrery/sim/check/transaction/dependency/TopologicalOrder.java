@@ -1,5 +1,6 @@
 package dev.orrery.sim.check.transaction.dependency;
 
+import dev.orrery.sim.collection.IntArrays;
 import java.util.Arrays;
 
 /**
@@ -49,20 +50,14 @@ final class TopologicalOrder {
         firstIn = new int[nodes + 1];
         source = new int[graph.edges()];
         placeOf = new int[nodes];
-        lastOut = filled(nodes);
-        lastIn = filled(nodes);
+        lastOut = IntArrays.filled(nodes, NONE);
+        lastIn = IntArrays.filled(nodes, NONE);
         reachedIn = new int[nodes];
         reachedBy = new int[nodes];
         reachedFrom = new int[nodes];
         open = new int[nodes];
         reverse();
         placeByDepth();
-    }
-
-    private static int[] filled(int length) {
-        int[] array = new int[length];
-        Arrays.fill(array, NONE);
-        return array;
     }
 
     private void reverse() {

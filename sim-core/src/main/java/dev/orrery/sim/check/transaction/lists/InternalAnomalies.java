@@ -5,7 +5,7 @@ import dev.orrery.sim.check.transaction.isolation.Anomaly;
 import dev.orrery.sim.check.transaction.log.MicroOperation.Kind;
 import dev.orrery.sim.check.transaction.log.TransactionLog;
 import dev.orrery.sim.check.transaction.log.ValueText;
-import java.util.Arrays;
+import dev.orrery.sim.collection.IntArrays;
 import java.util.List;
 
 /**
@@ -44,17 +44,17 @@ final class InternalAnomalies {
         this.appends = appends;
         this.orders = orders;
         this.findings = findings;
-        inTransaction = filled(log.keys());
+        inTransaction = IntArrays.filled(log.keys(), NOTHING);
         lastRead = new int[log.keys()];
         lastAppend = new int[log.keys()];
         appendedSince = new int[log.keys()];
         longestRead = new int[log.keys()];
-        appendBefore = filled(log.micros());
+        appendBefore = IntArrays.filled(log.micros(), NOTHING);
         startOf = new int[log.keys() + 1];
         for (int key = 0; key < log.keys(); key++) {
             startOf[key + 1] = startOf[key] + orders.length(key) + 1;
         }
-        updaterOf = filled(startOf[log.keys()]);
+        updaterOf = IntArrays.filled(startOf[log.keys()], NOTHING);
     }
 
     void find() {
@@ -158,11 +158,5 @@ final class InternalAnomalies {
                     other,
                     transaction);
         }
-    }
-
-    private static int[] filled(int length) {
-        int[] array = new int[length];
-        Arrays.fill(array, NOTHING);
-        return array;
     }
 }

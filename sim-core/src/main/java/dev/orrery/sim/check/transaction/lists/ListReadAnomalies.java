@@ -5,7 +5,7 @@ import dev.orrery.sim.check.transaction.isolation.Anomaly;
 import dev.orrery.sim.check.transaction.log.MicroOperation.Kind;
 import dev.orrery.sim.check.transaction.log.TransactionLog;
 import dev.orrery.sim.check.transaction.log.ValueText;
-import java.util.Arrays;
+import dev.orrery.sim.collection.IntArrays;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -76,8 +76,7 @@ final class ListReadAnomalies {
     /** Returns the appends after which the same transaction appended to the same key again. */
     private BitSet intermediateAppends() {
         BitSet intermediate = new BitSet();
-        int[] lastAppend = new int[log.keys()];
-        Arrays.fill(lastAppend, NONE);
+        int[] lastAppend = IntArrays.filled(log.keys(), NONE);
         for (int micro = 0; micro < log.micros(); micro++) {
             if (log.kind(micro) == Kind.APPEND) {
                 int before = lastAppend[log.keyOf(micro)];

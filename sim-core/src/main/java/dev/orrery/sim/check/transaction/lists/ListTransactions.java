@@ -15,8 +15,8 @@ import dev.orrery.sim.check.transaction.log.MalformedTransaction;
 import dev.orrery.sim.check.transaction.log.MicroOperation.Kind;
 import dev.orrery.sim.check.transaction.log.TransactionLog;
 import dev.orrery.sim.check.transaction.log.ValueText;
+import dev.orrery.sim.collection.IntArrays;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 
@@ -100,8 +100,7 @@ public final class ListTransactions implements DependencyInference {
     /** Returns the appends that were never read, whose order is unknown: one for each transaction and key. */
     @Override
     public List<List<Version>> versions() {
-        int[] latest = new int[log.keys()];
-        Arrays.fill(latest, TransactionNodes.NONE);
+        int[] latest = IntArrays.filled(log.keys(), TransactionNodes.NONE);
         List<List<Version>> versionsOf = new ArrayList<>();
         for (int key = 0; key < log.keys(); key++) {
             versionsOf.add(new ArrayList<>());

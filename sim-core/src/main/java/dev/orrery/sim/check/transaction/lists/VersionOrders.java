@@ -2,7 +2,7 @@ package dev.orrery.sim.check.transaction.lists;
 
 import dev.orrery.sim.check.transaction.log.MicroOperation.Kind;
 import dev.orrery.sim.check.transaction.log.TransactionLog;
-import java.util.Arrays;
+import dev.orrery.sim.collection.IntArrays;
 import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
@@ -39,12 +39,10 @@ public final class VersionOrders {
     public VersionOrders(TransactionLog log, AppendIndex appends) {
         this.log = log;
         this.appends = appends;
-        this.longest = new int[log.keys()];
+        this.longest = IntArrays.filled(log.keys(), NONE);
         this.versionOf = new int[log.micros()];
         this.start = new int[log.keys() + 1];
-        this.placeOf = new int[log.micros()];
-        Arrays.fill(longest, NONE);
-        Arrays.fill(placeOf, UNREAD);
+        this.placeOf = IntArrays.filled(log.micros(), UNREAD);
         findLongest();
         compareWithLongest();
         for (int key = 0; key < log.keys(); key++) {

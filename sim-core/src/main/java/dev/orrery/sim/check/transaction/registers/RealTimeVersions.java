@@ -6,6 +6,8 @@ import dev.orrery.sim.check.transaction.dependency.SegmentTree;
 import dev.orrery.sim.check.transaction.inference.TransactionNodes;
 import dev.orrery.sim.check.transaction.log.MicroOperation.Kind;
 import dev.orrery.sim.check.transaction.log.TransactionLog;
+import dev.orrery.sim.collection.Bisection;
+import dev.orrery.sim.collection.IntArrays;
 import java.util.Arrays;
 
 /**
@@ -39,12 +41,10 @@ final class RealTimeVersions {
         this.log = log;
         this.writes = writes;
         this.nodes = nodes;
-        establishedAt = new int[log.micros()];
+        establishedAt = IntArrays.filled(log.micros(), NEVER);
         lastUsedAt = new int[log.micros()];
-        placeOf = new int[log.micros()];
+        placeOf = IntArrays.filled(log.micros(), NONE);
         versionsOf = new int[log.keys()][];
-        Arrays.fill(establishedAt, NEVER);
-        Arrays.fill(placeOf, NONE);
     }
 
     void addTo(DependencyGraph.Builder graph) {
@@ -106,8 +106,7 @@ final class RealTimeVersions {
 
     /** Returns by first read the last write of its transaction to the same key, or {@link WriteIndex#NONE}. */
     private int[] writtenBy() {
-        int[] writtenBy = new int[log.micros()];
-        Arrays.fill(writtenBy, NONE);
+        int[] writtenBy = IntArrays.filled(log.micros(), NONE);
         for (int micro = 0; micro < log.micros(); micro++) {
             if (log.kind(micro) == Kind.WRITE && writes.isLastWrite(micro) && writes.basisOf(micro) != NONE) {
                 writtenBy[writes.basisOf(micro)] = micro;
@@ -156,16 +155,6 @@ final class RealTimeVersions {
     }
 
     private int firstUsedAfter(int key, int time) {
-        int low = 0;
-        int high = versionsOf[key].length;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (lastUsedAt[versionsOf[key][middle]] > time) {
-                high = middle;
-            } else {
-                low = middle + 1;
-            }
-        }
-        return low;
+        return Bisection.first(versionsOf[key].length, i -> lastUsedAt[versionsOf[key][i]] > time);
     }
 }

@@ -5,7 +5,7 @@ import dev.orrery.sim.check.transaction.isolation.Anomaly;
 import dev.orrery.sim.check.transaction.log.MicroOperation.Kind;
 import dev.orrery.sim.check.transaction.log.TransactionLog;
 import dev.orrery.sim.check.transaction.log.ValueText;
-import java.util.Arrays;
+import dev.orrery.sim.collection.IntArrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,9 +32,9 @@ final class RegisterReadAnomalies {
         this.log = log;
         this.writes = writes;
         this.findings = findings;
-        this.latest = filled(log.keys());
-        this.replacerOf = filled(log.micros());
-        this.firstWriterOf = filled(log.keys());
+        this.latest = IntArrays.filled(log.keys(), NONE);
+        this.replacerOf = IntArrays.filled(log.micros(), NONE);
+        this.firstWriterOf = IntArrays.filled(log.keys(), NONE);
     }
 
     void find() {
@@ -148,11 +148,5 @@ final class RegisterReadAnomalies {
 
     private static boolean same(@Nullable Object one, @Nullable Object other) {
         return one == null ? other == null : one.equals(other);
-    }
-
-    private static int[] filled(int length) {
-        int[] array = new int[length];
-        Arrays.fill(array, NONE);
-        return array;
     }
 }

@@ -4,7 +4,7 @@ import dev.orrery.sim.check.transaction.inference.Findings;
 import dev.orrery.sim.check.transaction.log.MicroOperation.Kind;
 import dev.orrery.sim.check.transaction.log.TransactionLog;
 import dev.orrery.sim.check.transaction.log.ValueText;
-import java.util.Arrays;
+import dev.orrery.sim.collection.IntArrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -70,10 +70,9 @@ final class WriteIndex {
     }
 
     private void withinTransactions() {
-        int[] inTransaction = new int[log.keys()];
+        int[] inTransaction = IntArrays.filled(log.keys(), NONE);
         int[] firstRead = new int[log.keys()];
         int[] lastWrite = new int[log.keys()];
-        Arrays.fill(inTransaction, NONE);
         for (int micro = 0; micro < log.micros(); micro++) {
             int key = log.keyOf(micro);
             int transaction = log.transactionOf(micro);
