@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The stable storage of a replica: a write-ahead log and the latest snapshot, which is durable before the log that it replaces is
- * discarded.
+ * discarded. A subclass holds the state in memory, and converts it to and from records.
  *
  * <p>Changes take effect in memory at once, and are counted here. After a {@link #demand} for durability, {@link #flush} writes all
  * new changes as one record and syncs it, so that they survive together or not at all. Changes made during a sync share the next one
@@ -27,13 +27,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <S> the type of snapshots
  */
-public final class ReplicaStorage<S> {
+public abstract class ReplicaStorage<S> {
+    /** The delay before a retry: longer than a disk operation, shorter than an election timeout. */
+    private static final long RETRY_NANOS = 50_000_000;
+
     private final Host host;
     private final String file;
     private final SnapshotStore<S> snapshots;
-    private final State state;
     private final Listener listener;
-    private final DiskTrouble trouble;
+    private final Timer retry;
     private final Disk.Done onSynced = this::synced;
     private @Nullable WriteAheadLog log;
     /** Whether the log has never had a record. */
@@ -52,25 +54,6 @@ public final class ReplicaStorage<S> {
     private long syncingChanges;
     private boolean failing;
 
-    /** The stored state, as it is in memory. */
-    public interface State {
-        /**
-         * Restores the records of earlier incarnations, on top of the {@link #snapshot}.
-         *
-         * @return false if entries are missing between the snapshot and the records
-         */
-        boolean recover(List<byte[]> records);
-
-        /** Records all changes since the last call of this method or of {@link #whole}. */
-        void record(WriteAheadLog log);
-
-        /** Returns a record of the whole state after the snapshot, which replaces all earlier records. */
-        byte[] whole();
-
-        /** Called when the last record is durable. */
-        default void synced() {}
-    }
-
     /** A listener for recovery and syncs, called in events of their own. */
     public interface Listener {
         /** Called when the state is recovered and can be used. */
@@ -88,14 +71,30 @@ public final class ReplicaStorage<S> {
      *
      * @param file the name of the log
      */
-    public ReplicaStorage(Host host, String file, SnapshotStore<S> snapshots, State state, Listener listener) {
+    @SuppressWarnings("this-escape") // The timer is not set before open is called.
+    protected ReplicaStorage(Host host, String file, SnapshotStore<S> snapshots, Listener listener) {
         this.host = host;
         this.file = file;
         this.snapshots = snapshots;
-        this.state = state;
         this.listener = listener;
-        trouble = new DiskTrouble(host, this::tryAgain);
+        retry = host.timer("disk-retry", this::tryAgain);
     }
+
+    /**
+     * Restores the records of earlier incarnations, on top of the {@link #snapshot}.
+     *
+     * @return false if entries are missing between the snapshot and the records
+     */
+    protected abstract boolean recover(List<byte[]> records);
+
+    /** Records all changes since the last call of this method or of {@link #wholeRecord}. */
+    protected abstract void recordChanges(WriteAheadLog log);
+
+    /** Returns a record of the whole state after the snapshot, which replaces all earlier records. */
+    protected abstract byte[] wholeRecord();
+
+    /** Called when the last record is durable. */
+    protected void recordSynced() {}
 
     /** Reads the state of earlier incarnations, the snapshot first. */
     public void open() {
@@ -107,32 +106,32 @@ public final class ReplicaStorage<S> {
 
             @Override
             public void unreadable(DiskError error) {
-                trouble.failed();
+                retryLater();
             }
 
             @Override
             public void damaged() {
-                trouble.snapshotDamaged();
+                snapshotDamaged();
             }
         });
     }
 
     private void opened(@Nullable Recovery recovery, @Nullable DiskError error) {
         if (recovery == null) {
-            trouble.failed();
+            retryLater();
             return;
         }
         Damage damage = recovery.damage();
         if (damage != null) {
-            trouble.damaged(damage);
+            logDamaged(damage);
             return;
         }
         blank = recovery.records().isEmpty();
-        if (state.recover(recovery.records())) {
+        if (recover(recovery.records())) {
             log = recovery.log();
             listener.recovered();
         } else {
-            trouble.snapshotDamaged();
+            snapshotDamaged();
         }
     }
 
@@ -157,12 +156,12 @@ public final class ReplicaStorage<S> {
     }
 
     /** Counts a change. */
-    public void changed() {
+    protected void changed() {
         changes++;
     }
 
     /** Marks entries as discarded, so that the next {@link #flush} rewrites the file without them. */
-    public void discarded() {
+    protected void discarded() {
         rewriting = true;
     }
 
@@ -216,11 +215,11 @@ public final class ReplicaStorage<S> {
         blank = false;
         if (rewriting) {
             rewriting = false;
-            open.rewrite(List.of(state.whole()), onSynced);
+            open.rewrite(List.of(wholeRecord()), onSynced);
             return;
         }
         if (isNew) {
-            state.record(open);
+            recordChanges(open);
         }
         open.sync(onSynced);
     }
@@ -231,44 +230,29 @@ public final class ReplicaStorage<S> {
         if (error == null) {
             holds(syncingChanges >= durable, "a durable change stays durable");
             durable = syncingChanges;
-            state.synced();
+            recordSynced();
             listener.persisted();
         } else {
             listener.unwritable();
-            trouble.failed();
+            retryLater();
         }
     }
 
-    /** A replica's reaction to disk faults: it reports them, and retries after a delay, or halts if synced data is lost. */
-    private static final class DiskTrouble {
-        /** The delay before a retry: longer than a disk operation, shorter than an election timeout. */
-        private static final long RETRY_NANOS = 50_000_000;
+    /** Reports a failed read, write or sync, and schedules a retry. */
+    private void retryLater() {
+        host.note("disk-failed");
+        retry.set(RETRY_NANOS);
+    }
 
-        private final Host host;
-        private final Timer timer;
+    /** Halts because synced records are missing, so that the replica's promises are unknown. */
+    private void logDamaged(Damage damage) {
+        host.role("halted");
+        host.note("log-damaged", "record", damage.firstMissing());
+    }
 
-        /** @param retry repeats the failed operation */
-        DiskTrouble(Host host, Runnable retry) {
-            this.host = host;
-            timer = host.timer("disk-retry", retry);
-        }
-
-        /** Reports a failed read, write or sync, and schedules a retry. */
-        void failed() {
-            host.note("disk-failed");
-            timer.set(RETRY_NANOS);
-        }
-
-        /** Halts because synced records are missing, so that the replica's promises are unknown. */
-        void damaged(Damage damage) {
-            host.role("halted");
-            host.note("log-damaged", "record", damage.firstMissing());
-        }
-
-        /** Halts because the snapshot is damaged, and the log that it replaced no longer exists. */
-        void snapshotDamaged() {
-            host.role("halted");
-            host.note("snapshot-damaged");
-        }
+    /** Halts because the snapshot is damaged, and the log that it replaced no longer exists. */
+    private void snapshotDamaged() {
+        host.role("halted");
+        host.note("snapshot-damaged");
     }
 }
