@@ -33,19 +33,6 @@ public record RaftOptions(
         MembershipOptions membership,
         PerformanceOptions performance) {
 
-    /** The timeouts that the paper recommends (§9.3), batches of 64, and pre-vote; no snapshots. */
-    public static final RaftOptions DEFAULT = new RaftOptions(
-            new DurationRange(150_000_000, 300_000_000),
-            50_000_000,
-            ReplicationOptions.DEFAULT,
-            true,
-            SnapshotOptions.NONE,
-            false,
-            false,
-            ReadOptions.DEFAULT,
-            MembershipOptions.DEFAULT,
-            PerformanceOptions.DEFAULT);
-
     /** Returns options for Raft as in Figure 2, without extensions, with these times in nanoseconds. */
     public static RaftOptions plain(DurationRange electionTimeout, long heartbeat) {
         return new RaftOptions(
@@ -59,6 +46,35 @@ public record RaftOptions(
                 ReadOptions.DEFAULT,
                 MembershipOptions.DEFAULT,
                 PerformanceOptions.DEFAULT);
+    }
+
+    /**
+     * Returns the options for a system that is built on Raft, such as a lock or a database.
+     *
+     * @param snapshotAfter the number of applied entries between snapshots; 0 for no snapshots
+     */
+    public static RaftOptions embedded(
+            DurationRange electionTimeout,
+            long heartbeat,
+            boolean checkQuorum,
+            ReadOptions.ReadMode reads,
+            long snapshotAfter) {
+        return new RaftOptions(
+                electionTimeout,
+                heartbeat,
+                ReplicationOptions.DEFAULT,
+                true,
+                SnapshotOptions.every(snapshotAfter),
+                checkQuorum,
+                false,
+                new ReadOptions(reads, ReadOptions.DEFAULT.lease(), ReadOptions.DEFAULT.driftPpm()),
+                MembershipOptions.DEFAULT,
+                PerformanceOptions.DEFAULT);
+    }
+
+    /** Returns such options with the timeouts that the paper recommends (§9.3), and without the quorum check. */
+    public static RaftOptions embedded(ReadOptions.ReadMode reads, long snapshotAfter) {
+        return embedded(new DurationRange(150_000_000, 300_000_000), 50_000_000, false, reads, snapshotAfter);
     }
 
     /** Checks the ranges, and that leases are safe. */
@@ -86,63 +102,6 @@ public record RaftOptions(
                     + " is too long: with a clock drift of up to " + reads.driftPpm()
                     + " ppm, another leader may be elected after " + Durations.format(longest));
         }
-    }
-
-    /** Returns a copy with or without pre-vote. */
-    public RaftOptions withPreVote(boolean chosen) {
-        return with(replication, chosen, snapshots, checkQuorum, leaderStickiness, reads, membership, performance);
-    }
-
-    /** Returns a copy with other batches and pipelining. */
-    public RaftOptions with(ReplicationOptions chosen) {
-        return with(chosen, preVote, snapshots, checkQuorum, leaderStickiness, reads, membership, performance);
-    }
-
-    /** Returns a copy with other snapshots. */
-    public RaftOptions with(SnapshotOptions chosen) {
-        return with(replication, preVote, chosen, checkQuorum, leaderStickiness, reads, membership, performance);
-    }
-
-    /** Returns a copy with another way of reading. */
-    public RaftOptions with(ReadOptions chosen) {
-        return with(replication, preVote, snapshots, checkQuorum, leaderStickiness, chosen, membership, performance);
-    }
-
-    /** Returns a copy with or without the leader's quorum check and the voters' leader stickiness. */
-    public RaftOptions withLeaderChecks(boolean quorum, boolean stickiness) {
-        return with(replication, preVote, snapshots, quorum, stickiness, reads, membership, performance);
-    }
-
-    /** Returns a copy with another way of changing the membership. */
-    public RaftOptions with(MembershipOptions chosen) {
-        return with(replication, preVote, snapshots, checkQuorum, leaderStickiness, reads, chosen, performance);
-    }
-
-    /** Returns a copy with another behaviour while disk or state machine are busy. */
-    public RaftOptions with(PerformanceOptions chosen) {
-        return with(replication, preVote, snapshots, checkQuorum, leaderStickiness, reads, membership, chosen);
-    }
-
-    private RaftOptions with(
-            ReplicationOptions newReplication,
-            boolean newPreVote,
-            SnapshotOptions newSnapshots,
-            boolean newCheckQuorum,
-            boolean newStickiness,
-            ReadOptions newReads,
-            MembershipOptions newMembership,
-            PerformanceOptions newPerformance) {
-        return new RaftOptions(
-                electionTimeout,
-                heartbeat,
-                newReplication,
-                newPreVote,
-                newSnapshots,
-                newCheckQuorum,
-                newStickiness,
-                newReads,
-                newMembership,
-                newPerformance);
     }
 
     /**

@@ -16,8 +16,8 @@ class GroupCommitTest {
     /** Returns the number of syncs for three commands, of which two arrive during the first sync. */
     private static int syncs(boolean groupCommit) {
         PerformanceOptions performance = new PerformanceOptions(false, groupCommit, new DurationRange(0, 0));
-        LoneServer leader =
-                new LoneServer(RaftOptions.DEFAULT.withPreVote(false).with(performance), new RaftRules());
+        LoneServer leader = new LoneServer(
+                new RaftOptionsBuilder().withPreVote(false).with(performance).build(), new RaftRules());
         leader.elected().receive(2, AppendEntriesReply.accept(1, 1)).receive(3, AppendEntriesReply.accept(1, 1));
         int before = leader.sync().syncs();
         for (long number = 1; number <= 3; number++) {

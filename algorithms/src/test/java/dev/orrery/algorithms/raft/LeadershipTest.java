@@ -22,7 +22,11 @@ final class LeadershipTest {
 
     private static LoneServer server(boolean checkQuorum, boolean stickiness) {
         return new LoneServer(
-                RaftOptions.DEFAULT.withPreVote(false).withLeaderChecks(checkQuorum, stickiness), new RaftRules());
+                new RaftOptionsBuilder()
+                        .withPreVote(false)
+                        .withLeaderChecks(checkQuorum, stickiness)
+                        .build(),
+                new RaftRules());
     }
 
     private static LoneServer leader() {
@@ -126,7 +130,7 @@ final class LeadershipTest {
 
     @Test
     void transferTargetSkipsPreVote() {
-        LoneServer server = new LoneServer(RaftOptions.DEFAULT, new RaftRules()).withLog(1);
+        LoneServer server = new LoneServer(RaftOptionsBuilder.DEFAULT, new RaftRules()).withLog(1);
         server.receive(5, new TimeoutNow(1, 1)).sync();
         assertEquals(List.of(new RequestVote(2, 1, 1, true)), server.sentTo(2));
     }

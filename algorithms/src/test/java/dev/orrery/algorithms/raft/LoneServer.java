@@ -62,7 +62,12 @@ final class LoneServer {
     }
 
     LoneServer(boolean preVote, RaftRules rules) {
-        this(RaftOptions.DEFAULT.withPreVote(preVote).withLeaderChecks(false, false), rules);
+        this(
+                new RaftOptionsBuilder()
+                        .withPreVote(preVote)
+                        .withLeaderChecks(false, false)
+                        .build(),
+                rules);
     }
 
     LoneServer(RaftOptions options, RaftRules rules) {
@@ -124,7 +129,7 @@ final class LoneServer {
 
     /** Lets the longest election timeout pass without a message from a leader. */
     LoneServer electionTimeout() {
-        return pass(RaftOptions.DEFAULT.electionTimeout().max()).sync();
+        return pass(RaftOptionsBuilder.DEFAULT.electionTimeout().max()).sync();
     }
 
     /** Crashes and restarts the server. */

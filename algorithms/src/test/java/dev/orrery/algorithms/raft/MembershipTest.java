@@ -31,7 +31,11 @@ final class MembershipTest {
 
     private static LoneServer server(MembershipOptions.ChangeMode mode) {
         return new LoneServer(
-                RaftOptions.DEFAULT.withPreVote(false).with(new MembershipOptions(mode, true)), new RaftRules());
+                new RaftOptionsBuilder()
+                        .withPreVote(false)
+                        .with(new MembershipOptions(mode, true))
+                        .build(),
+                new RaftRules());
     }
 
     /** Makes the server lead term 1, with its first entry committed. */
@@ -192,7 +196,9 @@ final class MembershipTest {
 
     @Test
     void restartedServerReadsTheConfigurationFromItsSnapshot() {
-        RaftOptions options = RaftOptions.DEFAULT.with(new SnapshotOptions(4, 0, 1000, 1000));
+        RaftOptions options = new RaftOptionsBuilder()
+                .with(new SnapshotOptions(4, 0, 1000, 1000))
+                .build();
         LoneServer server = new LoneServer(options, new RaftRules()).withLog(1);
         Configuration four = Configuration.initial(LoneServer.SERVERS).removing(LoneServer.node(5));
         List<Entry> entries = List.of(new Entry(1, null, four), Entry.noOp(1), Entry.noOp(1));

@@ -56,7 +56,9 @@ final class OutsideTheSimulatorTest {
     @Test
     @Timeout(60)
     void threeServersOnThreadsElectALeaderAndAnswerClients() throws InterruptedException {
-        RaftOptions options = RaftOptions.DEFAULT.with(new SnapshotOptions(20, 0, 64, 1 << 20));
+        RaftOptions options = new RaftOptionsBuilder()
+                .with(new SnapshotOptions(20, 0, 64, 1 << 20))
+                .build();
         for (NodeId id : SERVERS) {
             new ThreadedNode(id, network)
                     .boot(host -> new RaftServer(

@@ -27,8 +27,11 @@ final class PipeliningTest {
     }
 
     private static LoneServer leader(ReplicationOptions replication, SnapshotOptions snapshots) {
-        RaftOptions options =
-                RaftOptions.DEFAULT.withPreVote(false).with(replication).with(snapshots);
+        RaftOptions options = new RaftOptionsBuilder()
+                .withPreVote(false)
+                .with(replication)
+                .with(snapshots)
+                .build();
         LoneServer server = new LoneServer(options, new RaftRules()).elected();
         server.receive(2, AppendEntriesReply.accept(1, 1)).sent();
         return server;

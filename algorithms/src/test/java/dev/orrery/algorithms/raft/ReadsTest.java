@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 final class ReadsTest {
     private static final int CLIENT = 9;
     private static final long MS = LoneServer.MS;
-    private static final RaftOptions STICKY = RaftOptions.DEFAULT.withLeaderChecks(false, true);
 
     private static ClientRequest read(long sequenceNum) {
         return new ClientRequest(new Command(77, sequenceNum, "read", 1L, null));
@@ -37,10 +36,11 @@ final class ReadsTest {
     }
 
     private static LoneServer elected(ReadMode mode) {
-        RaftOptions options = RaftOptions.DEFAULT
+        RaftOptions options = new RaftOptionsBuilder()
                 .withPreVote(false)
                 .withLeaderChecks(false, true)
-                .with(new ReadOptions(mode, 100 * MS, 10_000));
+                .with(new ReadOptions(mode, 100 * MS, 10_000))
+                .build();
         return new LoneServer(options, new RaftRules()).elected();
     }
 
@@ -67,7 +67,9 @@ final class ReadsTest {
     /** It forwards the first one, and answers it when the leader has committed it. */
     @Test
     void followerAnswersReadsFromItsOwnState() {
-        RaftOptions options = RaftOptions.DEFAULT.with(new ReadOptions(ReadMode.LOCAL, 100 * MS, 10_000));
+        RaftOptions options = new RaftOptionsBuilder()
+                .with(new ReadOptions(ReadMode.LOCAL, 100 * MS, 10_000))
+                .build();
         LoneServer server = new LoneServer(options, new RaftRules());
         server.receive(2, new AppendEntries(1, 0, 0, List.of(), 0)).sync().sent();
         server.receive(CLIENT, read(1));
@@ -117,9 +119,12 @@ final class ReadsTest {
     /** The first heartbeats of the round are lost, so only those sent with the chunks can confirm the read. */
     @Test
     void followerReceivingASnapshotConfirmsReadsToo() {
-        RaftOptions options = STICKY.withPreVote(false)
+        RaftOptions options = new RaftOptionsBuilder()
+                .withLeaderChecks(false, true)
+                .withPreVote(false)
                 .with(new SnapshotOptions(4, 0, 40, 1 << 20))
-                .with(new ReadOptions(ReadMode.READ_INDEX, 100 * MS, 10_000));
+                .with(new ReadOptions(ReadMode.READ_INDEX, 100 * MS, 10_000))
+                .build();
         LoneServer server = new LoneServer(options, new RaftRules()).elected();
         for (int i = 1; i <= 4; i++) {
             server.receive(CLIENT, new ClientRequest(new Command(77, i, "write", 1L, (long) i)));
@@ -174,7 +179,10 @@ final class ReadsTest {
 
     @Test
     void restartedFollowerRespectsALeaseItMayHaveConfirmed() {
-        RaftOptions options = STICKY.with(new ReadOptions(ReadMode.LEASE, 100 * MS, 0));
+        RaftOptions options = new RaftOptionsBuilder()
+                .withLeaderChecks(false, true)
+                .with(new ReadOptions(ReadMode.LEASE, 100 * MS, 0))
+                .build();
         LoneServer server = new LoneServer(options, new RaftRules());
         assertEquals(
                 List.of(), server.receive(2, new RequestVote(1, 0, 0)).sync().sentTo(2));
@@ -187,12 +195,20 @@ final class ReadsTest {
     @Test
     void leaseIsLimitedByElectionTimeoutAndClockDriftBound() {
         assertEquals(100_000_000, new ReadOptions(ReadMode.LEASE, 1, 500_000).longestLease(150_000_000));
-        STICKY.with(new ReadOptions(ReadMode.LEASE, 100_000_000, 500_000));
+        new RaftOptionsBuilder()
+                .withLeaderChecks(false, true)
+                .with(new ReadOptions(ReadMode.LEASE, 100_000_000, 500_000))
+                .build();
         assertThrows(
                 IllegalArgumentException.class,
-                () -> STICKY.with(new ReadOptions(ReadMode.LEASE, 100_000_001, 500_000)));
+                () -> new RaftOptionsBuilder()
+                        .withLeaderChecks(false, true)
+                        .with(new ReadOptions(ReadMode.LEASE, 100_000_001, 500_000))
+                        .build());
         assertThrows(
                 IllegalArgumentException.class,
-                () -> RaftOptions.DEFAULT.with(new ReadOptions(ReadMode.LEASE, 1_000_000, 0)));
+                () -> new RaftOptionsBuilder()
+                        .with(new ReadOptions(ReadMode.LEASE, 1_000_000, 0))
+                        .build());
     }
 }

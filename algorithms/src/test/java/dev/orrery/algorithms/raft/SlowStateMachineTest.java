@@ -25,7 +25,10 @@ final class SlowStateMachineTest {
     private static LoneServer leader() {
         DurationRange busy = new DurationRange(20 * MS, 20 * MS);
         LoneServer leader = new LoneServer(
-                RaftOptions.DEFAULT.withPreVote(false).with(new PerformanceOptions(true, false, busy)),
+                new RaftOptionsBuilder()
+                        .withPreVote(false)
+                        .with(new PerformanceOptions(true, false, busy))
+                        .build(),
                 new RaftRules());
         leader.elected().receive(2, AppendEntriesReply.accept(1, 1)).receive(3, AppendEntriesReply.accept(1, 1));
         leader.pass(20 * MS).sent();
@@ -66,7 +69,10 @@ final class SlowStateMachineTest {
     void applyingContinuesFromASnapshotReceivedMeanwhile() {
         DurationRange busy = new DurationRange(20 * MS, 20 * MS);
         LoneServer server = new LoneServer(
-                        RaftOptions.DEFAULT.with(new PerformanceOptions(true, false, busy)), new RaftRules())
+                        new RaftOptionsBuilder()
+                                .with(new PerformanceOptions(true, false, busy))
+                                .build(),
+                        new RaftRules())
                 .withLog(1, 1, 1);
         server.receive(5, new AppendEntries(1, 3, 1, List.of(), 3));
         byte[] state = new Sessions(new KeyValueStore(), EffectListener.NONE).snapshot();

@@ -27,7 +27,8 @@ final class SnapshotTest {
     private static final SnapshotOptions EVERY_TEN = new SnapshotOptions(10, 0, 40, 1 << 20);
 
     private static LoneServer server(SnapshotOptions snapshots) {
-        return new LoneServer(RaftOptions.DEFAULT.withPreVote(false).with(snapshots), new RaftRules());
+        return new LoneServer(
+                new RaftOptionsBuilder().withPreVote(false).with(snapshots).build(), new RaftRules());
     }
 
     private static Entry write(long term, long number) {

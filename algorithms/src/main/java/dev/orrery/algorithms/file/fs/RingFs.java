@@ -6,7 +6,6 @@ import dev.orrery.algorithms.file.check.FileChecks;
 import dev.orrery.algorithms.file.tree.FileError;
 import dev.orrery.algorithms.file.tree.FilesModel;
 import dev.orrery.algorithms.raft.RaftOptions;
-import dev.orrery.algorithms.raft.RaftOptions.ReadOptions;
 import dev.orrery.algorithms.raft.RaftOptions.ReadOptions.ReadMode;
 import dev.orrery.algorithms.statemachine.leader.ElectionWarning;
 import dev.orrery.algorithms.statemachine.snapshot.SnapshotOptions;
@@ -207,17 +206,12 @@ public final class RingFs implements SystemProvider {
 
     @Override
     public Cluster cluster(List<NodeId> servers, Options options) {
-        RaftOptions raft = new RaftOptions(
+        RaftOptions raft = RaftOptions.embedded(
                 options.get(ELECTION_TIMEOUT),
                 options.get(HEARTBEAT),
-                RaftOptions.DEFAULT.replication(),
-                true,
-                SnapshotOptions.every(options.get(SnapshotOptions.AFTER)),
-                true,
-                false,
-                new ReadOptions(ReadMode.READ_INDEX, ReadOptions.DEFAULT.lease(), ReadOptions.DEFAULT.driftPpm()),
-                RaftOptions.DEFAULT.membership(),
-                RaftOptions.DEFAULT.performance());
+                /* checkQuorum= */ true,
+                ReadMode.READ_INDEX,
+                options.get(SnapshotOptions.AFTER));
         FileOptions files = new FileOptions(
                 options.get(METADATA_SERVERS).intValue(),
                 options.get(COPIES).intValue(),

@@ -8,7 +8,7 @@ import dev.orrery.algorithms.lock.raft.CommandClient;
 import dev.orrery.algorithms.lock.raft.ReplicatedLock;
 import dev.orrery.algorithms.lock.system.LockAlgorithm;
 import dev.orrery.algorithms.raft.RaftOptions;
-import dev.orrery.algorithms.raft.RaftOptions.ReadOptions;
+import dev.orrery.algorithms.raft.RaftOptions.ReadOptions.ReadMode;
 import dev.orrery.algorithms.raft.RaftRules;
 import dev.orrery.algorithms.raft.group.GroupMember;
 import dev.orrery.algorithms.statemachine.EffectListener;
@@ -24,9 +24,6 @@ import java.util.List;
 
 /** The system {@code raft-lease-lock}. */
 public final class RaftLeaseLock extends ReplicatedLock {
-    private static final RaftOptions RAFT = RaftOptions.DEFAULT.with(new ReadOptions(
-            ReadOptions.ReadMode.READ_INDEX, ReadOptions.DEFAULT.lease(), ReadOptions.DEFAULT.driftPpm()));
-
     @Override
     public String name() {
         return "raft-lease-lock";
@@ -63,7 +60,7 @@ public final class RaftLeaseLock extends ReplicatedLock {
     protected LockAlgorithm algorithm(List<NodeId> servers, Options options, long retryNanos, LockRules rules) {
         Lease lease = LeaseOptions.renewedLease(options);
         long poll = options.get(POLL);
-        RaftOptions raft = RAFT.with(SnapshotOptions.every(options.get(SnapshotOptions.AFTER)));
+        RaftOptions raft = RaftOptions.embedded(ReadMode.READ_INDEX, options.get(SnapshotOptions.AFTER));
         return new LockAlgorithm() {
             @Override
             public Process server(Host host) {

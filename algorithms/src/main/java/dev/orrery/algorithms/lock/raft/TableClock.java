@@ -1,13 +1,13 @@
 package dev.orrery.algorithms.lock.raft;
 
 import dev.orrery.algorithms.raft.RaftOptions;
+import dev.orrery.algorithms.raft.RaftOptions.ReadOptions.ReadMode;
 import dev.orrery.algorithms.raft.RaftRules;
 import dev.orrery.algorithms.raft.RaftServer;
 import dev.orrery.algorithms.raft.group.GroupMember;
 import dev.orrery.algorithms.raft.group.GroupMember.OwnCommands;
 import dev.orrery.algorithms.statemachine.EffectListener;
 import dev.orrery.algorithms.statemachine.StateMachine;
-import dev.orrery.algorithms.statemachine.snapshot.SnapshotOptions;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Timer;
@@ -45,7 +45,7 @@ public final class TableClock implements GroupMember.Service {
         return new GroupMember<>(
                         host,
                         servers,
-                        RaftOptions.DEFAULT.with(SnapshotOptions.every(snapshotAfter)),
+                        RaftOptions.embedded(ReadMode.LOG, snapshotAfter),
                         new RaftRules(),
                         table,
                         EffectListener.NONE,

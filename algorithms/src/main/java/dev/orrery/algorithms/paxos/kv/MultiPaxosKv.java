@@ -84,17 +84,6 @@ public final class MultiPaxosKv implements SystemProvider {
                             + " discards them.")
             .varied("3")
             .ignoredWith("snapshot-after", "0");
-    private static final Option<Long> SNAPSHOT_CHUNK = Option.count(
-                    "snapshot-chunk", 65_536, 1, 1 << 30, "Maximum number of bytes of a snapshot in one message.")
-            .varied("60")
-            .ignoredWith("snapshot-after", "0");
-    private static final Option<Long> SNAPSHOT_LIMIT = Option.count(
-                    "snapshot-limit",
-                    1 << 26,
-                    1,
-                    1 << 30,
-                    "Maximum size of a snapshot in bytes. Larger ones are neither taken nor received.")
-            .ignoredWith("snapshot-after", "0");
     private static final Option<Long> CLIENT_RETRY = Option.duration(
             "client-retry", "500ms", "Time that a client waits for a response before it retries on another server.");
     private static final Option<String> MUTANT = PaxosMutants.ALL.option();
@@ -124,8 +113,8 @@ public final class MultiPaxosKv implements SystemProvider {
                 PHASE_2_QUORUM,
                 SNAPSHOT_AFTER,
                 SNAPSHOT_KEEP,
-                SNAPSHOT_CHUNK,
-                SNAPSHOT_LIMIT,
+                SnapshotOptions.CHUNK,
+                SnapshotOptions.LIMIT,
                 CLIENT_RETRY,
                 MUTANT);
     }
@@ -247,8 +236,8 @@ public final class MultiPaxosKv implements SystemProvider {
                         new SnapshotOptions(
                                 options.get(SNAPSHOT_AFTER),
                                 options.get(SNAPSHOT_KEEP),
-                                options.get(SNAPSHOT_CHUNK).intValue(),
-                                options.get(SNAPSHOT_LIMIT).intValue())),
+                                options.get(SnapshotOptions.CHUNK).intValue(),
+                                options.get(SnapshotOptions.LIMIT).intValue())),
                 quorums(servers.size(), options),
                 options.get(CLIENT_RETRY),
                 PaxosMutants.ALL.rules(options.get(MUTANT)));

@@ -98,17 +98,6 @@ final class RaftKvOptions {
                     "Number of entries kept when the log is compacted, for followers that lag slightly.")
             .varied("3")
             .ignoredWith("snapshot-after", "0");
-    static final Option<Long> SNAPSHOT_CHUNK = Option.count(
-                    "snapshot-chunk", 65_536, 1, 1 << 30, "Maximum number of bytes of a snapshot in one message.")
-            .varied("60")
-            .ignoredWith("snapshot-after", "0");
-    static final Option<Long> SNAPSHOT_LIMIT = Option.count(
-                    "snapshot-limit",
-                    1 << 26,
-                    1,
-                    1 << 30,
-                    "Maximum size of a snapshot in bytes. Larger ones are neither taken nor received.")
-            .ignoredWith("snapshot-after", "0");
     static final Option<String> MEMBERSHIP = Option.choice(
                     "membership",
                     "single",
@@ -173,8 +162,8 @@ final class RaftKvOptions {
             CLOCK_DRIFT_BOUND,
             SNAPSHOT_AFTER,
             SNAPSHOT_KEEP,
-            SNAPSHOT_CHUNK,
-            SNAPSHOT_LIMIT,
+            SnapshotOptions.CHUNK,
+            SnapshotOptions.LIMIT,
             MEMBERSHIP,
             LEARNERS,
             HAND_OVER,
@@ -213,8 +202,8 @@ final class RaftKvOptions {
                 new SnapshotOptions(
                         options.get(SNAPSHOT_AFTER),
                         options.get(SNAPSHOT_KEEP),
-                        options.get(SNAPSHOT_CHUNK).intValue(),
-                        options.get(SNAPSHOT_LIMIT).intValue()),
+                        options.get(SnapshotOptions.CHUNK).intValue(),
+                        options.get(SnapshotOptions.LIMIT).intValue()),
                 options.get(CHECK_QUORUM),
                 options.get(LEADER_STICKINESS),
                 new ReadOptions(mode(options.get(READS)), options.get(LEASE), options.get(CLOCK_DRIFT_BOUND)),

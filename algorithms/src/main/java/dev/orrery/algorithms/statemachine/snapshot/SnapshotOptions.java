@@ -24,6 +24,21 @@ public record SnapshotOptions(long after, long keep, int chunkSize, int maxSize)
                             + " 0 disables snapshots.")
             .varied("50");
 
+    /** The option for {@link #chunkSize}. */
+    public static final Option<Long> CHUNK = Option.count(
+                    "snapshot-chunk", 65_536, 1, 1 << 30, "Maximum number of bytes of a snapshot in one message.")
+            .varied("60")
+            .ignoredWith("snapshot-after", "0");
+
+    /** The option for {@link #maxSize}. */
+    public static final Option<Long> LIMIT = Option.count(
+                    "snapshot-limit",
+                    1 << 26,
+                    1,
+                    1 << 30,
+                    "Maximum size of a snapshot in bytes. Larger ones are neither taken nor received.")
+            .ignoredWith("snapshot-after", "0");
+
     /** Returns the options for a snapshot after each such number of applied entries; 0 for none. */
     public static SnapshotOptions every(long entries) {
         return new SnapshotOptions(entries, NONE.keep, NONE.chunkSize, NONE.maxSize);

@@ -3,7 +3,6 @@ package dev.orrery.algorithms.transaction.db;
 import dev.orrery.algorithms.mutant.Mutants;
 import dev.orrery.algorithms.procedure.Procedure;
 import dev.orrery.algorithms.raft.RaftOptions;
-import dev.orrery.algorithms.raft.RaftOptions.ReadOptions;
 import dev.orrery.algorithms.raft.RaftOptions.ReadOptions.ReadMode;
 import dev.orrery.algorithms.raft.group.GroupInvariant;
 import dev.orrery.algorithms.raft.group.Groups;
@@ -233,18 +232,7 @@ public final class RaftTxn implements SystemProvider {
 
     @Override
     public Cluster cluster(List<NodeId> servers, Options options) {
-        ReadOptions reads = RaftOptions.DEFAULT.reads();
-        RaftOptions raft = new RaftOptions(
-                options.get(ELECTION_TIMEOUT),
-                options.get(HEARTBEAT),
-                RaftOptions.DEFAULT.replication(),
-                true,
-                SnapshotOptions.every(options.get(SnapshotOptions.AFTER)),
-                true,
-                false,
-                new ReadOptions(ReadMode.READ_INDEX, reads.lease(), reads.driftPpm()),
-                RaftOptions.DEFAULT.membership(),
-                RaftOptions.DEFAULT.performance());
+        RaftOptions raft = RaftOptions.embedded(options.get(ELECTION_TIMEOUT), options.get(HEARTBEAT), /* checkQuorum= */ true, ReadMode.READ_INDEX, options.get(SnapshotOptions.AFTER));
         int size = options.get(GROUP_SIZE).intValue();
         int count = options.get(GROUPS).intValue();
         Groups groups = count == 0 ? new Groups(servers, size) : new Groups(servers, size, count);

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.orrery.algorithms.raft.RaftOptions;
+import dev.orrery.algorithms.raft.RaftOptionsBuilder;
 import dev.orrery.algorithms.raft.RaftRules;
 import dev.orrery.algorithms.raft.group.GroupMember.OwnCommands;
 import dev.orrery.algorithms.statemachine.EffectListener;
@@ -34,7 +34,7 @@ final class GroupMemberTest {
                 GroupMember<Writer> member = new GroupMember<>(
                         host,
                         SERVERS,
-                        RaftOptions.DEFAULT,
+                        RaftOptionsBuilder.DEFAULT,
                         new RaftRules(),
                         new KeyValueStore(),
                         EffectListener.NONE,
