@@ -3,6 +3,7 @@ package dev.orrery.sim.workload;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.orrery.sim.random.RandomStream;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -37,6 +38,20 @@ public final class OperationMix {
             throw new IllegalArgumentException("at least one operation in a mix must have a weight greater than 0");
         }
         this.total = sum;
+    }
+
+    /** Returns a mix of one operation, whose weight must be greater than 0. */
+    @API(status = API.Status.INTERNAL)
+    public static OperationMix of(String operation, long weight) {
+        return new OperationMix(Collections.singletonMap(operation, weight));
+    }
+
+    /** Returns this mix with one more operation. */
+    @API(status = API.Status.INTERNAL)
+    public OperationMix and(String operation, long weight) {
+        Map<String, Long> more = parts();
+        more.put(operation, weight);
+        return new OperationMix(more);
     }
 
     /** Returns a random operation. Nearly always consumes one random value. */

@@ -44,11 +44,7 @@ public final class MultiValueRegister implements WorkloadProvider {
 
     @Override
     public OperationMix mix() {
-        Map<String, Long> parts = new LinkedHashMap<>();
-        parts.put("read", 60L);
-        parts.put("write", 35L);
-        parts.put("delete", 5L);
-        return new OperationMix(parts);
+        return OperationMix.of("read", 60).and("write", 35).and("delete", 5);
     }
 
     @Override

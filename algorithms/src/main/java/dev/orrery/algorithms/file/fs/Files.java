@@ -12,9 +12,7 @@ import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
 import dev.orrery.sim.workload.WorkloadProvider;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** The workload {@code files}: trees of few files and directories, one for each key. */
 public final class Files implements WorkloadProvider {
@@ -65,16 +63,14 @@ public final class Files implements WorkloadProvider {
 
     @Override
     public OperationMix mix() {
-        Map<String, Long> parts = new LinkedHashMap<>();
-        parts.put("create", 15L);
-        parts.put("mkdir", 8L);
-        parts.put("rmdir", 2L);
-        parts.put("unlink", 5L);
-        parts.put("rename", 10L);
-        parts.put("append", 25L);
-        parts.put("read", 30L);
-        parts.put("list", 5L);
-        return new OperationMix(parts);
+        return OperationMix.of("create", 15)
+                .and("mkdir", 8)
+                .and("rmdir", 2)
+                .and("unlink", 5)
+                .and("rename", 10)
+                .and("append", 25)
+                .and("read", 30)
+                .and("list", 5);
     }
 
     @Override

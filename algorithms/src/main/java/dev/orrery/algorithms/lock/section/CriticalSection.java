@@ -89,10 +89,7 @@ public final class CriticalSection implements WorkloadProvider {
 
     @Override
     public OperationMix mix() {
-        Map<String, Long> parts = new LinkedHashMap<>();
-        parts.put("acquire", 1L);
-        parts.put("try", 0L);
-        return new OperationMix(parts);
+        return OperationMix.of("acquire", 1).and("try", 0);
     }
 
     @Override

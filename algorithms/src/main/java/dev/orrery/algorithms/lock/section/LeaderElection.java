@@ -15,7 +15,6 @@ import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
 import dev.orrery.sim.workload.WorkloadProvider;
-import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +50,7 @@ public final class LeaderElection implements WorkloadProvider {
     /** Returns the leader's operation. The acquisitions follow from it. */
     @Override
     public OperationMix mix() {
-        return new OperationMix(Collections.singletonMap(LEAD, 1L));
+        return OperationMix.of(LEAD, 1);
     }
 
     @Override

@@ -16,7 +16,6 @@ import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
 import dev.orrery.sim.workload.WorkloadProvider;
-import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +64,7 @@ public final class ScheduledJob implements WorkloadProvider {
     /** Returns the job. The operations on the lock follow from it. */
     @Override
     public OperationMix mix() {
-        return new OperationMix(Collections.singletonMap("job", 1L));
+        return OperationMix.of("job", 1);
     }
 
     @Override

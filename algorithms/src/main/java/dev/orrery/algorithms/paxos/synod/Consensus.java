@@ -9,9 +9,7 @@ import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
 import dev.orrery.sim.workload.WorkloadProvider;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** The workload {@code consensus}: clients propose distinct values, and receive the chosen one. */
 public final class Consensus implements WorkloadProvider {
@@ -34,9 +32,7 @@ public final class Consensus implements WorkloadProvider {
 
     @Override
     public OperationMix mix() {
-        Map<String, Long> parts = new LinkedHashMap<>();
-        parts.put(PROPOSE, 1L);
-        return new OperationMix(parts);
+        return OperationMix.of(PROPOSE, 1);
     }
 
     @Override

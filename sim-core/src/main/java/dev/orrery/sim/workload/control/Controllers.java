@@ -7,9 +7,7 @@ import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
 import dev.orrery.sim.workload.WorkloadProvider;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The workload {@code controllers}: plans that some clients make, others put into force, and all others use. */
@@ -44,9 +42,7 @@ public final class Controllers implements WorkloadProvider {
 
     @Override
     public OperationMix mix() {
-        Map<String, Long> parts = new LinkedHashMap<>();
-        List.of("read", "write", "cas", "delete").forEach(f -> parts.put(f, 1L));
-        return new OperationMix(parts);
+        return OperationMix.of("read", 1).and("write", 1).and("cas", 1).and("delete", 1);
     }
 
     @Override

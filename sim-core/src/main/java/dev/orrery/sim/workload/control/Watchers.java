@@ -10,9 +10,7 @@ import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
 import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The workload {@code watchers}: clients that are told of changes, as programs are that watch their configuration. */
@@ -55,10 +53,7 @@ public final class Watchers implements WorkloadProvider {
 
     @Override
     public OperationMix mix() {
-        Map<String, Long> parts = new LinkedHashMap<>();
-        parts.put("write", 1L);
-        parts.put(WATCH, 1L);
-        return new OperationMix(parts);
+        return OperationMix.of("write", 1).and(WATCH, 1);
     }
 
     @Override

@@ -47,12 +47,7 @@ public final class Register implements WorkloadProvider {
 
     @Override
     public OperationMix mix() {
-        Map<String, Long> parts = new LinkedHashMap<>();
-        parts.put("read", 60L);
-        parts.put("write", 30L);
-        parts.put("cas", 10L);
-        parts.put("delete", 0L);
-        return new OperationMix(parts);
+        return OperationMix.of("read", 60).and("write", 30).and("cas", 10).and("delete", 0);
     }
 
     @Override

@@ -13,7 +13,6 @@ import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
 import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -50,11 +49,7 @@ public final class Kafka implements WorkloadProvider {
 
     @Override
     public OperationMix mix() {
-        Map<String, Long> parts = new LinkedHashMap<>();
-        parts.put(SEND, 10L);
-        parts.put(POLL, 10L);
-        parts.put(ASSIGN, 1L);
-        return new OperationMix(parts);
+        return OperationMix.of(SEND, 10).and(POLL, 10).and(ASSIGN, 1);
     }
 
     @Override

@@ -11,7 +11,6 @@ import dev.orrery.sim.workload.TimedRequest;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
 import dev.orrery.sim.workload.WorkloadProvider;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -52,7 +51,7 @@ public record Requests(List<TimedRequest> arrivals) implements WorkloadProvider 
 
     @Override
     public OperationMix mix() {
-        return new OperationMix(Collections.singletonMap(OPERATION, 1L));
+        return OperationMix.of(OPERATION, 1);
     }
 
     @Override

@@ -40,7 +40,7 @@ public final class Bank extends TransactionWorkload {
 
     @Override
     public OperationMix mix() {
-        return mix("transfer", 50, "read", 50);
+        return OperationMix.of("transfer", 50).and("read", 50);
     }
 
     /** Returns the check of the totals for each level that reads snapshots; other levels do not promise the same total. */

@@ -32,7 +32,7 @@ public final class Predicate extends TransactionWorkload {
 
     @Override
     public OperationMix mix() {
-        return mix(INSERT, 1);
+        return OperationMix.of(INSERT, 1);
     }
 
     /** Leaves out the order of real time and of sessions, which pairs of rows do not show. */

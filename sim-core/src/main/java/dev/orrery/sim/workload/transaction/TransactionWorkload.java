@@ -6,9 +6,7 @@ import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The common parts of workloads whose operations are transactions. */
@@ -28,16 +26,7 @@ abstract class TransactionWorkload implements WorkloadProvider {
 
     @Override
     public OperationMix mix() {
-        return mix(TRANSACTION, 1);
-    }
-
-    /** Returns a mix of alternating names and parts. */
-    static OperationMix mix(Object... namesAndParts) {
-        Map<String, Long> parts = new LinkedHashMap<>();
-        for (int i = 0; i < namesAndParts.length; i += 2) {
-            parts.put((String) namesAndParts[i], ((Number) namesAndParts[i + 1]).longValue());
-        }
-        return new OperationMix(parts);
+        return OperationMix.of(TRANSACTION, 1);
     }
 
     /** Returns a step of a transaction; the value of a read is null. */

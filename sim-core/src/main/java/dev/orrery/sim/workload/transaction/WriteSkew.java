@@ -38,7 +38,7 @@ public final class WriteSkew extends TransactionWorkload {
 
     @Override
     public OperationMix mix() {
-        return mix(WITHDRAW, 1);
+        return OperationMix.of(WITHDRAW, 1);
     }
 
     /** Leaves out the order of real time and of sessions, which pairs of accounts do not show. */
