@@ -2,7 +2,6 @@ package dev.orrery.real;
 
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.ProcessFactory;
-import dev.orrery.sim.check.Check;
 import dev.orrery.sim.history.CompareAndSet;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
@@ -16,7 +15,6 @@ import dev.orrery.sim.system.NativeSystem;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
-import dev.orrery.supervisor.NativeProgram;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** The system {@code real-etcd}. */
-public final class RealEtcd implements NativeSystem {
+public final class RealEtcd extends RealStore {
     private static final String SERIALIZABLE = "serializable";
     private static final Option<String> READS = Option.choice(
             "reads",
@@ -60,11 +58,6 @@ public final class RealEtcd implements NativeSystem {
     }
 
     @Override
-    public @Nullable String doubt(Options options) {
-        return NativeProgram.warning();
-    }
-
-    @Override
     public List<Option<?>> options() {
         return Stream.<Option<?>>concat(Stream.of(READS, WriteAudit.OPTION), EtcdServers.OPTIONS.stream())
                 .toList();
@@ -73,26 +66,6 @@ public final class RealEtcd implements NativeSystem {
     @Override
     public List<String> roles() {
         return EtcdServers.ROLES;
-    }
-
-    @Override
-    public List<String> operations() {
-        return List.of("read", "write", "cas", "delete");
-    }
-
-    @Override
-    public List<EventType> events() {
-        return List.of();
-    }
-
-    @Override
-    public List<Check> checks() {
-        return List.of(NoAuditedWriteLost.CHECK);
-    }
-
-    @Override
-    public boolean tolerates(String fault, Options options) {
-        return Deployment.tolerates(fault);
     }
 
     @Override

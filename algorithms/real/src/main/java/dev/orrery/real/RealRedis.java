@@ -2,7 +2,6 @@ package dev.orrery.real;
 
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.ProcessFactory;
-import dev.orrery.sim.check.Check;
 import dev.orrery.sim.exhibit.LoadBalance;
 import dev.orrery.sim.history.CompareAndSet;
 import dev.orrery.sim.node.Host;
@@ -17,7 +16,6 @@ import dev.orrery.sim.system.NativeSystem;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
-import dev.orrery.supervisor.NativeProgram;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The system {@code real-redis}. */
-public final class RealRedis implements NativeSystem {
+public final class RealRedis extends RealStore {
     private static final Option<String> TOPOLOGY = Option.choice(
             "topology",
             RedisServers.REPLICAS,
@@ -64,11 +62,6 @@ public final class RealRedis implements NativeSystem {
     }
 
     @Override
-    public @Nullable String doubt(Options options) {
-        return NativeProgram.warning();
-    }
-
-    @Override
     public List<Option<?>> options() {
         return Stream.<Option<?>>concat(
                         Stream.of(TOPOLOGY, RedisServers.CLUSTER_REPLICAS, WriteAudit.OPTION),
@@ -79,26 +72,6 @@ public final class RealRedis implements NativeSystem {
     @Override
     public List<String> roles() {
         return RedisServers.ROLES;
-    }
-
-    @Override
-    public List<String> operations() {
-        return List.of("read", "write", "cas", "delete");
-    }
-
-    @Override
-    public List<EventType> events() {
-        return List.of();
-    }
-
-    @Override
-    public List<Check> checks() {
-        return List.of(NoAuditedWriteLost.CHECK);
-    }
-
-    @Override
-    public boolean tolerates(String fault, Options options) {
-        return Deployment.tolerates(fault);
     }
 
     @Override

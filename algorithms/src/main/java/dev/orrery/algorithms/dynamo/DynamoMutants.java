@@ -9,7 +9,6 @@ import dev.orrery.algorithms.mutant.Mutant;
 import dev.orrery.algorithms.mutant.Mutants;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 
 /** The planted bugs of the store. */
 public final class DynamoMutants {
@@ -20,55 +19,55 @@ public final class DynamoMutants {
     public static final Mutants<DynamoRules> ALL = new Mutants<>(
             DynamoRules::new,
             List.of(
-                    mutant(
+                    new Mutant<>(
                             "S01",
                             "writes use sloppy quorums, but reads use only the owners",
                             "Riak: pw and pr",
                             LOST,
                             WritesElsewhere::new),
-                    mutant(
+                    new Mutant<>(
                             "S02",
                             "of several siblings, only the one with the latest wall-clock time is kept",
                             "Jepsen: Cassandra, 2013",
                             LOST,
                             LastWriteWins::new),
-                    mutant(
+                    new Mutant<>(
                             "S03",
                             "hints are kept in memory only",
                             "Riak: Bitcask's memory backend",
                             COPIES,
                             ForgetsHints::new),
-                    mutant(
+                    new Mutant<>(
                             "S04",
                             "tombstones are dropped while an owner may still have the value",
                             "Cassandra: gc_grace_seconds",
                             "no-resurrection",
                             ForgetsDeletions::new),
-                    mutant(
+                    new Mutant<>(
                             "S05",
                             "read repair replaces the newer version with the older one",
                             "Cassandra: CASSANDRA-2494",
                             LOST,
                             RepairsWithTheOlder::new),
-                    mutant(
+                    new Mutant<>(
                             "S06",
                             "a coordinator gives all its writes the same number",
                             "Dynamo §4.4",
                             LOST,
                             DoesNotCount::new),
-                    mutant(
+                    new Mutant<>(
                             "S07",
                             "a new owner serves requests before it has received the keys",
                             "Cassandra: CASSANDRA-833",
                             LOST,
                             ServesAtOnce::new),
-                    mutant(
+                    new Mutant<>(
                             "S08",
                             "a preference list counts the virtual nodes of one server as different servers",
                             "Dynamo §4.3",
                             COPIES,
                             CountsVirtualNodes::new),
-                    mutant(
+                    new Mutant<>(
                             "S09",
                             "replicas respond to servers that have a different view of the ring",
                             "Cassandra: CEP-21",
@@ -76,11 +75,6 @@ public final class DynamoMutants {
                             AnswersOtherViews::new)));
 
     private DynamoMutants() {}
-
-    private static Mutant<DynamoRules> mutant(
-            String code, String description, String source, String breaks, Supplier<DynamoRules> rules) {
-        return new Mutant<>(code, description, source, breaks, rules);
-    }
 
     /** S01: other servers store an acknowledged write in place of the owners, and no read reaches them. */
     private static final class WritesElsewhere extends DynamoRules {

@@ -3,9 +3,7 @@ package dev.orrery.algorithms.file;
 import dev.orrery.algorithms.mutant.Mutant;
 import dev.orrery.algorithms.mutant.Mutants;
 import dev.orrery.algorithms.raft.RaftRules;
-import dev.orrery.algorithms.statemachine.EffectListener;
-import dev.orrery.algorithms.statemachine.Sessions;
-import dev.orrery.algorithms.statemachine.StateMachine;
+import dev.orrery.algorithms.raft.mutant.RaftMutants;
 import java.util.List;
 
 /** The planted bugs of the file system. */
@@ -64,7 +62,8 @@ public final class FileMutants {
                             () -> new FileRules() {
                                 @Override
                                 RaftRules raft() {
-                                    return new RepeatsCommands();
+                                    // Raft's own bug of applying a retried command again.
+                                    return RaftMutants.ALL.rules("R66");
                                 }
                             }),
                     new Mutant<>(
@@ -204,17 +203,4 @@ public final class FileMutants {
                             })));
 
     private FileMutants() {}
-
-    /** Raft without the memory of the last command of each session. */
-    private static final class RepeatsCommands extends RaftRules {
-        @Override
-        public Sessions sessions(StateMachine stateMachine, EffectListener effects) {
-            return new Sessions(stateMachine, effects) {
-                @Override
-                protected boolean isNew(long sequenceNum, long lastSequenceNum) {
-                    return sequenceNum >= lastSequenceNum;
-                }
-            };
-        }
-    }
 }

@@ -116,34 +116,7 @@ final class InteractiveTransaction {
 
     private void send(String f, List<Object> command, Consumer<List<?>> then) {
         long left = Math.max(1, deadline - host.clock().monotonic());
-        store.invoke(new Invocation(f, null, command), left, new Completion() {
-            @Override
-            public void goesBy(Object name) {
-                completion.goesBy(name);
-            }
-
-            @Override
-            public void ok(@Nullable Object answer) {
-                if (answer instanceof List<?> results) {
-                    then.accept(results);
-                } else {
-                    completion.fail(Procedure.CONFLICT);
-                }
-            }
-
-            @Override
-            public void fail(String why) {
-                completion.fail(why);
-            }
-
-            @Override
-            public void info(String why) {
-                if (f.equals("commit") && !writes.isEmpty()) {
-                    completion.info(why);
-                } else {
-                    completion.fail(why);
-                }
-            }
-        });
+        boolean hasWrites = f.equals("commit") && !writes.isEmpty();
+        store.invoke(new Invocation(f, null, command), left, new CommandCompletion(completion, hasWrites, then));
     }
 }

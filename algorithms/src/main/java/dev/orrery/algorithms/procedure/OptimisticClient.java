@@ -10,7 +10,7 @@ import dev.orrery.sim.system.Invocation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 
 /**
  * The transactions of a client of a {@link KeyValueStore}. One whose steps are known is a single command, so it is strictly serializable by
@@ -84,36 +84,9 @@ public final class OptimisticClient implements Client {
                 completion.fail("the transaction took too long");
                 return;
             }
-            store.invoke(new Invocation(f, null, steps), left, new Completion() {
-                @Override
-                public void goesBy(Object name) {
-                    completion.goesBy(name);
-                }
-
-                @Override
-                public void ok(@Nullable Object answer) {
-                    if (answer instanceof List<?> results) {
-                        continueWith(results.subList(known, results.size()));
-                    } else {
-                        completion.fail(Procedure.CONFLICT);
-                    }
-                }
-
-                @Override
-                public void fail(String why) {
-                    completion.fail(why);
-                }
-
-                @Override
-                public void info(String why) {
-                    boolean hasWrites = !steps.stream().allMatch(Procedure::isRead);
-                    if (hasWrites) {
-                        completion.info(why);
-                    } else {
-                        completion.fail(why);
-                    }
-                }
-            });
+            boolean hasWrites = !steps.stream().allMatch(Procedure::isRead);
+            Consumer<List<?>> then = results -> continueWith(results.subList(known, results.size()));
+            store.invoke(new Invocation(f, null, steps), left, new CommandCompletion(completion, hasWrites, then));
         }
     }
 }

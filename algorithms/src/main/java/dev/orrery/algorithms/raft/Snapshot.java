@@ -14,16 +14,15 @@ import dev.orrery.algorithms.statemachine.snapshot.Sealed;
  * <p>The checksum is the CRC32C of all bytes after it. Servers that take a snapshot at the same index write the same bytes, so
  * that a new leader can continue the transfer of its predecessor.
  */
-public final class Snapshot {
-    private final byte[] bytes;
+public final class Snapshot extends Sealed {
     private final long lastIncludedIndex;
     private final long lastIncludedTerm;
     private final Configuration configuration;
     private final byte[] state;
 
     private Snapshot(byte[] bytes) {
-        this.bytes = bytes;
-        ByteReader in = Sealed.open(bytes);
+        super(bytes);
+        ByteReader in = content();
         lastIncludedIndex = in.getLong();
         lastIncludedTerm = in.getLong();
         configuration = Configuration.readFrom(in);
@@ -37,7 +36,7 @@ public final class Snapshot {
         out.putLong(lastIncludedTerm);
         configuration.writeTo(out);
         out.putBytes(state);
-        return new Snapshot(Sealed.seal(out));
+        return new Snapshot(seal(out));
     }
 
     /**
@@ -68,15 +67,5 @@ public final class Snapshot {
     /** The sessions and the state machine, as bytes that must not be changed. */
     byte[] state() {
         return state;
-    }
-
-    /** The encoded snapshot, as bytes that must not be changed. */
-    byte[] bytes() {
-        return bytes;
-    }
-
-    /** The checksum, which distinguishes it from other snapshots, even of the same index. */
-    public int checksum() {
-        return new ByteReader(bytes).getInt();
     }
 }

@@ -42,11 +42,6 @@ abstract class FileInvariant implements Invariant {
     }
 
     @Override
-    public @Nullable String touched(NodeId node, Process process) {
-        return null;
-    }
-
-    @Override
     public final @Nullable String swept() {
         if (++skipped * FEW_SERVERS < state.servers()) {
             return null;

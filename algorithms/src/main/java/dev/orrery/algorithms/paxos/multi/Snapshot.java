@@ -8,14 +8,13 @@ import dev.orrery.algorithms.statemachine.snapshot.Sealed;
  * A snapshot: the state that the values of all instances up to one have led to, which replaces them. Its format is {@code checksum 4 |
  * last instance 8 | state: length 4, bytes}; replicas that take one at the same instance write the same bytes.
  */
-final class Snapshot {
-    private final byte[] bytes;
+final class Snapshot extends Sealed {
     private final long lastInstance;
     private final byte[] state;
 
     private Snapshot(byte[] bytes) {
-        this.bytes = bytes;
-        ByteReader in = Sealed.open(bytes);
+        super(bytes);
+        ByteReader in = content();
         lastInstance = in.getLong();
         state = in.getBytes();
     }
@@ -24,7 +23,7 @@ final class Snapshot {
         ByteWriter out = new ByteWriter();
         out.putLong(lastInstance);
         out.putBytes(state);
-        return new Snapshot(Sealed.seal(out));
+        return new Snapshot(seal(out));
     }
 
     /**
@@ -45,15 +44,5 @@ final class Snapshot {
     /** The sessions and the state machine, as bytes that must not be changed. */
     byte[] state() {
         return state;
-    }
-
-    /** The encoded snapshot, as bytes that must not be changed. */
-    byte[] bytes() {
-        return bytes;
-    }
-
-    /** The checksum, which distinguishes it from other snapshots, even of the same instance. */
-    int checksum() {
-        return new ByteReader(bytes).getInt();
     }
 }

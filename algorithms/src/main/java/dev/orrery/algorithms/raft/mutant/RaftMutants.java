@@ -4,7 +4,6 @@ import dev.orrery.algorithms.mutant.Mutant;
 import dev.orrery.algorithms.mutant.Mutants;
 import dev.orrery.algorithms.raft.RaftRules;
 import java.util.List;
-import java.util.function.Supplier;
 
 /** The planted bugs of Raft. The comment at the class of each describes its consequences. */
 public final class RaftMutants {
@@ -12,223 +11,223 @@ public final class RaftMutants {
     public static final Mutants<RaftRules> ALL = new Mutants<>(
             RaftRules::new,
             List.of(
-                    mutant(
+                    new Mutant<>(
                             "R01",
                             "a vote is granted without comparing logs",
                             "Raft §5.4.1",
                             "leader completeness",
                             ElectionBugs.GrantsWithoutComparing::new),
-                    mutant(
+                    new Mutant<>(
                             "R02",
                             "a candidate with a shorter log is denied a vote, even if its last term is later",
                             "hashicorp/raft #94",
                             "liveness",
                             ElectionBugs.RefusesShorterLogs::new),
-                    mutant(
+                    new Mutant<>(
                             "R03",
                             "last term and last index are compared separately, not as a pair",
                             "openraft a48a3282",
                             "liveness",
                             ElectionBugs.ComparesApart::new),
-                    mutant(
+                    new Mutant<>(
                             "R04",
                             "a vote is sent before it is synced",
                             "akka-raft #62; jgroups-raft 4c6961f",
                             "election safety",
                             ElectionBugs.VotesBeforeSync::new),
-                    mutant(
+                    new Mutant<>(
                             "R05",
                             "stepping down within a term discards the vote",
                             "akka-raft #56",
                             "election safety",
                             () -> new RaftRules(new ElectionBugs.ForgetsVoteWhenSteppingDown())),
-                    mutant(
+                    new Mutant<>(
                             "R07",
                             "votes are counted instead of voters: a duplicated vote counts twice",
                             "akka-raft #45",
                             "election safety",
                             ElectionBugs.CountsVotesAsNumbers::new),
-                    mutant(
+                    new Mutant<>(
                             "R08",
                             "votes are requested before the candidate's term and own vote are durable",
                             "sofa-jraft #1245",
                             "election safety",
                             ElectionBugs.RequestsVotesBeforeSync::new),
-                    mutant(
+                    new Mutant<>(
                             "R10",
                             "term and vote are written in two records",
                             "Xraft; willemt/raft 854a06d",
                             "election safety",
                             ElectionBugs.WritesVoteBeforeTerm::new),
-                    mutant(
+                    new Mutant<>(
                             "R16",
                             "a restarted leader resumes leading its old term",
                             "KAFKA-10527",
                             "log matching",
                             () -> new RaftRules(new ElectionBugs.LeadsAfterRestart())),
-                    mutant(
+                    new Mutant<>(
                             "R17",
                             "a candidate ignores the leader of its own term",
                             "LogCabin #42",
                             "liveness",
                             ElectionBugs.RecognizesLaterTermsOnly::new),
-                    mutant(
+                    new Mutant<>(
                             "R19",
                             "a leader serves reads with one acknowledgement too few",
                             "openraft d60f1e85",
                             "linearizable",
                             () -> new RaftRules(new ClientBugs.ReadsWithTooFew())),
-                    mutant(
+                    new Mutant<>(
                             "R20",
                             "an entry of an earlier term is committed by counting replicas",
                             "Raft Fig. 8; PySyncObj #169",
                             "leader completeness",
                             ReplicationBugs.CommitsOldTerms::new),
-                    mutant(
+                    new Mutant<>(
                             "R21",
                             "the search for entries to commit stops at an entry of an earlier term",
                             "RaftOS #30",
                             "liveness",
                             ReplicationBugs.StopsAtOldTerms::new),
-                    mutant(
+                    new Mutant<>(
                             "R23",
                             "a follower commits entries that were not compared with the leader's",
                             "Raft Fig. 2; WRaft #118",
                             "state machine safety",
                             ReplicationBugs.CommitsUnknownEntries::new),
-                    mutant(
+                    new Mutant<>(
                             "R24",
                             "the commit index may decrease",
                             "PySyncObj #166",
                             "commit index monotonic",
                             ReplicationBugs.CommitGoesBack::new),
-                    mutant(
+                    new Mutant<>(
                             "R26",
                             "entries at the start of the log are appended unchecked, even after a snapshot",
                             "WRaft #118",
                             "log matching",
                             ReplicationBugs.AppendsUnchecked::new),
-                    mutant(
+                    new Mutant<>(
                             "R29",
                             "a follower acknowledges its whole log",
                             "MicroRaft's own comment",
                             "leader completeness",
                             () -> new RaftRules(new ReplicationBugs.AcknowledgesWholeLog())),
-                    mutant(
+                    new Mutant<>(
                             "R33",
                             "a leader counts and applies its own entries before they are durable",
                             "etcd #14370",
                             "durability",
                             ReplicationBugs.CountsUnsyncedEntries::new),
-                    mutant(
+                    new Mutant<>(
                             "R34",
                             "entries are acknowledged before they are flushed",
                             "KAFKA-10533",
                             "durability",
                             ReplicationBugs.AcknowledgesBeforeSync::new),
-                    mutant(
+                    new Mutant<>(
                             "R37",
                             "installing a snapshot keeps a conflicting log",
                             "hashicorp/raft #697",
                             "liveness",
                             ReplicationBugs.KeepsConflictingLog::new),
-                    mutant(
+                    new Mutant<>(
                             "R40",
                             "a snapshot is installed although more was applied meanwhile",
                             "openraft eed681d5",
                             "state machine safety",
                             ReplicationBugs.InstallsOldSnapshots::new),
-                    mutant(
+                    new Mutant<>(
                             "R42",
                             "a snapshot restores only the new half of a joint configuration",
                             "etcd 37ab5bd",
                             "election safety",
                             () -> new RaftRules(new MembershipBugs.ForgetsOldHalf())),
-                    mutant(
+                    new Mutant<>(
                             "R49",
                             "the membership is changed before an entry of the term is committed",
                             "Ongaro, raft-dev 2015",
                             "election safety",
                             MembershipBugs.ChangesBeforeCommitting::new),
-                    mutant(
+                    new Mutant<>(
                             "R51",
                             "the new half of a joint configuration decides alone",
                             "openraft beb0302b",
                             "election safety",
                             MembershipBugs.CommitsWithOneHalf::new),
-                    mutant(
+                    new Mutant<>(
                             "R52",
                             "learners count towards a majority",
                             "MicroRaft c768342",
                             "leader completeness",
                             () -> new RaftRules(new MembershipBugs.CountsLearners())),
-                    mutant(
+                    new Mutant<>(
                             "R55",
                             "a removed server keeps forcing leaders to step down",
                             "dissertation §4.2.3",
                             "liveness",
                             MembershipBugs.HeedsEverybody::new),
-                    mutant(
+                    new Mutant<>(
                             "R59",
                             "a leader serves reads from its local state",
                             "Jepsen: etcd and Consul, 2014",
                             "linearizable",
                             () -> new RaftRules(new ClientBugs.ReadsLocally())),
-                    mutant(
+                    new Mutant<>(
                             "R60",
                             "a leader serves reads before an entry of its term is committed",
                             "etcd #7331",
                             "linearizable",
                             ClientBugs.ReadsBeforeCommitting::new),
-                    mutant(
+                    new Mutant<>(
                             "R62",
                             "a lease lasts longer than the election timeout",
                             "raft-rs #141",
                             "linearizable",
                             ClientBugs.HoldsLeaseTooLong::new),
-                    mutant(
+                    new Mutant<>(
                             "R65",
                             "a leader keeps leading without hearing from a majority",
                             "KAFKA-15489",
                             "liveness",
                             ElectionBugs.LeadsWithoutQuorum::new),
-                    mutant(
+                    new Mutant<>(
                             "R66",
                             "a command that is sent twice is applied twice",
                             "dissertation §6.3",
                             "linearizable",
                             ClientBugs.AppliesTwice::new),
-                    mutant(
+                    new Mutant<>(
                             "R67",
                             "a leader counts responses from an earlier term",
                             "Raft §5.1",
                             "leader completeness",
                             ReplicationBugs.CountsEarlierAnswers::new),
-                    mutant(
+                    new Mutant<>(
                             "R68",
                             "a new leader does not complete the joint configuration of an earlier leader",
                             "etcd #12136",
                             "joint-consensus-completes",
                             () -> new RaftRules(new MembershipBugs.LeavesChangesToOthers())),
-                    mutant(
+                    new Mutant<>(
                             "R69",
                             "a pre-vote is granted although the voter hears from a leader",
                             "dissertation §9.6",
                             "steady-leader",
                             ElectionBugs.GrantsAllPreVotes::new),
-                    mutant(
+                    new Mutant<>(
                             "R70",
                             "a leader keeps the log for a follower, however long the follower is down",
                             "CockroachDB #27983",
                             "log-bounded",
                             () -> new RaftRules(new ReplicationBugs.KeepsLogForAll())),
-                    mutant(
+                    new Mutant<>(
                             "R71",
                             "a leader keeps its lease while it hands over",
                             "dissertation §6.4.1",
                             "lease-safety",
                             () -> new RaftRules(new ClientBugs.KeepsLeaseInTransfer())),
-                    mutant(
+                    new Mutant<>(
                             "R72",
                             "a restarted server votes while a lease that it acknowledged is still valid",
                             "a mutation by PIT",
@@ -236,9 +235,4 @@ public final class RaftMutants {
                             () -> new RaftRules(new ClientBugs.ForgetsLeaseInRestart()))));
 
     private RaftMutants() {}
-
-    private static Mutant<RaftRules> mutant(
-            String code, String description, String source, String breaks, Supplier<RaftRules> rules) {
-        return new Mutant<>(code, description, source, breaks, rules);
-    }
 }

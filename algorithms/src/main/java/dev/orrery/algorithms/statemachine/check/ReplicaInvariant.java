@@ -7,7 +7,6 @@ import dev.orrery.sim.node.Process;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** An invariant that compares replicas with each other from time to time, not after each event. */
 abstract class ReplicaInvariant implements Invariant {
@@ -48,10 +47,5 @@ abstract class ReplicaInvariant implements Invariant {
     @Override
     public final void crashed(NodeId node) {
         up.remove(node);
-    }
-
-    @Override
-    public @Nullable String touched(NodeId node, Process process) {
-        return null;
     }
 }

@@ -1,7 +1,6 @@
 package dev.orrery.algorithms.transaction.db;
 
 import dev.orrery.algorithms.mutant.Mutants;
-import dev.orrery.algorithms.procedure.Procedure;
 import dev.orrery.algorithms.raft.RaftOptions;
 import dev.orrery.algorithms.raft.RaftOptions.ReadOptions.ReadMode;
 import dev.orrery.algorithms.raft.group.GroupInvariant;
@@ -174,9 +173,7 @@ public final class RaftTxn implements SystemProvider {
 
     @Override
     public List<String> operations() {
-        List<String> operations = new ArrayList<>(Procedure.OPERATIONS);
-        operations.add("read");
-        return operations;
+        return new LockDb().operations();
     }
 
     @Override
@@ -232,7 +229,12 @@ public final class RaftTxn implements SystemProvider {
 
     @Override
     public Cluster cluster(List<NodeId> servers, Options options) {
-        RaftOptions raft = RaftOptions.embedded(options.get(ELECTION_TIMEOUT), options.get(HEARTBEAT), /* checkQuorum= */ true, ReadMode.READ_INDEX, options.get(SnapshotOptions.AFTER));
+        RaftOptions raft = RaftOptions.embedded(
+                options.get(ELECTION_TIMEOUT),
+                options.get(HEARTBEAT),
+                /* checkQuorum= */ true,
+                ReadMode.READ_INDEX,
+                options.get(SnapshotOptions.AFTER));
         int size = options.get(GROUP_SIZE).intValue();
         int count = options.get(GROUPS).intValue();
         Groups groups = count == 0 ? new Groups(servers, size) : new Groups(servers, size, count);
