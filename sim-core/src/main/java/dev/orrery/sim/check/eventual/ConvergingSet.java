@@ -102,22 +102,7 @@ final class ConvergingSet implements EventualProperty {
         Object first = foreign.get(0);
         String holds = OperationText.nameAndClient(read) + " contains " + OperationText.list(foreign) + ", ";
         List<Interval> later = adds.getOrDefault(first, List.of());
-        if (!later.isEmpty()) {
-            Operation add = later.get(0).operation();
-            return new Finding.Broken(
-                    Anomaly.FUTURE_READ,
-                    holds + "but " + OperationText.nameAndClient(add) + " did not start until later",
-                    List.of(read, add));
-        }
-        for (Operation failed : object.failed()) {
-            if (first.equals(failed.input()) && !isRead(failed)) {
-                return new Finding.Broken(
-                        Anomaly.GARBAGE_VALUE,
-                        holds + "but " + OperationText.nameAndClient(failed) + " had failed",
-                        List.of(read, failed));
-            }
-        }
-        return new Finding.Broken(Anomaly.GARBAGE_VALUE, holds + "which no operation added", List.of(read));
+        return object.unwritten(read, holds, later, add -> first.equals(add.input()) && !isRead(add), "added");
     }
 
     @Override

@@ -1,5 +1,8 @@
 package dev.orrery.sim.check.eventual;
 
+import dev.orrery.sim.check.certificate.Anomaly;
+import dev.orrery.sim.check.eventual.EventualProperty.Finding;
+import dev.orrery.sim.check.explain.OperationText;
 import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Interval;
@@ -100,5 +103,32 @@ record ObjectHistory(
         boolean isSettled = last.stream()
                 .allMatch(read -> answered(isRead.negate()).stream().allMatch(change -> change.precedes(read)));
         return new FinalReads(last, false, isSettled);
+    }
+
+    /**
+     * Explains a value that a read returned although no earlier operation had written it.
+     *
+     * @param seen the start of the sentence, which says what the read returned
+     * @param later the writes of the value that started after the read
+     * @param verb the past tense of a write, such as {@code added}
+     */
+    Finding unwritten(
+            Operation read, String seen, List<Interval> later, Predicate<Operation> writesValue, String verb) {
+        if (!later.isEmpty()) {
+            Operation write = later.get(0).operation();
+            return new Finding.Broken(
+                    Anomaly.FUTURE_READ,
+                    seen + "but " + OperationText.nameAndClient(write) + " did not start until later",
+                    List.of(read, write));
+        }
+        for (Operation write : failed) {
+            if (writesValue.test(write)) {
+                return new Finding.Broken(
+                        Anomaly.GARBAGE_VALUE,
+                        seen + "but " + OperationText.nameAndClient(write) + " had failed",
+                        List.of(read, write));
+            }
+        }
+        return new Finding.Broken(Anomaly.GARBAGE_VALUE, seen + "which no operation " + verb, List.of(read));
     }
 }

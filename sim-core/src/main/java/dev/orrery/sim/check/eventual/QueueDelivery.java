@@ -101,22 +101,7 @@ final class QueueDelivery implements EventualProperty {
 
     private static Finding foreign(ObjectHistory object, Operation take, Object value, List<Interval> later) {
         String answered = OperationText.nameAndClient(take) + " returned " + OperationText.value(value) + ", ";
-        if (!later.isEmpty()) {
-            Operation enqueue = later.get(0).operation();
-            return new Finding.Broken(
-                    Anomaly.FUTURE_READ,
-                    answered + "but " + OperationText.nameAndClient(enqueue) + " did not start until later",
-                    List.of(take, enqueue));
-        }
-        for (Operation failed : object.failed()) {
-            if (isEnqueue(failed) && value.equals(failed.input())) {
-                return new Finding.Broken(
-                        Anomaly.GARBAGE_VALUE,
-                        answered + "but " + OperationText.nameAndClient(failed) + " had failed",
-                        List.of(take, failed));
-            }
-        }
-        return new Finding.Broken(Anomaly.GARBAGE_VALUE, answered + "which no operation enqueued", List.of(take));
+        return object.unwritten(take, answered, later, put -> isEnqueue(put) && value.equals(put.input()), "enqueued");
     }
 
     @Override

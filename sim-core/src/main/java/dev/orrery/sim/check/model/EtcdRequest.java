@@ -8,7 +8,9 @@ import org.jspecify.annotations.Nullable;
 public sealed interface EtcdRequest {
 
     /** Returns whether the request never changes the store. */
-    boolean isReadOnly();
+    default boolean isReadOnly() {
+        return false;
+    }
 
     /** A step of a transaction. */
     sealed interface Step {}
@@ -117,11 +119,6 @@ public sealed interface EtcdRequest {
     /** The creation of a lease. */
     record Grant(long lease) implements EtcdRequest {
         @Override
-        public boolean isReadOnly() {
-            return false;
-        }
-
-        @Override
         public String toString() {
             return Long.toString(lease);
         }
@@ -130,11 +127,6 @@ public sealed interface EtcdRequest {
     /** The end of a lease, with which its keys are deleted. */
     record Revoke(long lease) implements EtcdRequest {
         @Override
-        public boolean isReadOnly() {
-            return false;
-        }
-
-        @Override
         public String toString() {
             return Long.toString(lease);
         }
@@ -142,11 +134,6 @@ public sealed interface EtcdRequest {
 
     /** The removal of all revisions before this one. */
     record Compact(long revision) implements EtcdRequest {
-        @Override
-        public boolean isReadOnly() {
-            return false;
-        }
-
         @Override
         public String toString() {
             return "to revision " + revision;

@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
 public final class QueueModels {
     private QueueModels() {}
 
+    private static boolean foundEmpty(Operation removal) {
+        return OperationReader.wasAnswered(removal) && removal.output() == null;
+    }
+
     /**
      * A queue, first in, first out: {@code enqueue} of a value, whose answer is ignored, and {@code dequeue} answered with the
      * oldest value, or null if the queue was empty. {@code peek} has the same answer and leaves the value.
@@ -37,10 +41,7 @@ public final class QueueModels {
 
         @Override
         public boolean isReadOnly(Operation operation) {
-            return operation.f().equals("peek")
-                    || (operation.f().equals("dequeue")
-                            && OperationReader.wasAnswered(operation)
-                            && operation.output() == null);
+            return operation.f().equals("peek") || (operation.f().equals("dequeue") && foundEmpty(operation));
         }
     }
 
@@ -88,10 +89,7 @@ public final class QueueModels {
 
         @Override
         public boolean isReadOnly(Operation operation) {
-            return operation.f().startsWith("peek")
-                    || (operation.f().startsWith("pop")
-                            && OperationReader.wasAnswered(operation)
-                            && operation.output() == null);
+            return operation.f().startsWith("peek") || (operation.f().startsWith("pop") && foundEmpty(operation));
         }
     }
 
@@ -123,10 +121,7 @@ public final class QueueModels {
 
         @Override
         public boolean isReadOnly(Operation operation) {
-            return operation.f().equals("peek")
-                    || (operation.f().equals("pop")
-                            && OperationReader.wasAnswered(operation)
-                            && operation.output() == null);
+            return operation.f().equals("peek") || (operation.f().equals("pop") && foundEmpty(operation));
         }
     }
 
@@ -163,10 +158,7 @@ public final class QueueModels {
 
         @Override
         public boolean isReadOnly(Operation operation) {
-            return operation.f().equals("peek")
-                    || (operation.f().equals("poll")
-                            && OperationReader.wasAnswered(operation)
-                            && operation.output() == null);
+            return operation.f().equals("peek") || (operation.f().equals("poll") && foundEmpty(operation));
         }
 
         @Override

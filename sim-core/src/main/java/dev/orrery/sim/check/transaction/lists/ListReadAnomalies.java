@@ -103,7 +103,8 @@ final class ListReadAnomalies {
                     Anomaly.INCOMPATIBLE_ORDER,
                     () -> log.name(log.transactionOf(append)) + " appended " + ValueText.of(log.value(before))
                             + " and then "
-                            + ValueText.of(log.value(append)) + " to " + log.key(key) + ", but " + describeRead(reader)
+                            + ValueText.of(log.value(append)) + " to " + log.key(key) + ", but "
+                            + log.describeRead(reader)
                             + ", in which " + ValueText.of(log.value(before)) + " does not precede "
                             + ValueText.of(log.value(append)),
                     log.transactionOf(reader),
@@ -114,7 +115,7 @@ final class ListReadAnomalies {
     private void incompatible(int micro, int longest) {
         findings.add(
                 Anomaly.INCOMPATIBLE_ORDER,
-                () -> describeRead(micro) + ", but " + describeRead(longest)
+                () -> log.describeRead(micro) + ", but " + log.describeRead(longest)
                         + ": neither list is a prefix of the other",
                 log.transactionOf(micro),
                 log.transactionOf(longest));
@@ -131,7 +132,7 @@ final class ListReadAnomalies {
             } else if (!seen.add(TransactionLog.normalize(element))) {
                 findings.add(
                         Anomaly.DUPLICATE_ELEMENTS,
-                        () -> describeRead(micro) + ", where " + ValueText.of(element) + " occurs more than once",
+                        () -> log.describeRead(micro) + ", where " + ValueText.of(element) + " occurs more than once",
                         log.transactionOf(micro));
             } else if (append != NONE) {
                 dirtyUpdate(micro, failed, append);
@@ -142,7 +143,7 @@ final class ListReadAnomalies {
             } else {
                 findings.add(
                         Anomaly.GARBAGE_READ,
-                        () -> describeRead(micro) + ", but " + ValueText.of(element) + " was never appended",
+                        () -> log.describeRead(micro) + ", but " + ValueText.of(element) + " was never appended",
                         log.transactionOf(micro));
             }
         }
@@ -151,7 +152,7 @@ final class ListReadAnomalies {
     private void aborted(int read, int failed) {
         findings.add(
                 Anomaly.G1A,
-                () -> describeRead(read) + ", where " + ValueText.of(log.value(failed)) + " was appended by "
+                () -> log.describeRead(read) + ", where " + ValueText.of(log.value(failed)) + " was appended by "
                         + log.name(log.transactionOf(failed)) + ", which failed",
                 log.transactionOf(read),
                 log.transactionOf(failed));
@@ -163,7 +164,8 @@ final class ListReadAnomalies {
                     Anomaly.DIRTY_UPDATE,
                     () -> log.name(log.transactionOf(append)) + " appended " + ValueText.of(log.value(append))
                             + " to " + log.key(log.keyOf(append)) + " after " + ValueText.of(log.value(failed))
-                            + " from " + log.name(log.transactionOf(failed)) + ", which failed: " + describeRead(read),
+                            + " from " + log.name(log.transactionOf(failed)) + ", which failed: "
+                            + log.describeRead(read),
                     log.transactionOf(append),
                     log.transactionOf(failed),
                     log.transactionOf(read));
@@ -183,15 +185,10 @@ final class ListReadAnomalies {
         if (!own && intermediate.get(append)) {
             findings.add(
                     Anomaly.G1B,
-                    () -> describeRead(micro) + ", without the elements that " + log.name(log.transactionOf(append))
+                    () -> log.describeRead(micro) + ", without the elements that " + log.name(log.transactionOf(append))
                             + " appended after " + ValueText.of(log.value(append)),
                     log.transactionOf(micro),
                     log.transactionOf(append));
         }
-    }
-
-    private String describeRead(int micro) {
-        return log.name(log.transactionOf(micro)) + " read " + log.key(log.keyOf(micro)) + " as "
-                + ValueText.of(log.value(micro));
     }
 }

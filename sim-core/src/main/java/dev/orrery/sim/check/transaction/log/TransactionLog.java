@@ -255,6 +255,11 @@ public final class TransactionLog {
         return "operation " + transaction + " of " + operation(transaction).client();
     }
 
+    /** Describes who read which value of which key. */
+    public String describeRead(int micro) {
+        return name(transactionOf(micro)) + " read " + key(keyOf(micro)) + " as " + ValueText.of(value(micro));
+    }
+
     /** Returns the text of a micro-operation: {@code r y [1 2]}. */
     public String describeMicro(int micro) {
         return new MicroOperation(kinds[micro], keys.get(keyOf[micro]), values[micro]).toString();

@@ -72,23 +72,23 @@ final class RegisterReadAnomalies {
         int write = writes.write(key, value);
         int failed = writes.failedWrite(key, value);
         if (write == NONE && failed == NONE) {
-            findings.add(Anomaly.GARBAGE_READ, () -> describeRead(micro) + ", which was never written", reader);
+            findings.add(Anomaly.GARBAGE_READ, () -> log.describeRead(micro) + ", which was never written", reader);
         } else if (write == NONE) {
             int writer = log.transactionOf(failed);
             findings.add(
                     Anomaly.G1A,
-                    () -> describeRead(micro) + ", written by " + log.name(writer) + ", which failed",
+                    () -> log.describeRead(micro) + ", written by " + log.name(writer) + ", which failed",
                     reader,
                     writer);
         } else if (writes.isAmbiguous(key)) {
             return;
         } else if (log.transactionOf(write) == reader && write > micro) {
-            findings.add(Anomaly.FUTURE_READ, () -> describeRead(micro) + " before it wrote that value", reader);
+            findings.add(Anomaly.FUTURE_READ, () -> log.describeRead(micro) + " before it wrote that value", reader);
         } else if (log.transactionOf(write) != reader && !writes.isLastWrite(write)) {
             int writer = log.transactionOf(write);
             findings.add(
                     Anomaly.G1B,
-                    () -> describeRead(micro) + ", a value that " + log.name(writer)
+                    () -> log.describeRead(micro) + ", a value that " + log.name(writer)
                             + " wrote and then overwrote itself",
                     reader,
                     writer);
@@ -134,16 +134,11 @@ final class RegisterReadAnomalies {
         if (failed != NONE) {
             findings.add(
                     Anomaly.DIRTY_UPDATE,
-                    () -> describeRead(basis) + ", written by " + log.name(log.transactionOf(failed))
+                    () -> log.describeRead(basis) + ", written by " + log.name(log.transactionOf(failed))
                             + ", which failed, and then wrote " + ValueText.of(log.value(micro)),
                     log.transactionOf(micro),
                     log.transactionOf(failed));
         }
-    }
-
-    private String describeRead(int micro) {
-        return log.name(log.transactionOf(micro)) + " read " + log.key(log.keyOf(micro)) + " as "
-                + ValueText.of(log.value(micro));
     }
 
     private static boolean same(@Nullable Object one, @Nullable Object other) {
