@@ -17,7 +17,6 @@ public class SequentialClient implements Process {
     private final Client client;
     private final List<Invocation> requests;
     private int sent;
-    private int answered;
 
     private SequentialClient(Client client, List<Invocation> requests) {
         this.client = client;
@@ -56,7 +55,6 @@ public class SequentialClient implements Process {
     private final class Completed implements Completion {
         @Override
         public void ok(@Nullable Object answer) {
-            answered++;
             sendNext();
         }
 
@@ -87,10 +85,5 @@ public class SequentialClient implements Process {
 
     int sent() {
         return sent;
-    }
-
-    /** Returns the number of requests that were answered. */
-    public int answered() {
-        return answered;
     }
 }

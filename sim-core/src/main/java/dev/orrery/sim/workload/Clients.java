@@ -60,47 +60,25 @@ public final class Clients {
      * @throws IllegalArgumentException if the timeout is not positive
      */
     public static Clients add(Simulation simulation, Cluster cluster, Workload workload, Load load, long timeoutNanos) {
-        return add(simulation, cluster, workload, load, timeoutNanos, List.of(), simulation::add);
+        return add(
+                simulation,
+                cluster,
+                workload,
+                load,
+                timeoutNanos,
+                DriverConfig.DEFAULT,
+                List.of(),
+                List.of(),
+                simulation::add);
     }
 
     /**
-     * Adds clients as {@link #add(Simulation, Cluster, Workload, Load, long)} does, with a choice of operations and clocks.
-     *
-     * @param only operations to invoke, while all others are skipped; empty for all
-     * @param arrival adds a client to the simulation
-     */
-    public static Clients add(
-            Simulation simulation,
-            Cluster cluster,
-            Workload workload,
-            Load load,
-            long timeoutNanos,
-            List<OperationId> only,
-            Arrival arrival) {
-        return add(simulation, cluster, workload, load, timeoutNanos, DriverConfig.DEFAULT, only, arrival);
-    }
-
-    /**
-     * Adds clients as {@link #add(Simulation, Cluster, Workload, Load, long, List, Arrival)} does, with a configured driver.
+     * Adds clients as {@link #add(Simulation, Cluster, Workload, Load, long)} does, with a choice of driver, operations and clocks.
      *
      * @param driver configuration of each client's driver
-     */
-    public static Clients add(
-            Simulation simulation,
-            Cluster cluster,
-            Workload workload,
-            Load load,
-            long timeoutNanos,
-            DriverConfig driver,
-            List<OperationId> only,
-            Arrival arrival) {
-        return add(simulation, cluster, workload, load, timeoutNanos, driver, only, List.of(), arrival);
-    }
-
-    /**
-     * Adds clients as {@link #add(Simulation, Cluster, Workload, Load, long, DriverConfig, List, Arrival)} does, with planned operations.
-     *
+     * @param only operations to invoke, while all others are skipped; empty for all
      * @param planned operations that clients invoke at given times, in addition to those of the workload
+     * @param arrival adds a client to the simulation
      */
     public static Clients add(
             Simulation simulation,

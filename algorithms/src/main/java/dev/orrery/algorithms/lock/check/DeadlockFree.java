@@ -33,17 +33,9 @@ public final class DeadlockFree implements HistoryCheck {
     private long longest;
 
     /**
-     * Creates a check of one run.
-     *
-     * @param patience the bound in nanoseconds, more than 0
-     */
-    public DeadlockFree(long patience) {
-        this(patience, patience);
-    }
-
-    /**
      * Creates a check that does not pass a run that ends during a long stall.
      *
+     * @param patience the bound in nanoseconds, more than 0
      * @param suspicious the length in nanoseconds beyond which an unfinished stall is inconclusive
      */
     public DeadlockFree(long patience, long suspicious) {

@@ -52,9 +52,9 @@ final class LockHistoriesTest {
     void deadlockFreeFailsWhenARequestWaitsTooLongAfterTheLastAcquisition() {
         request("c1");
         enter(request("c2"));
-        assertEquals(Outcome.PASS, new DeadlockFree(10).check(history).outcome());
+        assertEquals(Outcome.PASS, new DeadlockFree(10, 10).check(history).outcome());
         history.invoke(1, "c2", "release", null, null, 20, 20);
-        assertEquals(Outcome.FAIL, new DeadlockFree(10).check(history).outcome());
+        assertEquals(Outcome.FAIL, new DeadlockFree(10, 10).check(history).outcome());
     }
 
     @Test

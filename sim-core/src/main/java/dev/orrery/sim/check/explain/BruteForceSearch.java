@@ -31,20 +31,6 @@ public final class BruteForceSearch {
     private BruteForceSearch() {}
 
     /**
-     * A legal order of the operations on one object, or null if there is none.
-     *
-     * @throws IllegalArgumentException if there are more than {@link #MAX_OPERATIONS} operations
-     */
-    public static <S> @Nullable List<Interval> legalOrder(Model<S> model, List<Interval> object) {
-        if (object.size() > MAX_OPERATIONS) {
-            throw new IllegalArgumentException(
-                    "cannot try all orders of " + object.size() + " operations; the limit is " + MAX_OPERATIONS);
-        }
-        Finding finding = find(model, object, Long.MAX_VALUE);
-        return finding.answer() == Answer.LEGAL ? finding.order() : null;
-    }
-
-    /**
      * Looks for a legal order.
      *
      * @param maxSteps gives up after as many prefixes

@@ -37,24 +37,10 @@ public final class Explainer {
      * @param name the object in words, such as {@code key 3}; empty if there is only one
      * @param object all its operations that may have taken effect, in the order of invocation; not linearizable
      * @param conflict a subset known not to be linearizable by itself, or empty
-     * @param failed the operations that certainly took no effect: an answer may show the value of one nevertheless
-     * @param decider decides subsets of the operations; may give up
-     */
-    public static <S> Explanation explain(
-            Model<S> model,
-            String name,
-            List<Interval> object,
-            List<Interval> conflict,
-            List<Operation> failed,
-            Decider decider) {
-        return explain(model, name, object, conflict, 0, failed, decider);
-    }
-
-    /**
-     * Explains a violation that a search found.
-     *
      * @param legalBefore the position in the history of the first return that the search could not include: the answers before
      *     it have a legal order; 0 if there was no search
+     * @param failed the operations that certainly took no effect: an answer may show the value of one nevertheless
+     * @param decider decides subsets of the operations; may give up
      */
     public static <S> Explanation explain(
             Model<S> model,
@@ -133,7 +119,9 @@ public final class Explainer {
 
         /** Finds the first illegal return by bisection: once illegal, a growing prefix of the history stays illegal. */
         private static Interval firstIllegal(List<Interval> returns, List<Interval> minimal, Decider decider) {
-            return returns.get(Bisection.first(returns.size() - 1, i -> decider.decide(openAfter(returns.get(i).returned(), minimal)) == Answer.ILLEGAL));
+            return returns.get(Bisection.first(
+                    returns.size() - 1,
+                    i -> decider.decide(openAfter(returns.get(i).returned(), minimal)) == Answer.ILLEGAL));
         }
 
         /** A legal order of the operations that had returned before the illegal one; null if none is found. */

@@ -60,15 +60,6 @@ public final class LogReader {
     }
 
     /**
-     * Reads a whole history.
-     *
-     * @throws UnreadableHistoryException at the first value that is not EDN, or the first event that breaks a rule of {@link History}
-     */
-    public static History read(String text) throws UnreadableHistoryException {
-        return read(new HistoryText(text));
-    }
-
-    /**
      * Reads a history from one or several files.
      *
      * @throws UnreadableHistoryException at the first value that is not EDN, or the first event that breaks a rule of {@link History}

@@ -49,7 +49,7 @@ final class DependenciesTest {
                     List<Interval> part = rest.stream().mapToObj(object::get).toList();
                     cuts += part.isEmpty() ? 0 : 1;
                     assertNotNull(
-                            BruteForceSearch.legalOrder(model, part),
+                            AllOrders.legalOrder(model, part),
                             "seed " + seed + " of " + shape + ": " + part + " of " + object);
                 }
             }

@@ -36,7 +36,7 @@ final class ExplainerTest {
             RandomHistory.Shape shape = new RandomHistory.Shape(3, 10, 1, 10, 10, kind.lies());
             History history = RandomHistory.of(kind, shape, seed);
             List<Interval> object = Interval.of(history);
-            if (BruteForceSearch.legalOrder(model, object) == null) {
+            if (AllOrders.legalOrder(model, object) == null) {
                 explained++;
                 Explanation explanation = explain(model, object, history);
                 String story =
@@ -64,7 +64,7 @@ final class ExplainerTest {
             RandomHistory.Shape shape = new RandomHistory.Shape(3, 10, 1, 10, 10, kind.lies());
             History history = RandomHistory.of(kind, shape, seed);
             List<Interval> object = Interval.of(history);
-            if (BruteForceSearch.legalOrder(model, object) == null) {
+            if (AllOrders.legalOrder(model, object) == null) {
                 explained++;
                 unnamed += explain(model, object, history).anomaly() == Anomaly.NO_ORDER ? 1 : 0;
             }
@@ -86,7 +86,7 @@ final class ExplainerTest {
         }
 
         Explanation explanation = Explainer.explain(
-                new CounterModel(), "", Interval.of(history), List.of(), List.of(), operations -> Answer.UNKNOWN);
+                new CounterModel(), "", Interval.of(history), List.of(), 0, List.of(), operations -> Answer.UNKNOWN);
 
         assertEquals(
                 "no order of these 18 operations explains all their responses: none gets past add #15 by client 15",
@@ -94,7 +94,7 @@ final class ExplainerTest {
     }
 
     private static void assertIsMinimal(Model<?> model, List<Interval> few, String story) {
-        assertNull(BruteForceSearch.legalOrder(model, few), story);
+        assertNull(AllOrders.legalOrder(model, few), story);
         Dependencies dependencies = Dependencies.of(model, few);
         for (int i = 0; i < few.size(); i++) {
             BitSet rest = new BitSet();
@@ -102,8 +102,7 @@ final class ExplainerTest {
             rest.clear(i);
             dependencies.removeIncomplete(rest);
             assertNotNull(
-                    BruteForceSearch.legalOrder(
-                            model, rest.stream().mapToObj(few::get).toList()),
+                    AllOrders.legalOrder(model, rest.stream().mapToObj(few::get).toList()),
                     few.get(i) + " can be left out, " + story);
         }
     }
@@ -130,7 +129,8 @@ final class ExplainerTest {
                 "",
                 object,
                 List.of(),
+                0,
                 failed,
-                operations -> BruteForceSearch.legalOrder(model, operations) == null ? Answer.ILLEGAL : Answer.LEGAL);
+                operations -> AllOrders.legalOrder(model, operations) == null ? Answer.ILLEGAL : Answer.LEGAL);
     }
 }

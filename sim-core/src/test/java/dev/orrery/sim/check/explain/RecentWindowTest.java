@@ -55,7 +55,7 @@ final class RecentWindowTest {
         List<Interval> all = Interval.of(history);
         KeyValueModel model = new KeyValueModel();
         Minimizer.BoundedDecider decider = new Minimizer.BoundedDecider(
-                all, some -> BruteForceSearch.legalOrder(model, some) == null ? Answer.ILLEGAL : Answer.LEGAL);
+                all, some -> AllOrders.legalOrder(model, some) == null ? Answer.ILLEGAL : Answer.LEGAL);
         return new Minimizer.RecentWindow(all, Dependencies.of(model, all), decider)
                 .find().stream().boxed().toList();
     }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.orrery.sim.check.explain.BruteForceSearch;
+import dev.orrery.sim.check.explain.AllOrders;
 import dev.orrery.sim.check.explain.LinearizationVerifier;
 import dev.orrery.sim.check.model.Model;
 import dev.orrery.sim.check.unambiguous.FastPath.Result;
@@ -52,9 +52,9 @@ final class BruteForceAgreement {
                     () -> which + ": " + proven.order() + " of " + history.operations());
         } else if (result instanceof Result.Illegal conflicting) {
             illegal++;
-            assertNull(BruteForceSearch.legalOrder(model, object), () -> which + ": " + history.operations());
+            assertNull(AllOrders.legalOrder(model, object), () -> which + ": " + history.operations());
             assertNull(
-                    BruteForceSearch.legalOrder(model, conflicting.conflict()),
+                    AllOrders.legalOrder(model, conflicting.conflict()),
                     () -> which + ": " + conflicting.conflict() + " of " + history.operations());
             assertTrue(object.containsAll(conflicting.conflict()), which);
         } else {

@@ -17,7 +17,7 @@ final class LogReaderTest {
     void truncatedEventIsRejected() {
         UnreadableHistoryException refused = assertThrows(
                 UnreadableHistoryException.class,
-                () -> LogReader.read("INFO  jepsen.util - 3\t:invoke\t:read\tnil\nINFO  jepsen.util - 3\t:o"));
+                () -> read("INFO  jepsen.util - 3\t:invoke\t:read\tnil\nINFO  jepsen.util - 3\t:o"));
 
         assertTrue(String.valueOf(refused.getMessage())
                 .startsWith("line 2, column 1: an event must consist of tab-separated fields: process, "));
@@ -25,7 +25,7 @@ final class LogReaderTest {
 
     @Test
     void readsLogOfJepsenWithFailedCompareAndSet() throws Exception {
-        History history = LogReader.read("""
+        History history = read("""
                 INFO  jepsen.core - Running test\r
                 INFO  jepsen.util - 0\t:invoke\t:read\tnil
                 INFO  jepsen.util - 1\t:invoke\t:cas\t[1 2]
@@ -47,7 +47,7 @@ final class LogReaderTest {
 
     @Test
     void lineMayBeginWithTheProcessAndEndWithAnError() throws Exception {
-        History history = LogReader.read("""
+        History history = read("""
                 12\t:invoke\t:txn\t[[:r 9 nil]]
                 12\t:info\t:txn\t[[:r 9 nil]]\t[:net-timeout "n1"]""");
 
@@ -57,7 +57,7 @@ final class LogReaderTest {
 
     @Test
     void compareAndSetWithAnErrorHasNoAnswer() throws Exception {
-        History history = LogReader.read("""
+        History history = read("""
                 0\t:invoke\t:cas\t[1 2]
                 0\t:fail\t:cas\t[1 2]\t:connection-refused
                 0\t:invoke\t:cas\t[1 2]
@@ -71,7 +71,7 @@ final class LogReaderTest {
     @Test
     void unquotedTextMayHaveSeveralWords() throws Exception {
         for (String blank : List.of("\t", " ")) {
-            History history = LogReader.read("""
+            History history = read("""
                     0_:invoke_:write_New York; 2nd, left
                     0_:ok_:write_New York; 2nd, left
                     1_:invoke_:read_nil
@@ -83,9 +83,7 @@ final class LogReaderTest {
             assertEquals("New York", history.get(1).output());
             assertEquals("10.0.0.1", history.get(2).input());
         }
-        assertEquals(
-                "5 apples",
-                LogReader.read("0\t:invoke\t:write\t5 apples").get(0).input());
+        assertEquals("5 apples", read("0\t:invoke\t:write\t5 apples").get(0).input());
     }
 
     @Test
@@ -94,7 +92,7 @@ final class LogReaderTest {
             String separator = values.substring(0, 1);
             UnreadableHistoryException refused = assertThrows(
                     UnreadableHistoryException.class,
-                    () -> LogReader.read("0" + separator + ":invoke" + separator + ":write" + values),
+                    () -> read("0" + separator + ":invoke" + separator + ":write" + values),
                     values);
             assertEquals(
                     "expected one value after :write; put quotes around a string that contains spaces", refused.what());
@@ -105,7 +103,7 @@ final class LogReaderTest {
     void errorMayBeAnyText() throws Exception {
         for (String error :
                 List.of("[:conn-refused 192.168.122.11:5432]", "[:timeout 5000ms]", "it said \"no", ":x y")) {
-            History history = LogReader.read("0\t:invoke\t:write\t3\n0\t:info\t:write\t3\t" + error);
+            History history = read("0\t:invoke\t:write\t3\n0\t:info\t:write\t3\t" + error);
 
             assertEquals(error, history.get(0).error());
         }
@@ -114,7 +112,7 @@ final class LogReaderTest {
     @Test
     void linesMayBeNumbered() throws Exception {
         for (String number : List.of("   7\t", "7:", "history.txt:7:", "7. ")) {
-            History history = LogReader.read(number + "3\t:invoke\t:read\tnil\n");
+            History history = read(number + "3\t:invoke\t:read\tnil\n");
 
             assertEquals(3, history.get(0).process(), number);
         }
@@ -124,7 +122,7 @@ final class LogReaderTest {
     void eventWithAnInvalidProcessIsRejectedNotSkipped() {
         UnreadableHistoryException refused = assertThrows(
                 UnreadableHistoryException.class,
-                () -> LogReader.read("0\t:invoke\t:read\tnil\nworker one\t:invoke\t:read\tnil\n"));
+                () -> read("0\t:invoke\t:read\tnil\nworker one\t:invoke\t:read\tnil\n"));
 
         assertEquals(2, refused.line());
     }
@@ -142,7 +140,11 @@ final class LogReaderTest {
     void invalidValueIsRejectedWithItsPlace() {
         UnreadableHistoryException refused = assertThrows(
                 UnreadableHistoryException.class,
-                () -> LogReader.read("something else\nINFO  jepsen.util - 0\t:invoke\t:write\t[1 2\n"));
+                () -> read("something else\nINFO  jepsen.util - 0\t:invoke\t:write\t[1 2\n"));
         assertEquals("line 2, column 38: '[' is never closed", refused.getMessage());
+    }
+
+    private static History read(String text) throws UnreadableHistoryException {
+        return LogReader.read(new HistoryText(text));
     }
 }

@@ -7,6 +7,7 @@ import dev.orrery.sim.Simulation;
 import dev.orrery.sim.SimulationConfig;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.disk.DiskConfig;
+import dev.orrery.sim.driver.DriverConfig;
 import dev.orrery.sim.network.NetworkConfig;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Distribution;
@@ -97,7 +98,9 @@ final class LockTrial {
                         sections.workload(workload),
                         new Load.Closed(setting.clients(), setting.think()),
                         TIMEOUT,
+                        DriverConfig.DEFAULT,
                         turns(setting),
+                        List.of(),
                         simulation::add)
                 .ids();
     }
