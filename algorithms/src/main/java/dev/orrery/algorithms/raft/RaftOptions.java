@@ -180,12 +180,8 @@ public record RaftOptions(
      */
     public record MembershipOptions(ChangeMode mode, boolean learners, HandOver handOver, boolean ignoresRemoved) {
         /** One at a time, after catching up. */
-        public static final MembershipOptions DEFAULT = new MembershipOptions(ChangeMode.SINGLE, true);
-
-        /** Creates options without a handover. */
-        public MembershipOptions(ChangeMode mode, boolean learners) {
-            this(mode, learners, HandOver.NEVER, true);
-        }
+        public static final MembershipOptions DEFAULT =
+                new MembershipOptions(ChangeMode.SINGLE, true, HandOver.NEVER, true);
 
         /** The ends after which another server takes over at once. */
         public enum HandOver {

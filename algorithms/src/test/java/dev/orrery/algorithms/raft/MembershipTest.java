@@ -33,7 +33,7 @@ final class MembershipTest {
         return new LoneServer(
                 new RaftOptionsBuilder()
                         .withPreVote(false)
-                        .with(new MembershipOptions(mode, true))
+                        .with(new MembershipOptions(mode, true, MembershipOptions.HandOver.NEVER, true))
                         .build(),
                 new RaftRules());
     }

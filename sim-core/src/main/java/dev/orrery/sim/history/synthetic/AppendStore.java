@@ -13,26 +13,22 @@ import java.util.Objects;
  */
 public final class AppendStore implements AtomicObject {
     private final int keys;
-    private final InjectedError error;
+    private final InjectedError error = new InjectedError();
     private final List<StringBuilder> texts = new ArrayList<>();
     private final List<Integer> partsOfClient = new ArrayList<>();
 
     /** @param keys the number of texts, at least 1; their keys are {@code "0"}, {@code "1"} and so on */
     public AppendStore(int keys) {
-        this(keys, NO_ERROR);
-    }
-
-    private AppendStore(int keys, long errorAfter) {
         this.keys = keys;
-        this.error = new InjectedError(errorAfter);
         for (int key = 0; key < keys; key++) {
             texts.add(new StringBuilder());
         }
     }
 
-    /** Returns a new store of the same size that gives a wrong answer after this number of operations. */
+    /** Injects a wrong response after this number of operations, and returns this object. */
     public AppendStore withErrorAfter(long operation) {
-        return new AppendStore(keys, operation);
+        error.injectAfter(operation);
+        return this;
     }
 
     @Override

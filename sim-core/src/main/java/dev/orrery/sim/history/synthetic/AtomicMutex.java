@@ -8,22 +8,14 @@ import java.util.TreeSet;
  * operation on, each acquire succeeds, even if another client holds the lock.
  */
 public final class AtomicMutex implements AtomicObject {
-    private final long errorAfter;
     private final TreeSet<Integer> owners = new TreeSet<>();
+    private long errorAfter = NO_ERROR;
     private long served;
 
-    /** Creates a free lock. */
-    public AtomicMutex() {
-        this(NO_ERROR);
-    }
-
-    private AtomicMutex(long errorAfter) {
-        this.errorAfter = errorAfter;
-    }
-
-    /** Returns a new lock that grants each request after this number of operations. */
+    /** Makes this lock grant each request after this number of operations, and returns it. */
     public AtomicMutex withErrorAfter(long operation) {
-        return new AtomicMutex(operation);
+        errorAfter = operation;
+        return this;
     }
 
     @Override

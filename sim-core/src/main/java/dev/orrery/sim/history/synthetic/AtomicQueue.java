@@ -9,23 +9,15 @@ import java.util.Objects;
  * dequeues than enqueues. The injected error is a dequeue that returns the latest element instead of the oldest one.
  */
 public final class AtomicQueue implements AtomicObject {
-    private final InjectedError error;
+    private final InjectedError error = new InjectedError();
     private final ArrayDeque<Long> elements = new ArrayDeque<>();
     private long enqueued;
     private long dequeued;
 
-    /** Creates an empty queue. */
-    public AtomicQueue() {
-        this(NO_ERROR);
-    }
-
-    private AtomicQueue(long errorAfter) {
-        error = new InjectedError(errorAfter);
-    }
-
-    /** Returns a new queue that gives a wrong answer after this number of operations. */
+    /** Injects a wrong response after this number of operations, and returns this object. */
     public AtomicQueue withErrorAfter(long operation) {
-        return new AtomicQueue(operation);
+        error.injectAfter(operation);
+        return this;
     }
 
     @Override

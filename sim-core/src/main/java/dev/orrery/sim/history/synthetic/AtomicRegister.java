@@ -29,20 +29,19 @@ public final class AtomicRegister implements AtomicObject {
     private final Operations operations;
     private final int keys;
     private final int values;
-    private final InjectedError error;
+    private final InjectedError error = new InjectedError();
     private final Map<Optional<Object>, ArrayDeque<Long>> written = new LinkedHashMap<>();
     private long lastValue;
 
-    private AtomicRegister(Operations operations, int keys, int values, long errorAfter) {
+    private AtomicRegister(Operations operations, int keys, int values) {
         this.operations = operations;
         this.keys = keys;
         this.values = values;
-        this.error = new InjectedError(errorAfter);
     }
 
     /** Creates one register with a few values, numbered from 0. */
     public static AtomicRegister ofFewValues(Operations operations, int values) {
-        return new AtomicRegister(operations, 0, values, NO_ERROR);
+        return new AtomicRegister(operations, 0, values);
     }
 
     /**
@@ -51,12 +50,13 @@ public final class AtomicRegister implements AtomicObject {
      * @param keys the number of registers; 0 for a single one without a key
      */
     public static AtomicRegister ofUniqueValues(Operations operations, int keys) {
-        return new AtomicRegister(operations, keys, 0, NO_ERROR);
+        return new AtomicRegister(operations, keys, 0);
     }
 
-    /** Returns new registers of the same kind that give a wrong answer after this number of operations. */
+    /** Injects a wrong response after this number of operations, and returns this object. */
     public AtomicRegister withErrorAfter(long operation) {
-        return new AtomicRegister(operations, keys, values, operation);
+        error.injectAfter(operation);
+        return this;
     }
 
     @Override

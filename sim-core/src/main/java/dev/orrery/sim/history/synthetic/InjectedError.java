@@ -2,13 +2,13 @@ package dev.orrery.sim.history.synthetic;
 
 /** Decides when an object gives its single wrong answer: to the first request with an answer after a number of operations. */
 final class InjectedError {
-    private final long after;
+    private long after = AtomicObject.NO_ERROR;
     private long served;
     private boolean injected;
 
-    /** @param after the number of operations before the error */
-    InjectedError(long after) {
-        this.after = after;
+    /** Schedules the error after this number of operations. By default, there is no error. */
+    void injectAfter(long operations) {
+        after = operations;
     }
 
     /** Counts an operation, before it is executed. */

@@ -27,27 +27,23 @@ public final class SerialLists implements AtomicObject {
     private static final int MAX_PARTS = 4;
     private static final int STALE = 30;
 
-    private final InjectedError error;
+    private final InjectedError error = new InjectedError();
     private final TreeMap<Long, List<Long>> lists = new TreeMap<>();
     private final List<Long> keys = new ArrayList<>();
     private final List<Long> appended = new ArrayList<>();
 
     /** Creates empty lists. */
     public SerialLists() {
-        this(NO_ERROR);
-    }
-
-    private SerialLists(long errorAfter) {
-        error = new InjectedError(errorAfter);
         for (long key = 0; key < LISTS; key++) {
             keys.add(key);
             appended.add(0L);
         }
     }
 
-    /** Returns new lists that give a wrong answer after this number of transactions. */
+    /** Injects a wrong response after this number of transactions, and returns this object. */
     public SerialLists withErrorAfter(long transaction) {
-        return new SerialLists(transaction);
+        error.injectAfter(transaction);
+        return this;
     }
 
     @Override
