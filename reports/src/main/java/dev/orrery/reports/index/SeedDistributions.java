@@ -76,8 +76,7 @@ final class SeedDistributions {
             }
         }
         if (!lines.isEmpty()) {
-            plots.add(new LinePlot(
-                    name, title, Axis.logarithmic("latency (ms)"), Axis.percent("seeds (%)"), lines, List.of()));
+            plots.add(new LinePlot(name, title, Axis.logarithmic("latency (ms)"), Axis.percent("seeds (%)"), lines));
         }
     }
 }

@@ -125,8 +125,7 @@ final class SweepPlots {
                 variant(summary) + ": failures by signature, each with its smallest seed",
                 Axis.linear("seeds"),
                 names,
-                List.of(new BarPlot.Group("failed seeds", counts)),
-                null);
+                List.of(new BarPlot.Group("failed seeds", counts)));
     }
 
     private Plot goals(Map<?, ?> goals) {
@@ -135,12 +134,10 @@ final class SweepPlots {
                 variant(summary) + ": runs that reached each goal",
                 Axis.percent("runs (%)"),
                 goals.keySet().stream().map(String::valueOf).toList(),
-                List.of(new BarPlot.Group(
+                List.of(BarPlot.Group.of(
                         "reached at least once",
-                        goals.values().stream()
-                                .map(runs -> runs instanceof Long seen ? 100.0 * seen / Math.max(1, done) : 0.0)
-                                .toList())),
-                null);
+                        goals.values(),
+                        runs -> runs instanceof Long seen ? 100.0 * seen / Math.max(1, done) : 0.0)));
     }
 
     private static long number(Map<?, ?> keys, String name) {

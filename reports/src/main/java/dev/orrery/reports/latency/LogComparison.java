@@ -2,6 +2,7 @@ package dev.orrery.reports.latency;
 
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.plot.TableBuilder;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.result.LatencyFigures;
@@ -64,7 +65,7 @@ public record LogComparison(LogAnalysis before, LogAnalysis after) {
                 findings(),
                 List.of(),
                 List.of(period("before", before), period("after", after)),
-                rows -> List.of(totals(), endpointTable(rows)),
+                rows -> List.of(totals(), LogTables.limited(endpointTable(), rows)),
                 plot.hasData() ? List.of(plot) : List.of(),
                 Stream.concat(before.sources.stream(), after.sources.stream()).toList(),
                 notes,
@@ -148,18 +149,14 @@ public record LogComparison(LogAnalysis before, LogAnalysis after) {
                 name, LogTables.number(first) + unit, LogTables.number(second) + unit, percentChange(second / first));
     }
 
-    private Table endpointTable(int maxRows) {
-        return LogTables.table(
-                "Endpoints",
-                List.of("endpoint", "requests", "errors", "p50", "p99"),
-                endpoints().stream()
-                        .map(pair -> List.of(
-                                pair.before.name(),
-                                pair.both(group -> Format.count(group.requests())),
-                                pair.both(RequestGroup::errorRate),
-                                pair.both(group -> group.text(LatencyFigures::p50)),
-                                pair.both(group -> group.text(LatencyFigures::p99)))),
-                maxRows);
+    private Table endpointTable() {
+        return new TableBuilder<>(endpoints())
+                .column("endpoint", pair -> pair.before.name())
+                .column("requests", pair -> pair.both(group -> Format.count(group.requests())))
+                .column("errors", pair -> pair.both(RequestGroup::errorRate))
+                .column("p50", pair -> pair.both(group -> group.text(LatencyFigures::p50)))
+                .column("p99", pair -> pair.both(group -> group.text(LatencyFigures::p99)))
+                .build("endpoints", "Endpoints");
     }
 
     private static String percentChange(double ratio) {

@@ -119,22 +119,17 @@ record LogPlots(LogAnalysis log) {
     }
 
     Line percentiles(String name) {
-        return new Line(
+        return Line.of(
                 name,
                 log.percentiles.size() == 1 ? Stroke.MEASURED : Stroke.LINE,
-                log.percentiles.stream()
-                        .map(point -> new Point(point.percentile(), point.length() / 1e6))
-                        .toList());
+                log.percentiles,
+                point -> point.percentile(),
+                point -> point.length() / 1e6);
     }
 
     static Plot percentiles(List<Line> lines) {
         return new LinePlot(
-                "percentiles",
-                "Latency by percentile",
-                new Axis("percentile", Axis.Scale.PERCENTILE),
-                LATENCY,
-                lines,
-                List.of());
+                "percentiles", "Latency by percentile", new Axis("percentile", Axis.Scale.PERCENTILE), LATENCY, lines);
     }
 
     private Plot sample() {
@@ -144,7 +139,7 @@ record LogPlots(LogAnalysis log) {
                 .filter(Line::hasPoints)
                 .toList();
         String title = log.stride == 1 ? "each request" : "one in " + Format.count(log.stride, "request");
-        return new LinePlot("latency", "Latency of " + title, log.timeline.axis(), LATENCY, lines, List.of());
+        return new LinePlot("latency", "Latency of " + title, log.timeline.axis(), LATENCY, lines);
     }
 
     private Line marks(String name, boolean isOk, Style style) {
@@ -165,8 +160,7 @@ record LogPlots(LogAnalysis log) {
                 "Latency distribution",
                 LATENCY,
                 Axis.percent("requests (%)"),
-                List.of(new Line(spectrum.name(), spectrum.stroke(), points)),
-                List.of());
+                List.of(new Line(spectrum.name(), spectrum.stroke(), points)));
     }
 
     private Plot servers() {
@@ -182,16 +176,7 @@ record LogPlots(LogAnalysis log) {
                 Axis.linear("latency (ms)"),
                 shown.stream().map(RequestGroup::shown).toList(),
                 List.of(
-                        new BarPlot.Group(
-                                "p50",
-                                shown.stream()
-                                        .map(server -> server.millis(LatencyFigures::p50))
-                                        .toList()),
-                        new BarPlot.Group(
-                                "p99",
-                                shown.stream()
-                                        .map(server -> server.millis(LatencyFigures::p99))
-                                        .toList())),
-                null);
+                        BarPlot.Group.of("p50", shown, server -> server.millis(LatencyFigures::p50)),
+                        BarPlot.Group.of("p99", shown, server -> server.millis(LatencyFigures::p99))));
     }
 }

@@ -2,6 +2,7 @@ package dev.orrery.reports.latency;
 
 import dev.orrery.reports.plot.Labels;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.plot.TableBuilder;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.sim.history.ControlCharacters;
@@ -10,7 +11,6 @@ import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /** The tables of a log's report, each with at most {@code maxRows} endpoints, servers or errors. */
@@ -18,69 +18,52 @@ record LogTables(LogAnalysis log, int maxRows) {
     private static final double MAX_NAME_PIXELS = 600;
 
     List<Table> all() {
-        return Stream.of(endpoints(), servers(), errors())
+        return Stream.of(limited(endpoints(), maxRows + 1), limited(servers(), maxRows), limited(errors(), maxRows))
                 .filter(table -> !table.rows().isEmpty())
                 .toList();
     }
 
     private Table endpoints() {
-        Stream<List<String>> rows = Stream.concat(Stream.of(log.total), log.endpoints.stream())
-                .map(group -> List.of(
-                        group.name(),
-                        Format.count(group.requests()),
-                        Format.count(group.errors()),
-                        group.text(LatencyFigures::p50),
-                        group.text(LatencyFigures::p90),
-                        group.text(LatencyFigures::p99),
-                        group.text(LatencyFigures::max),
-                        group.text(LatencyFigures::mean)));
-        return table(
-                "Endpoints",
-                List.of("endpoint", "requests", "errors", "p50", "p90", "p99", "max", "mean"),
-                rows,
-                maxRows + 1);
+        List<RequestGroup> rows =
+                Stream.concat(Stream.of(log.total), log.endpoints.stream()).toList();
+        return new TableBuilder<>(rows)
+                .column("endpoint", RequestGroup::name)
+                .column("requests", group -> Format.count(group.requests()))
+                .column("errors", group -> Format.count(group.errors()))
+                .column("p50", group -> group.text(LatencyFigures::p50))
+                .column("p90", group -> group.text(LatencyFigures::p90))
+                .column("p99", group -> group.text(LatencyFigures::p99))
+                .column("max", group -> group.text(LatencyFigures::max))
+                .column("mean", group -> group.text(LatencyFigures::mean))
+                .build("endpoints", "Endpoints");
     }
 
     private Table servers() {
-        return table(
-                "Servers",
-                List.of("server", "requests", "load", "concurrency", "errors", "p50", "p99"),
-                log.servers.stream().map(this::row),
-                maxRows);
-    }
-
-    private List<String> row(LogAnalysis.ServerLoad server) {
-        RequestGroup group = server.group();
-        return List.of(
-                group.name(),
-                Format.count(group.requests()),
-                Double.isNaN(server.load()) ? "-" : Format.times(server.load()),
-                log.total.latency() == null ? "-" : number(log.concurrency(group)),
-                Format.count(group.errors()),
-                group.text(LatencyFigures::p50),
-                group.text(LatencyFigures::p99));
+        return new TableBuilder<>(log.servers)
+                .column("server", row -> row.group().name())
+                .column("requests", row -> Format.count(row.group().requests()))
+                .column("load", row -> Double.isNaN(row.load()) ? "-" : Format.times(row.load()))
+                .column("concurrency", row -> log.total.latency() == null ? "-" : number(log.concurrency(row.group())))
+                .column("errors", row -> Format.count(row.group().errors()))
+                .column("p50", row -> row.group().text(LatencyFigures::p50))
+                .column("p99", row -> row.group().text(LatencyFigures::p99))
+                .build("servers", "Servers");
     }
 
     private Table errors() {
-        List<String> columns = List.of("errors from", "status", "requests", "first message");
-        int width = columns.size()
-                - (log.errors.stream().allMatch(error -> error.message().isEmpty()) ? 1 : 0);
-        return table(
-                "Errors",
-                columns.subList(0, width),
-                log.errors.stream()
-                        .map(error -> List.of(
-                                        error.endpoint(),
-                                        error.status().isEmpty() ? "-" : RequestGroup.shown(error.status()),
-                                        Format.count(error.requests()),
-                                        RequestGroup.shown(error.message()))
-                                .subList(0, width)),
-                maxRows);
+        TableBuilder<LogAnalysis.ErrorCount> table = new TableBuilder<>(log.errors)
+                .column("errors from", LogAnalysis.ErrorCount::endpoint)
+                .column("status", error -> error.status().isEmpty() ? "-" : RequestGroup.shown(error.status()))
+                .column("requests", error -> Format.count(error.requests()));
+        if (log.errors.stream().anyMatch(error -> !error.message().isEmpty())) {
+            table.column("first message", error -> RequestGroup.shown(error.message()));
+        }
+        return table.build("errors", "Errors");
     }
 
     /** Creates a table whose last row says how many rows were omitted. It escapes and shortens the names in the first column. */
-    static Table table(String title, List<String> columns, Stream<List<String>> rows, int max) {
-        List<List<String>> all = rows.toList();
+    static Table limited(Table table, int max) {
+        List<List<String>> all = table.rows();
         List<String> names = Labels.shortened(
                 all.stream()
                         .limit(max)
@@ -94,11 +77,12 @@ record LogTables(LogAnalysis log, int maxRows) {
             shown.add(row);
         }
         if (all.size() > max) {
-            List<String> more = new ArrayList<>(Collections.nCopies(columns.size(), ""));
+            List<String> more =
+                    new ArrayList<>(Collections.nCopies(table.columns().size(), ""));
             more.set(0, "and " + Format.count(all.size() - max) + " more");
             shown.add(more);
         }
-        return new Table(title.toLowerCase(Locale.ROOT), title, columns, shown);
+        return new Table(table.name(), table.title(), table.columns(), shown);
     }
 
     /** Formats a number with three significant digits, or as an integer if it has more. */

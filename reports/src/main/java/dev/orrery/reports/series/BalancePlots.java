@@ -23,11 +23,10 @@ public final class BalancePlots {
         }
         List<BarPlot.Group> loads = Arrays.stream(Load.values())
                 .filter(load -> balance.peak(load).isPresent())
-                .map(load -> new BarPlot.Group(
+                .map(load -> BarPlot.Group.of(
                         balance.label(load),
-                        balance.ratios(load).stream()
-                                .map(ratio -> ratio.map(BigDecimal::doubleValue).orElse(Double.NaN))
-                                .toList()))
+                        balance.ratios(load),
+                        ratio -> ratio.map(BigDecimal::doubleValue).orElse(Double.NaN)))
                 .toList();
         return Optional.of(new BarPlot(
                 "balance",

@@ -24,11 +24,8 @@ public final class BreakdownPlots {
             return Optional.empty();
         }
         List<BarPlot.Group> parts = parts(result).stream()
-                .map(part -> new BarPlot.Group(
-                        part,
-                        bars.stream()
-                                .map(bar -> 100.0 * bar.causes().getOrDefault(part, 0L) / bar.total())
-                                .toList()))
+                .map(part ->
+                        BarPlot.Group.of(part, bars, bar -> 100.0 * bar.causes().getOrDefault(part, 0L) / bar.total()))
                 .toList();
         List<String> labels = bars.stream()
                 .map(bar -> bar.statistic() + " (" + Format.duration(bar.total()) + ")")
@@ -38,8 +35,7 @@ public final class BreakdownPlots {
                         "Where the time goes",
                         Axis.percent("latency of successful requests (%)"),
                         labels,
-                        parts,
-                        null)
+                        parts)
                 .stacked());
     }
 

@@ -69,7 +69,7 @@ final class ExhibitPlots {
             }
             lines.add(new Line(curve.name(), Stroke.STEPS, points));
         }
-        return new LinePlot(curves.name(), curves.title(), time, Axis.linear(curves.unit()), lines, List.of());
+        return new LinePlot(curves.name(), curves.title(), time, Axis.linear(curves.unit()), lines);
     }
 
     /** Returns a heat map. Counts become rates per second, and all other numbers are shown unchanged. */

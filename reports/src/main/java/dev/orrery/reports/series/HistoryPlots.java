@@ -161,7 +161,7 @@ public final class HistoryPlots {
                 new Line("p99", Stroke.STEPS, steps(latencies, 0.99)),
                 new Line("max", Stroke.MARKS, slowest));
         String title = "Latency of successful operations, in windows of " + Format.duration(windows.width());
-        return new LinePlot("quantiles", title, time, LATENCY, lines, List.of());
+        return new LinePlot("quantiles", title, time, LATENCY, lines);
     }
 
     /** Returns the median latency of the clients in each zone. It has no data unless there are several zones. */
@@ -171,8 +171,7 @@ public final class HistoryPlots {
             History ofZone = history.only(operation -> zone.equals(history.zoneOf(operation.client())));
             lines.add(new Line(zone, Stroke.STEPS, steps(Latencies.of(ofZone), 0.5)));
         }
-        return new LinePlot(
-                "zones", "Median latency of successful operations by client zone", time, LATENCY, lines, List.of());
+        return new LinePlot("zones", "Median latency of successful operations by client zone", time, LATENCY, lines);
     }
 
     private List<Point> steps(Latencies of, double quantile) {
@@ -210,8 +209,7 @@ public final class HistoryPlots {
                 Axis.percent("operations (%)"),
                 bySpectrum(spectrum -> Stream.concat(
                         spectrum.points().stream().map(point -> new Point(point.length() / 1e6, point.percentile())),
-                        Stream.of(new Point(spectrum.longest() / 1e6, 100)))),
-                List.of());
+                        Stream.of(new Point(spectrum.longest() / 1e6, 100)))));
     }
 
     private List<Line> bySpectrum(Function<Spectrum, Stream<Point>> points) {

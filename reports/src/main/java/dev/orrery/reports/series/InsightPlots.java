@@ -24,17 +24,8 @@ public final class InsightPlots {
                 Axis.logarithmic("count"),
                 shrunk.sizes().stream().map(Size::what).toList(),
                 List.of(
-                        new BarPlot.Group(
-                                "original",
-                                shrunk.sizes().stream()
-                                        .map(size -> (double) size.before())
-                                        .toList()),
-                        new BarPlot.Group(
-                                "shrunk",
-                                shrunk.sizes().stream()
-                                        .map(size -> (double) size.after())
-                                        .toList())),
-                null);
+                        BarPlot.Group.of("original", shrunk.sizes(), Size::before),
+                        BarPlot.Group.of("shrunk", shrunk.sizes(), Size::after)));
     }
 
     /** Returns a plot of the share of failing runs by the event after which they are random. */
@@ -57,7 +48,6 @@ public final class InsightPlots {
                 "Failure rate of runs that are randomized after an event",
                 Axis.linear("event"),
                 Axis.percent("failing runs (%)"),
-                lines,
-                List.of());
+                lines);
     }
 }

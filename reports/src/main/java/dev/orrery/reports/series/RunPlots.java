@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.ToDoubleFunction;
 
 /** The list of a run's charts. Each of them becomes a set of chart files and a JFreeChart object. */
 public final class RunPlots {
@@ -54,14 +53,9 @@ public final class RunPlots {
                 Axis.linear("messages"),
                 types.stream().map(MessageCounts::type).toList(),
                 List.of(
-                        group("delivered", types, MessageCounts::delivered),
-                        group("lost", types, MessageCounts::lost),
-                        group("duplicated", types, MessageCounts::duplicated)),
-                null);
-    }
-
-    private static BarPlot.Group group(String name, List<MessageCounts> types, ToDoubleFunction<MessageCounts> count) {
-        return new BarPlot.Group(name, types.stream().mapToDouble(count).boxed().toList());
+                        BarPlot.Group.of("delivered", types, MessageCounts::delivered),
+                        BarPlot.Group.of("lost", types, MessageCounts::lost),
+                        BarPlot.Group.of("duplicated", types, MessageCounts::duplicated)));
     }
 
     /** Returns the due requests over time, by outcome; empty if none was late or never sent, so that the throughput shows them all. */
@@ -95,8 +89,7 @@ public final class RunPlots {
                 "Requests by outcome, at the time they were due",
                 RunTime.axis(result),
                 Axis.linear("requests per second"),
-                lines,
-                List.of()));
+                lines));
     }
 
     /** Returns the attempts of the clients over time; empty if there were no retries. */
@@ -114,8 +107,7 @@ public final class RunPlots {
                 Axis.linear("attempts per second"),
                 List.of(
                         new Line("first attempts", Stroke.STEPS, rates(attempts.first(), windows)),
-                        new Line("retries", Stroke.STEPS, rates(attempts.retried(), windows))),
-                List.of()));
+                        new Line("retries", Stroke.STEPS, rates(attempts.retried(), windows)))));
     }
 
     private static List<Point> rates(List<Long> counts, TimeWindows windows) {

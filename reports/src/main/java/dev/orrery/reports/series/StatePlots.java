@@ -45,6 +45,6 @@ public final class StatePlots {
                 lines.add(new Line(node, Stroke.STEPS, points));
             }
         }
-        return new LinePlot("state", name + " by node", RunTime.axis(result), Axis.linear(name), lines, List.of());
+        return new LinePlot("state", name + " by node", RunTime.axis(result), Axis.linear(name), lines);
     }
 }

@@ -56,8 +56,7 @@ record BalancePlots(BalanceAnalysis analysis) {
                         group(
                                 "keys if perfectly balanced",
                                 changes,
-                                change -> 100 * change.movement().minimum())),
-                null));
+                                change -> 100 * change.movement().minimum()))));
     }
 
     /** Draws the load of the remaining nodes before and after the worst failure. */
@@ -102,11 +101,7 @@ record BalancePlots(BalanceAnalysis analysis) {
     }
 
     private static <T> Group group(String name, List<T> things, ToDoubleFunction<T> value) {
-        return new Group(
-                name,
-                things.stream()
-                        .map(thing -> Math.round(100 * value.applyAsDouble(thing)) / 100.0)
-                        .toList());
+        return Group.of(name, things, thing -> Math.round(100 * value.applyAsDouble(thing)) / 100.0);
     }
 
     private static List<Integer> shown(Members nodes, Load requests) {

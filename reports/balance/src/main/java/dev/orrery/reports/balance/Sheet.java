@@ -2,6 +2,7 @@ package dev.orrery.reports.balance;
 
 import dev.orrery.reports.plot.Csv;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.plot.TableBuilder;
 import dev.orrery.reports.text.Format;
 import dev.orrery.sim.time.Durations;
 import java.math.BigDecimal;
@@ -82,19 +83,15 @@ final class Sheet<T> {
 
     /** Formats the first rows for people. */
     Table table(int maxRows) {
-        List<Column<T>> shown =
-                columns.stream().filter(column -> !column.heading().isEmpty()).toList();
-        return new Table(
-                name,
-                "",
-                shown.stream().map(Column::heading).toList(),
-                rows.stream()
-                        .limit(maxRows)
-                        .map(row -> shown.stream()
-                                .map(column ->
-                                        column.kind().format(column.value().apply(row)))
-                                .toList())
-                        .toList());
+        TableBuilder<T> table = new TableBuilder<>(rows.subList(0, Math.min(maxRows, rows.size())));
+        for (Column<T> column : columns) {
+            if (!column.heading().isEmpty()) {
+                table.column(
+                        column.heading(),
+                        row -> column.kind().format(column.value().apply(row)));
+            }
+        }
+        return table.build(name, "");
     }
 
     String csv() {

@@ -212,8 +212,7 @@ public final class SimulationReport {
                 "Simulated p99 latency by policy",
                 isWide ? Axis.logarithmic("p99 (ms, logarithmic)") : Axis.linear("p99 (ms)"),
                 conditions,
-                groups,
-                null);
+                groups);
     }
 
     String scenario() {

@@ -1,9 +1,10 @@
 package dev.orrery.reports.balance;
 
+import static dev.orrery.reports.text.Format.decimals;
+
 import dev.orrery.reports.balance.BalanceAnalysis.WhatIf;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -96,19 +97,16 @@ public record Threshold(String metric, double limit) {
     private Verdict verdict(String subject, double value, int scale, String unit) {
         int decimals = scale == 1 ? 2 : 1;
         while (decimals < 6
-                && (Math.abs(Double.parseDouble(shown(limit * scale, decimals)) - limit * scale) > 1e-9
-                        || (value != limit && shown(value * scale, decimals).equals(shown(limit * scale, decimals))))) {
+                && (Math.abs(Double.parseDouble(decimals(limit * scale, decimals)) - limit * scale) > 1e-9
+                        || (value != limit
+                                && decimals(value * scale, decimals).equals(decimals(limit * scale, decimals))))) {
             decimals++;
         }
         return new Verdict(
                 subject,
                 value,
                 limit,
-                subject + " is " + shown(value * scale, decimals) + unit + ", limit " + shown(limit * scale, decimals)
-                        + unit);
-    }
-
-    private static String shown(double number, int decimals) {
-        return String.format(Locale.ROOT, "%." + decimals + "f", number);
+                subject + " is " + decimals(value * scale, decimals) + unit + ", limit "
+                        + decimals(limit * scale, decimals) + unit);
     }
 }

@@ -5,7 +5,9 @@ import dev.orrery.reports.plot.Style.Dashes;
 import dev.orrery.reports.plot.Style.Mark;
 import dev.orrery.reports.plot.Style.Pen;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +49,11 @@ public record BarPlot(
     public BarPlot(
             String name, String title, Axis y, List<String> things, List<Group> groups, @Nullable Expected expected) {
         this(name, title, y, things, groups, expected, false);
+    }
+
+    /** Creates such a chart without an expected value. */
+    public BarPlot(String name, String title, Axis y, List<String> things, List<Group> groups) {
+        this(name, title, y, things, groups, null);
     }
 
     /** Returns this chart with the groups stacked, the first group at the base. Use it for parts that add up to a total. */
@@ -106,6 +113,11 @@ public record BarPlot(
         /** Keeps a copy. */
         public Group {
             values = List.copyOf(values);
+        }
+
+        /** Returns a group with a bar for each thing. */
+        public static <T> Group of(String name, Collection<T> things, ToDoubleFunction<T> value) {
+            return new Group(name, things.stream().map(value::applyAsDouble).toList());
         }
     }
 

@@ -7,6 +7,7 @@ import dev.orrery.reports.plot.Style.Pen;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +40,11 @@ public record LinePlot(
     /** Creates a chart whose comma-separated values have a row for each point. */
     public LinePlot(String name, String title, Axis x, Axis y, List<Line> lines, List<Band> bands) {
         this(name, title, x, y, lines, bands, null);
+    }
+
+    /** Creates such a chart without bands. */
+    public LinePlot(String name, String title, Axis x, Axis y, List<Line> lines) {
+        this(name, title, x, y, lines, List.of());
     }
 
     /** The style of a line. */
@@ -79,6 +85,15 @@ public record LinePlot(
         /** Creates a line with the default style for its index. */
         public Line(String name, Stroke stroke, List<Point> points) {
             this(name, stroke, points, null);
+        }
+
+        /** Returns a line with a point for each item. */
+        public static <T> Line of(
+                String name, Stroke stroke, List<T> items, ToDoubleFunction<T> x, ToDoubleFunction<T> y) {
+            List<Point> points = items.stream()
+                    .map(item -> new Point(x.applyAsDouble(item), y.applyAsDouble(item)))
+                    .toList();
+            return new Line(name, stroke, points);
         }
 
         /** Returns whether any point has a value. */

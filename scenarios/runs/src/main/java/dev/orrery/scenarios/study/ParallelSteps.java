@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /**
@@ -26,6 +27,11 @@ public final class ParallelSteps {
     public ParallelSteps(long all, Progress progress) {
         this.all = all;
         this.progress = progress;
+    }
+
+    /** Executes a study that has one step for each item. */
+    public static <T, R> List<R> mapAll(List<T> items, Progress progress, Function<T, R> step) {
+        return new ParallelSteps(items.size(), progress).map(items.size(), i -> step.apply(items.get(i)));
     }
 
     /**

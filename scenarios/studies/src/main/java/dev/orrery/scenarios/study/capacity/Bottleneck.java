@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.study.capacity;
 
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.plot.TableBuilder;
 import dev.orrery.scenarios.study.ParallelSteps;
 import java.util.List;
 import java.util.Optional;
@@ -63,15 +64,12 @@ record Bottleneck(LoadPoint over, List<Trial> trials) {
     }
 
     Table table() {
-        return new Table(
-                "bottleneck",
-                "What would help: " + CapacityTables.rate(over.rate()) + " with each resource doubled",
-                List.of("change", "p99", "enough"),
-                trials.stream()
-                        .map(trial -> List.of(
-                                trial.resource().name(),
-                                CapacityTables.latency(trial.point().p99()),
-                                trial.helps() ? "yes" : "no"))
-                        .toList());
+        return new TableBuilder<>(trials)
+                .column("change", trial -> trial.resource().name())
+                .column("p99", trial -> CapacityTables.latency(trial.point().p99()))
+                .column("enough", trial -> trial.helps() ? "yes" : "no")
+                .build(
+                        "bottleneck",
+                        "What would help: " + CapacityTables.rate(over.rate()) + " with each resource doubled");
     }
 }

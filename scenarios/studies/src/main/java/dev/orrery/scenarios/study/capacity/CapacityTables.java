@@ -3,6 +3,8 @@ package dev.orrery.scenarios.study.capacity;
 import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.LinePlot;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.plot.TableBuilder;
+import dev.orrery.reports.text.Format;
 import dev.orrery.sim.time.Durations;
 import java.util.List;
 import java.util.Locale;
@@ -17,26 +19,17 @@ final class CapacityTables {
 
     /** Returns a rate, such as {@code 16,000/s}. */
     static String rate(long rate) {
-        return count(rate) + "/s";
-    }
-
-    private static String count(long number) {
-        return String.format(Locale.ROOT, "%,d", number);
+        return Format.count(rate) + "/s";
     }
 
     static Table loads(NavigableMap<Long, LoadPoint> points) {
-        return new Table(
-                "loads",
-                "Latency by load",
-                List.of("requests/s", "responses/s", "median", "p99", "busiest CPU"),
-                points.values().stream()
-                        .map(point -> List.of(
-                                count(point.rate()),
-                                count(point.answered()),
-                                latency(point.median()),
-                                latency(point.p99()),
-                                busiest(point)))
-                        .toList());
+        return new TableBuilder<>(points.values())
+                .column("requests/s", point -> Format.count(point.rate()))
+                .column("responses/s", point -> Format.count(point.answered()))
+                .column("median", point -> latency(point.median()))
+                .column("p99", point -> latency(point.p99()))
+                .column("busiest CPU", point -> busiest(point))
+                .build("loads", "Latency by load");
     }
 
     private static String busiest(LoadPoint point) {
@@ -61,8 +54,7 @@ final class CapacityTables {
                                 LinePlot.Stroke.EXPECTED,
                                 List.of(
                                         new LinePlot.Point(0, limit / MILLI),
-                                        new LinePlot.Point(points.lastKey(), limit / MILLI)))),
-                List.of());
+                                        new LinePlot.Point(points.lastKey(), limit / MILLI)))));
     }
 
     private static LinePlot.Line line(

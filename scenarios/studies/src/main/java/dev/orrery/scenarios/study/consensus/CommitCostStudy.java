@@ -1,14 +1,15 @@
 package dev.orrery.scenarios.study.consensus;
 
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.plot.TableBuilder;
 import dev.orrery.scenarios.study.Study;
 import dev.orrery.scenarios.study.StudyProvider;
 import dev.orrery.scenarios.study.consensus.CommitTrial.Protocol;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The study {@code commit-cost}: messages and delays of the ways to commit a transaction, compared with theory. */
@@ -63,40 +64,28 @@ public final class CommitCostStudy implements StudyProvider {
     }
 
     private static Table databases(Seed seed) {
-        return new Table(
-                "databases",
-                "Message delays until the client learns the outcome",
-                List.of("commit protocol", "delays", "delays in theory"),
-                TransactionDelays.ALL.stream()
-                        .map(each -> List.of(each.name(), "" + each.measure(seed), "" + each.delays()))
-                        .toList());
+        return new TableBuilder<>(TransactionDelays.ALL)
+                .column("commit protocol", each -> each.name())
+                .column("delays", each -> each.measure(seed))
+                .column("delays in theory", each -> each.delays())
+                .build("databases", "Message delays until the client learns the outcome");
     }
 
     private static Table protocols(int managers, int failures, boolean sharesNodes, String name, String title) {
-        List<List<String>> rows = new ArrayList<>();
-        for (Protocol protocol : List.of(
-                new Protocol("two-phase commit", 0, false),
-                new Protocol("Paxos Commit", failures, false),
-                new Protocol("Faster Paxos Commit", failures, true))) {
-            CommitTrial.Cost cost = CommitTrial.measure(protocol, managers, sharesNodes);
-            rows.add(List.of(
-                    protocol.name(),
-                    "" + protocol.failures(),
-                    "" + cost.messages(),
-                    "" + protocol.messages(managers, sharesNodes),
-                    "" + cost.delays(),
-                    "" + protocol.delays(sharesNodes)));
-        }
-        return new Table(
-                name,
-                title + ", " + managers + " managers",
-                List.of(
-                        "protocol",
-                        "failures tolerated",
-                        "messages",
-                        "messages in theory",
-                        "delays",
-                        "delays in theory"),
-                rows);
+        record Row(Protocol protocol, CommitTrial.Cost cost) {}
+        List<Row> rows = Stream.of(
+                        new Protocol("two-phase commit", 0, false),
+                        new Protocol("Paxos Commit", failures, false),
+                        new Protocol("Faster Paxos Commit", failures, true))
+                .map(protocol -> new Row(protocol, CommitTrial.measure(protocol, managers, sharesNodes)))
+                .toList();
+        return new TableBuilder<>(rows)
+                .column("protocol", row -> row.protocol.name())
+                .column("failures tolerated", row -> row.protocol.failures())
+                .column("messages", row -> row.cost.messages())
+                .column("messages in theory", row -> row.protocol.messages(managers, sharesNodes))
+                .column("delays", row -> row.cost.delays())
+                .column("delays in theory", row -> row.protocol.delays(sharesNodes))
+                .build(name, title + ", " + managers + " managers");
     }
 }

@@ -5,6 +5,8 @@ import dev.orrery.reports.plot.BarPlot;
 import dev.orrery.reports.plot.BarPlot.Group;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.plot.TableBuilder;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.study.ParallelSteps;
 import dev.orrery.scenarios.study.Study;
 import dev.orrery.scenarios.study.StudyProvider;
@@ -13,7 +15,6 @@ import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** The study {@code consensus-cost}: messages and delays of each kind of operation, compared with theory. */
 public final class ConsensusCostStudy implements StudyProvider {
@@ -44,7 +45,7 @@ public final class ConsensusCostStudy implements StudyProvider {
 
     /** The measured cost of an operation: with one client, and with many. */
     private record Measured(
-            MeasuredOperation operation, int servers, OperationCostTrial.Cost alone, OperationCostTrial.Cost loaded) {}
+            MeasuredOperation operation, OperationCostTrial.Cost alone, OperationCostTrial.Cost loaded) {}
 
     @Override
     public Study run(Options options, Seed seed, Progress progress) {
@@ -59,7 +60,6 @@ public final class ConsensusCostStudy implements StudyProvider {
                 MeasuredOperation operation = MeasuredOperation.ALL.get(i);
                 return new Measured(
                         operation,
-                        servers,
                         new OperationCostTrial(seed, operation, servers).measure(operation.f(), 1),
                         new OperationCostTrial(seed, operation, servers).measure(operation.f(), clients));
             });
@@ -76,27 +76,19 @@ public final class ConsensusCostStudy implements StudyProvider {
     }
 
     private static Table table(List<Measured> all, int servers, int clients) {
-        return new Table(
-                "servers-" + servers,
-                servers + " servers",
-                List.of(
-                        "operation",
-                        "messages",
-                        "messages in theory",
-                        "delays",
-                        "delays in theory",
+        return new TableBuilder<>(all)
+                .column("operation", each -> each.operation().name())
+                .column("messages", each -> format(each.alone().messages()))
+                .column("messages in theory", each -> each.operation().messages(servers))
+                .column("delays", each -> format(each.alone().delays()))
+                .column("delays in theory", each -> each.operation().delays())
+                .column(
                         "messages, " + clients + " clients",
-                        "delays, " + clients + " clients"),
-                all.stream()
-                        .map(each -> List.of(
-                                each.operation().name(),
-                                format(each.alone().messages()),
-                                String.valueOf(each.operation().messages(servers)),
-                                format(each.alone().delays()),
-                                String.valueOf(each.operation().delays()),
-                                format(each.loaded().messages()),
-                                format(each.loaded().delays())))
-                        .toList());
+                        each -> format(each.loaded().messages()))
+                .column(
+                        "delays, " + clients + " clients",
+                        each -> format(each.loaded().delays()))
+                .build("servers-" + servers, servers + " servers");
     }
 
     private static Plot plot(List<Measured> all, int servers, int clients) {
@@ -106,21 +98,13 @@ public final class ConsensusCostStudy implements StudyProvider {
                 Axis.linear("messages"),
                 all.stream().map(each -> each.operation().name()).toList(),
                 List.of(
-                        new Group(
-                                "one client",
-                                all.stream()
-                                        .map(each -> each.alone().messages())
-                                        .toList()),
-                        new Group(
-                                clients + " clients",
-                                all.stream()
-                                        .map(each -> each.loaded().messages())
-                                        .toList())),
-                null);
+                        Group.of("one client", all, each -> each.alone().messages()),
+                        Group.of(
+                                clients + " clients", all, each -> each.loaded().messages())));
     }
 
     /** Formats a number with two decimals, or none if it is an integer. */
     private static String format(double number) {
-        return String.format(Locale.ROOT, number == Math.rint(number) ? "%.0f" : "%.2f", number);
+        return Format.decimals(number, number == Math.rint(number) ? 0 : 2);
     }
 }

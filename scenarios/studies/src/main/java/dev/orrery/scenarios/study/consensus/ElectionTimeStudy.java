@@ -3,6 +3,7 @@ package dev.orrery.scenarios.study.consensus;
 import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.LinePlot;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.study.ParallelSteps;
 import dev.orrery.scenarios.study.Quantile;
 import dev.orrery.scenarios.study.Study;
@@ -19,7 +20,6 @@ import dev.orrery.sim.time.DurationRange;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -148,18 +148,17 @@ public final class ElectionTimeStudy implements StudyProvider {
                         "Time without a leader after a leader crash in a five-server cluster",
                         Axis.logarithmic("time without leader (ms)"),
                         Axis.percent("trials (%)"),
-                        lines,
-                        List.of())));
+                        lines)));
     }
 
     private static List<String> row(String line, List<Double> times, @Nullable Double paper) {
         return List.of(
                 line,
-                format(Quantile.of(times, 0.5)),
-                paper == null ? "" : format(paper),
-                format(times.get(0)),
-                format(Quantile.of(times, 0.99)),
-                format(times.get(times.size() - 1)));
+                Format.decimals(Quantile.of(times, 0.5), 1),
+                paper == null ? "" : Format.decimals(paper, 1),
+                Format.decimals(times.get(0), 1),
+                Format.decimals(Quantile.of(times, 0.99), 1),
+                Format.decimals(times.get(times.size() - 1), 1));
     }
 
     /** Returns the median of the paper in milliseconds; null for other ranges than those in its figure. */
@@ -173,9 +172,5 @@ public final class ElectionTimeStudy implements StudyProvider {
             case "150ms..300ms" -> 171.0;
             default -> null;
         };
-    }
-
-    private static String format(double millis) {
-        return String.format(Locale.ROOT, "%.1f", millis);
     }
 }

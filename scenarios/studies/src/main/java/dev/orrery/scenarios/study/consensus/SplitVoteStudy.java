@@ -4,11 +4,12 @@ import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.LinePlot;
 import dev.orrery.reports.plot.LinePlot.Band;
 import dev.orrery.reports.plot.LinePlot.Line;
-import dev.orrery.reports.plot.LinePlot.Point;
 import dev.orrery.reports.plot.LinePlot.Reach;
 import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.plot.TableBuilder;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.study.ConfidenceInterval;
 import dev.orrery.scenarios.study.ParallelSteps;
 import dev.orrery.scenarios.study.Study;
@@ -18,7 +19,6 @@ import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -166,19 +166,14 @@ public final class SplitVoteStudy implements StudyProvider {
     }
 
     private static Table table(List<Rate> rates) {
-        return new Table(
-                "rates",
-                "Split votes (% of elections)",
-                List.of("servers", "latency (%)", "measured", "from", "to", "closed form"),
-                rates.stream()
-                        .map(rate -> List.of(
-                                rate.cluster().toString(),
-                                String.valueOf(rate.latency()),
-                                percent(rate.measured().share()),
-                                percent(rate.measured().low()),
-                                percent(rate.measured().high()),
-                                percent(rate.expected())))
-                        .toList());
+        return new TableBuilder<>(rates)
+                .column("servers", rate -> rate.cluster())
+                .column("latency (%)", Rate::latency)
+                .column("measured", rate -> percent(rate.measured().share()))
+                .column("from", rate -> percent(rate.measured().low()))
+                .column("to", rate -> percent(rate.measured().high()))
+                .column("closed form", rate -> percent(rate.expected()))
+                .build("rates", "Split votes (% of elections)");
     }
 
     private static Plot plot(long servers, List<Cluster> clusters, List<Rate> rates) {
@@ -191,19 +186,18 @@ public final class SplitVoteStudy implements StudyProvider {
             List<Rate> ofCluster = rates.stream()
                     .filter(rate -> rate.cluster().equals(cluster))
                     .toList();
-            lines.add(new Line(
+            lines.add(Line.of(
                     cluster.toString(),
                     Stroke.MEASURED,
-                    ofCluster.stream()
-                            .map(rate -> new Point(
-                                    rate.latency(), 100 * rate.measured().share()))
-                            .toList()));
-            lines.add(new Line(
+                    ofCluster,
+                    Rate::latency,
+                    rate -> 100 * rate.measured().share()));
+            lines.add(Line.of(
                     cluster + ", closed form",
                     Stroke.EXPECTED,
-                    ofCluster.stream()
-                            .map(rate -> new Point(rate.latency(), 100 * rate.expected()))
-                            .toList()));
+                    ofCluster,
+                    Rate::latency,
+                    rate -> 100 * rate.expected()));
             bands.add(new Band(
                     cluster + ", 95 %",
                     ofCluster.stream()
@@ -223,6 +217,6 @@ public final class SplitVoteStudy implements StudyProvider {
     }
 
     private static String percent(double share) {
-        return String.format(Locale.ROOT, "%.2f", 100 * share);
+        return Format.twoDecimals(100 * share);
     }
 }

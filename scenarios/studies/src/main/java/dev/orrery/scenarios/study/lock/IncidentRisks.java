@@ -3,9 +3,9 @@ package dev.orrery.scenarios.study.lock;
 import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.LinePlot;
 import dev.orrery.reports.plot.LinePlot.Line;
-import dev.orrery.reports.plot.LinePlot.Point;
 import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.plot.TableBuilder;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.study.ParallelSteps;
 import dev.orrery.scenarios.study.lock.LockIncident.Damage;
@@ -69,17 +69,12 @@ record IncidentRisks(String name, String title, String what, List<Risk> all) {
     }
 
     Table table() {
-        return new Table(
-                name,
-                title + " (% of trials)",
-                List.of(what, "two holders", "lost update", "lost update with fencing"),
-                all.stream()
-                        .map(risk -> List.of(
-                                Durations.format(risk.size()),
-                                Format.oneDecimal(risk.holder()),
-                                Format.oneDecimal(risk.resource()),
-                                Format.oneDecimal(risk.fenced())))
-                        .toList());
+        return new TableBuilder<>(all)
+                .column(what, risk -> Durations.format(risk.size()))
+                .column("two holders", risk -> Format.oneDecimal(risk.holder()))
+                .column("lost update", risk -> Format.oneDecimal(risk.resource()))
+                .column("lost update with fencing", risk -> Format.oneDecimal(risk.fenced()))
+                .build(name, title + " (% of trials)");
     }
 
     LinePlot plot() {
@@ -91,16 +86,10 @@ record IncidentRisks(String name, String title, String what, List<Risk> all) {
                 List.of(
                         line("two holders", Risk::holder),
                         line("lost update", Risk::resource),
-                        line("lost update with fencing", Risk::fenced)),
-                List.of());
+                        line("lost update with fencing", Risk::fenced)));
     }
 
     private Line line(String label, ToDoubleFunction<Risk> share) {
-        return new Line(
-                label,
-                Stroke.MEASURED,
-                all.stream()
-                        .map(risk -> new Point(risk.size() / MS, share.applyAsDouble(risk)))
-                        .toList());
+        return Line.of(label, Stroke.MEASURED, all, risk -> risk.size() / MS, share);
     }
 }

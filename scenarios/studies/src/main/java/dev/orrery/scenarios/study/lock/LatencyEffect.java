@@ -4,9 +4,9 @@ import dev.orrery.algorithms.lock.ricartagrawala.RicartAgrawalaLock;
 import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.LinePlot;
 import dev.orrery.reports.plot.LinePlot.Line;
-import dev.orrery.reports.plot.LinePlot.Point;
 import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.plot.TableBuilder;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.study.ParallelSteps;
 import dev.orrery.sim.random.Seed;
@@ -49,18 +49,13 @@ record LatencyEffect(List<Long> latencies, List<LockCost> costs) {
     }
 
     Table table() {
-        return new Table(
-                "distance",
-                "Ricart-Agrawala lock with " + CLIENTS + " peers, by one-way latency",
-                List.of("one way", "wait p50 (ms)", "p99", "acquisitions/s", "expected"),
-                costs.stream()
-                        .map(cost -> List.of(
-                                Durations.format(latencies.get(costs.indexOf(cost))),
-                                Format.oneDecimal(cost.wait(0.5) / MS),
-                                Format.oneDecimal(cost.wait(0.99) / MS),
-                                Format.oneDecimal(cost.throughput()),
-                                Format.oneDecimal(expected(latencies.get(costs.indexOf(cost))))))
-                        .toList());
+        return new TableBuilder<>(costs)
+                .column("one way", cost -> Durations.format(latencies.get(costs.indexOf(cost))))
+                .column("wait p50 (ms)", cost -> Format.oneDecimal(cost.wait(0.5) / MS))
+                .column("p99", cost -> Format.oneDecimal(cost.wait(0.99) / MS))
+                .column("acquisitions/s", cost -> Format.oneDecimal(cost.throughput()))
+                .column("expected", cost -> Format.oneDecimal(expected(latencies.get(costs.indexOf(cost)))))
+                .build("distance", "Ricart-Agrawala lock with " + CLIENTS + " peers, by one-way latency");
     }
 
     LinePlot plot() {
@@ -70,19 +65,17 @@ record LatencyEffect(List<Long> latencies, List<LockCost> costs) {
                 Axis.logarithmic("message latency (ms)"),
                 Axis.logarithmic("acquisitions per second"),
                 List.of(
-                        new Line(
+                        Line.of(
                                 "measured",
                                 Stroke.MEASURED,
-                                costs.stream()
-                                        .map(cost ->
-                                                new Point(latencies.get(costs.indexOf(cost)) / MS, cost.throughput()))
-                                        .toList()),
-                        new Line(
+                                costs,
+                                cost -> latencies.get(costs.indexOf(cost)) / MS,
+                                cost -> cost.throughput()),
+                        Line.of(
                                 "seven sequential messages and the work",
                                 Stroke.EXPECTED,
-                                latencies.stream()
-                                        .map(latency -> new Point(latency / MS, expected(latency)))
-                                        .toList())),
-                List.of());
+                                latencies,
+                                latency -> latency / MS,
+                                latency -> expected(latency))));
     }
 }

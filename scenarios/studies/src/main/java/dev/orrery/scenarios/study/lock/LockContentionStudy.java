@@ -93,8 +93,7 @@ public final class LockContentionStudy implements StudyProvider {
                         Axis.linear("commits per action time"),
                         IntStream.range(0, policies)
                                 .mapToObj(i -> line(i, rows))
-                                .toList(),
-                        List.of())));
+                                .toList())));
     }
 
     private static Table table(
@@ -109,12 +108,11 @@ public final class LockContentionStudy implements StudyProvider {
     }
 
     private static LinePlot.Line line(int policy, List<Row> rows) {
-        return new LinePlot.Line(
+        return LinePlot.Line.of(
                 POLICIES.get(policy).text(),
                 LinePlot.Stroke.MEASURED,
-                rows.stream()
-                        .map(row -> new LinePlot.Point(
-                                row.contention(), row.outcomes().get(policy).throughput()))
-                        .toList());
+                rows,
+                Row::contention,
+                row -> row.outcomes().get(policy).throughput());
     }
 }

@@ -4,10 +4,10 @@ import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.BarPlot;
 import dev.orrery.reports.plot.LinePlot;
 import dev.orrery.reports.plot.LinePlot.Line;
-import dev.orrery.reports.plot.LinePlot.Point;
 import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.plot.TableBuilder;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.study.ParallelSteps;
 import dev.orrery.sim.random.Seed;
@@ -55,39 +55,23 @@ record LockCostTables(List<Integer> clients, List<LockCost> light, List<LockCost
     }
 
     private Table table(int number) {
-        List<List<String>> rows = new ArrayList<>();
-        for (int i = 0; i < heavy.size(); i++) {
-            if (heavy.get(i).clients() == number) {
-                rows.add(row(light.get(i), heavy.get(i)));
-            }
-        }
-        return new Table(
-                "clients-" + number,
-                number + " clients",
-                List.of(
-                        "lock",
+        return new TableBuilder<>(withClients(number))
+                .column("lock", cost -> cost.algorithm().system().name())
+                .column(
                         "messages: light",
-                        "heavy",
-                        "published",
-                        "delay (T)",
-                        "wait p50 (ms)",
-                        "p99",
-                        "acquisitions/s",
-                        "fairness"),
-                rows);
+                        cost -> Format.oneDecimal(light.get(heavy.indexOf(cost)).messages()))
+                .column("heavy", cost -> Format.oneDecimal(cost.messages()))
+                .column("published", cost -> cost.algorithm().messages().apply(number))
+                .column("delay (T)", cost -> Format.oneDecimal(cost.delay()))
+                .column("wait p50 (ms)", cost -> Format.oneDecimal(cost.wait(0.5) / MS))
+                .column("p99", cost -> Format.oneDecimal(cost.wait(0.99) / MS))
+                .column("acquisitions/s", cost -> Format.oneDecimal(cost.throughput()))
+                .column("fairness", cost -> Format.twoDecimals(cost.fairness()))
+                .build("clients-" + number, number + " clients");
     }
 
-    private static List<String> row(LockCost light, LockCost heavy) {
-        return List.of(
-                heavy.algorithm().system().name(),
-                Format.oneDecimal(light.messages()),
-                Format.oneDecimal(heavy.messages()),
-                heavy.algorithm().messages().apply(heavy.clients()).toString(),
-                Format.oneDecimal(heavy.delay()),
-                Format.oneDecimal(heavy.wait(0.5) / MS),
-                Format.oneDecimal(heavy.wait(0.99) / MS),
-                Format.oneDecimal(heavy.throughput()),
-                Format.twoDecimals(heavy.fairness()));
+    private List<LockCost> withClients(int number) {
+        return heavy.stream().filter(cost -> cost.clients() == number).toList();
     }
 
     /** Returns the charts, all for heavy load. */
@@ -166,18 +150,14 @@ record LockCostTables(List<Integer> clients, List<LockCost> light, List<LockCost
                 y,
                 ComparedLock.ALL.stream()
                         .map(algorithm -> line(algorithm.system().name(), Stroke.MEASURED, algorithm, value))
-                        .toList(),
-                List.of());
+                        .toList());
     }
 
     private Line line(String name, Stroke stroke, ComparedLock algorithm, ToDoubleFunction<LockCost> value) {
-        return new Line(
-                name,
-                stroke,
-                heavy.stream()
-                        .filter(cost -> cost.algorithm().equals(algorithm))
-                        .map(cost -> new Point(cost.clients(), value.applyAsDouble(cost)))
-                        .toList());
+        List<LockCost> costs = heavy.stream()
+                .filter(cost -> cost.algorithm().equals(algorithm))
+                .toList();
+        return Line.of(name, stroke, costs, LockCost::clients, value);
     }
 
     private BarPlot bars(String name, String title, String unit, ToDoubleFunction<LockCost> value) {
@@ -189,13 +169,7 @@ record LockCostTables(List<Integer> clients, List<LockCost> light, List<LockCost
                         .map(algorithm -> algorithm.system().name())
                         .toList(),
                 clients.stream()
-                        .map(number -> new BarPlot.Group(
-                                number + " clients",
-                                heavy.stream()
-                                        .filter(cost -> cost.clients() == number)
-                                        .map(value::applyAsDouble)
-                                        .toList()))
-                        .toList(),
-                null);
+                        .map(number -> BarPlot.Group.of(number + " clients", withClients(number), value))
+                        .toList());
     }
 }

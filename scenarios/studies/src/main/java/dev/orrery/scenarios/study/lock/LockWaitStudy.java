@@ -4,6 +4,7 @@ import dev.orrery.algorithms.transaction.lock.DeadlockPolicy;
 import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.LinePlot;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.plot.TableBuilder;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.study.ParallelSteps;
 import dev.orrery.scenarios.study.Study;
@@ -12,9 +13,7 @@ import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.IntStream;
 
 /**
  * The study {@code lock-waits}: how often transactions wait and deadlock, beside two estimates.
@@ -68,20 +67,6 @@ public final class LockWaitStudy implements StudyProvider {
                     deadlocksByGray / 3,
                     deadlocksByGray);
         }
-
-        List<String> cells() {
-            return List.of(
-                    String.valueOf(locks),
-                    Format.finePercent(waits),
-                    Format.finePercent(expectedWaits),
-                    perMillion(deadlocks),
-                    perMillion(expectedDeadlocks),
-                    perMillion(deadlocksByGray));
-        }
-
-        private static String perMillion(double share) {
-            return String.format(Locale.ROOT, "%.0f", 1e6 * share);
-        }
     }
 
     @Override
@@ -89,20 +74,15 @@ public final class LockWaitStudy implements StudyProvider {
         List<Long> locks = options.get(LOCKS).stream().sorted().toList();
         long transactions = options.get(TRANSACTIONS);
         long items = options.get(ITEMS);
-        List<Row> rows = new ParallelSteps(locks.size(), progress)
-                .map(
-                        locks.size(),
-                        i -> Row.of(
-                                locks.get(i),
-                                transactions,
-                                (double) items,
-                                new ContentionTrial(
-                                                DeadlockPolicy.DETECT,
-                                                Math.toIntExact(transactions),
-                                                Math.toIntExact(locks.get(i)),
-                                                Math.toIntExact(items),
-                                                seed.key("waits"))
-                                        .measure(options.get(LENGTH))));
+        List<Row> rows = ParallelSteps.mapAll(locks, progress, count -> {
+            ContentionTrial trial = new ContentionTrial(
+                    DeadlockPolicy.DETECT,
+                    Math.toIntExact(transactions),
+                    Math.toIntExact(count),
+                    Math.toIntExact(items),
+                    seed.key("waits"));
+            return Row.of(count, transactions, (double) items, trial.measure(options.get(LENGTH)));
+        });
         return new Study(
                 List.of(
                         transactions + " concurrent transactions, each of which locks some of " + items
@@ -111,17 +91,7 @@ public final class LockWaitStudy implements StudyProvider {
                                 + " items, while waits are rare",
                         "Gray et al. (1996) estimate n·k⁴/4D² deadlocks, three times as many: they count requests that the other"
                                 + " transaction has already made"),
-                List.of(new Table(
-                        "waits",
-                        "Transaction waits and deadlocks",
-                        List.of(
-                                "locks",
-                                "waits",
-                                "in theory",
-                                "deadlocks per million",
-                                "deadlocks in theory",
-                                "by Gray et al."),
-                        rows.stream().map(Row::cells).toList())),
+                List.of(table(rows)),
                 List.of(new LinePlot(
                         "waits-by-locks",
                         "Waits and deadlocks by number of locks",
@@ -132,18 +102,28 @@ public final class LockWaitStudy implements StudyProvider {
                                 line("waits in theory", LinePlot.Stroke.EXPECTED, rows, Row::expectedWaits),
                                 line("deadlocks", LinePlot.Stroke.MEASURED, rows, Row::deadlocks),
                                 line("deadlocks in theory", LinePlot.Stroke.EXPECTED, rows, Row::expectedDeadlocks),
-                                line("deadlocks by Gray et al.", LinePlot.Stroke.EXPECTED, rows, Row::deadlocksByGray)),
-                        List.of())));
+                                line(
+                                        "deadlocks by Gray et al.",
+                                        LinePlot.Stroke.EXPECTED,
+                                        rows,
+                                        Row::deadlocksByGray)))));
+    }
+
+    private static Table table(List<Row> rows) {
+        return new TableBuilder<>(rows)
+                .column("locks", Row::locks)
+                .column("waits", row -> Format.finePercent(row.waits))
+                .column("in theory", row -> Format.finePercent(row.expectedWaits))
+                .column("deadlocks per million", row -> Format.decimals(1e6 * row.deadlocks, 0))
+                .column("deadlocks in theory", row -> Format.decimals(1e6 * row.expectedDeadlocks, 0))
+                .column("by Gray et al.", row -> Format.decimals(1e6 * row.deadlocksByGray, 0))
+                .build("waits", "Transaction waits and deadlocks");
     }
 
     private static LinePlot.Line line(
             String name, LinePlot.Stroke stroke, List<Row> rows, ToDoubleFunction<Row> figure) {
-        return new LinePlot.Line(
-                name,
-                stroke,
-                IntStream.range(0, rows.size())
-                        .filter(i -> figure.applyAsDouble(rows.get(i)) > 0)
-                        .mapToObj(i -> new LinePlot.Point(rows.get(i).locks(), figure.applyAsDouble(rows.get(i))))
-                        .toList());
+        List<Row> positive =
+                rows.stream().filter(row -> figure.applyAsDouble(row) > 0).toList();
+        return LinePlot.Line.of(name, stroke, positive, Row::locks, figure);
     }
 }

@@ -7,7 +7,6 @@ import dev.orrery.algorithms.hashing.Ring;
 import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.LinePlot;
 import dev.orrery.reports.plot.LinePlot.Line;
-import dev.orrery.reports.plot.LinePlot.Point;
 import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.text.Format;
@@ -22,7 +21,6 @@ import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -81,10 +79,9 @@ public final class BoundedLoadStudy implements StudyProvider {
         Members members = SampleCluster.of(Math.toIntExact(options.get(NODES)));
         Ring ring = Ring.of(members, Math.toIntExact(options.get(VNODES)));
         long[] requests = requests(options, seed);
-        List<Long> percents = options.get(PERCENTS);
         LoadBalance unbounded = LoadBalance.of(ring, requests);
-        List<Effect> effects = new ParallelSteps(percents.size(), progress)
-                .map(percents.size(), i -> measure(ring, percents.get(i), requests));
+        List<Effect> effects =
+                ParallelSteps.mapAll(options.get(PERCENTS), progress, percent -> measure(ring, percent, requests));
         return new Study(
                 List.of(
                         Counted.of(members.size(), "node") + " with "
@@ -153,10 +150,19 @@ public final class BoundedLoadStudy implements StudyProvider {
                 Axis.logarithmic("bound above the mean (%)"),
                 Axis.linear("max/mean load"),
                 List.of(
-                        line("with a bound", Stroke.MEASURED, effects, Effect::max),
-                        line("the bound", Stroke.EXPECTED, effects, effect -> 1 + effect.percent / 100.0),
-                        line("without a bound", Stroke.EXPECTED, effects, effect -> unbounded.max())),
-                List.of());
+                        Line.of("with a bound", Stroke.MEASURED, effects, Effect::percent, Effect::max),
+                        Line.of(
+                                "the bound",
+                                Stroke.EXPECTED,
+                                effects,
+                                Effect::percent,
+                                effect -> 1 + effect.percent / 100.0),
+                        Line.of(
+                                "without a bound",
+                                Stroke.EXPECTED,
+                                effects,
+                                Effect::percent,
+                                effect -> unbounded.max())));
     }
 
     private static LinePlot passedOn(List<Effect> effects) {
@@ -165,8 +171,8 @@ public final class BoundedLoadStudy implements StudyProvider {
                 "Requests forwarded by the first node",
                 Axis.logarithmic("bound above the mean (%)"),
                 Axis.linear("forwarded (%)"),
-                List.of(line("forwarded", Stroke.MEASURED, effects, effect -> 100 * effect.forwarded)),
-                List.of());
+                List.of(Line.of(
+                        "forwarded", Stroke.MEASURED, effects, Effect::percent, effect -> 100 * effect.forwarded)));
     }
 
     private static LinePlot moved(List<Effect> effects) {
@@ -176,17 +182,7 @@ public final class BoundedLoadStudy implements StudyProvider {
                 Axis.logarithmic("bound above the mean (%)"),
                 Axis.linear("moved / minimum"),
                 List.of(
-                        line("with a bound", Stroke.MEASURED, effects, Effect::moved),
-                        line("without a bound", Stroke.EXPECTED, effects, effect -> 1)),
-                List.of());
-    }
-
-    private static Line line(String name, Stroke stroke, List<Effect> effects, ToDoubleFunction<Effect> value) {
-        return new Line(
-                name,
-                stroke,
-                effects.stream()
-                        .map(effect -> new Point(effect.percent, value.applyAsDouble(effect)))
-                        .toList());
+                        Line.of("with a bound", Stroke.MEASURED, effects, Effect::percent, Effect::moved),
+                        Line.of("without a bound", Stroke.EXPECTED, effects, Effect::percent, effect -> 1)));
     }
 }

@@ -4,9 +4,9 @@ import dev.orrery.algorithms.hashing.Ring;
 import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.LinePlot;
 import dev.orrery.reports.plot.LinePlot.Line;
-import dev.orrery.reports.plot.LinePlot.Point;
 import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.plot.TableBuilder;
 import dev.orrery.scenarios.study.ConfidenceInterval;
 import dev.orrery.scenarios.study.ParallelSteps;
 import dev.orrery.scenarios.study.Study;
@@ -171,21 +171,16 @@ public final class DataLossStudy implements StudyProvider {
     }
 
     private static Table table(int dead, int nodes, List<Loss> losses) {
-        return new Table(
-                "dead-" + dead,
-                dead + " of " + nodes + " nodes fail simultaneously",
-                List.of("placement", "replica sets", "data lost", "from", "to", "theory", "keys lost per incident"),
-                losses.stream()
-                        .filter(loss -> loss.dead == dead)
-                        .map(loss -> List.of(
-                                loss.placement.toString(),
-                                Long.toString(loss.sets),
-                                percent(loss.measured.share()),
-                                percent(loss.measured.low()),
-                                percent(loss.measured.high()),
-                                percent(loss.expected),
-                                percent(loss.keys)))
-                        .toList());
+        List<Loss> rows = losses.stream().filter(loss -> loss.dead == dead).toList();
+        return new TableBuilder<>(rows)
+                .column("placement", loss -> loss.placement)
+                .column("replica sets", loss -> loss.sets)
+                .column("data lost", loss -> percent(loss.measured.share()))
+                .column("from", loss -> percent(loss.measured.low()))
+                .column("to", loss -> percent(loss.measured.high()))
+                .column("theory", loss -> percent(loss.expected))
+                .column("keys lost per incident", loss -> percent(loss.keys))
+                .build("dead-" + dead, dead + " of " + nodes + " nodes fail simultaneously");
     }
 
     /** Formats a share, which may be very small, as a percentage with three significant digits. */
@@ -213,16 +208,10 @@ public final class DataLossStudy implements StudyProvider {
                 "Probability of data loss when several nodes fail simultaneously",
                 Axis.logarithmic("virtual nodes per node"),
                 Axis.logarithmic("probability (%)"),
-                lines,
-                List.of());
+                lines);
     }
 
     private static Line line(String name, Stroke stroke, List<Loss> losses, ToDoubleFunction<Loss> share) {
-        return new Line(
-                name,
-                stroke,
-                losses.stream()
-                        .map(loss -> new Point(loss.placement.vnodes, 100 * share.applyAsDouble(loss)))
-                        .toList());
+        return Line.of(name, stroke, losses, loss -> loss.placement.vnodes, loss -> 100 * share.applyAsDouble(loss));
     }
 }

@@ -3,13 +3,10 @@ package dev.orrery.scenarios.study.placement;
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.Member;
 import dev.orrery.algorithms.hashing.Members;
-import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.LinePlot;
-import dev.orrery.reports.plot.LinePlot.Line;
-import dev.orrery.reports.plot.LinePlot.Point;
-import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.plot.TableBuilder;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.study.ParallelSteps;
 import dev.orrery.scenarios.study.Study;
@@ -19,8 +16,8 @@ import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** The study {@code disruption}: the keys that move when a member joins or leaves, compared with the minimum. */
 public final class DisruptionStudy implements StudyProvider {
@@ -56,8 +53,7 @@ public final class DisruptionStudy implements StudyProvider {
         List<Algorithm> algorithms = PlacementOptions.of(options, ALGORITHMS);
         long[] keys = SampleCluster.keys(seed.key("keys"), Math.toIntExact(options.get(KEYS)));
         List<Members> views = views(Math.toIntExact(options.get(NODES)), Math.toIntExact(options.get(CHANGES)), seed);
-        List<List<Double>> ratios = new ParallelSteps(algorithms.size(), progress)
-                .map(algorithms.size(), i -> ratios(algorithms.get(i), views, keys));
+        List<Series> ratios = ParallelSteps.mapAll(algorithms, progress, each -> Series.ofMoves(each, views, keys));
         return new Study(
                 List.of(
                         options.get(NODES)
@@ -65,16 +61,13 @@ public final class DisruptionStudy implements StudyProvider {
                                 + " position in name order",
                         "1 is the minimum: the keys of the node that left, or the keys that the new node"
                                 + " received"),
-                List.of(table(algorithms, ratios)),
+                List.of(table(ratios)),
                 List.of(new LinePlot(
                         "disruption",
                         "Keys moved, compared with the minimum",
                         Axis.linear("change"),
                         Axis.logarithmic("moved / minimum"),
-                        IntStream.range(0, algorithms.size())
-                                .mapToObj(i -> line(algorithms.get(i), ratios.get(i)))
-                                .toList(),
-                        List.of())));
+                        ratios.stream().map(series -> series.line(1)).toList())));
     }
 
     private static List<Members> views(int nodes, int changes, Seed seed) {
@@ -90,41 +83,12 @@ public final class DisruptionStudy implements StudyProvider {
         return views;
     }
 
-    private static List<Double> ratios(Algorithm algorithm, List<Members> views, long... keys) {
-        List<Double> ratios = new ArrayList<>();
-        Placement placement = algorithm.place(views.get(0));
-        String[] owners = SampleCluster.owners(placement, keys);
-        for (Members next : views.subList(1, views.size())) {
-            Placement changed = placement.with(next);
-            String[] nextOwners = SampleCluster.owners(changed, keys);
-            ratios.add(AlgorithmMeasurement.moveRatio(placement, owners, changed, nextOwners));
-            placement = changed;
-            owners = nextOwners;
-        }
-        return ratios;
-    }
-
-    private static Table table(List<Algorithm> algorithms, List<List<Double>> ratios) {
-        List<List<String>> rows = new ArrayList<>();
-        for (int i = 0; i < algorithms.size(); i++) {
-            List<Double> sorted = ratios.get(i).stream().sorted().toList();
-            double mean = sorted.stream().mapToDouble(ratio -> ratio).average().orElseThrow();
-            rows.add(List.of(
-                    algorithms.get(i).toString(),
-                    Format.threeDigits(sorted.get(0)),
-                    Format.threeDigits(mean),
-                    Format.threeDigits(sorted.get(sorted.size() - 1))));
-        }
-        return new Table(
-                "excess", "Keys moved, compared with the minimum", List.of("algorithm", "min", "mean", "max"), rows);
-    }
-
-    private static Line line(Algorithm algorithm, List<Double> ratios) {
-        return new Line(
-                algorithm.toString(),
-                Stroke.MEASURED,
-                IntStream.range(0, ratios.size())
-                        .mapToObj(change -> new Point(change + 1, ratios.get(change)))
-                        .toList());
+    private static Table table(List<Series> ratios) {
+        return new TableBuilder<>(ratios)
+                .column("algorithm", Series::algorithm)
+                .column("min", series -> Format.threeDigits(Collections.min(series.values())))
+                .column("mean", series -> Format.threeDigits(series.mean()))
+                .column("max", series -> Format.threeDigits(Collections.max(series.values())))
+                .build("excess", "Keys moved, compared with the minimum");
     }
 }

@@ -6,10 +6,8 @@ import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.LinePlot;
-import dev.orrery.reports.plot.LinePlot.Line;
-import dev.orrery.reports.plot.LinePlot.Point;
-import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.plot.TableBuilder;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.study.ParallelSteps;
 import dev.orrery.scenarios.study.Study;
@@ -61,37 +59,29 @@ public final class HistoryDivergenceStudy implements StudyProvider {
         long[] keys = SampleCluster.keys(seed.key("keys"), Math.toIntExact(options.get(KEYS)));
         int rounds = Math.toIntExact(options.get(ROUNDS));
         List<Algorithm> algorithms = PlacementOptions.of(options, ALGORITHMS);
-        List<List<Double>> shares = new ParallelSteps(algorithms.size(), progress)
-                .map(algorithms.size(), i -> disagreement(algorithms.get(i), members, rounds, seed, keys));
+        List<Series> shares =
+                ParallelSteps.mapAll(algorithms, progress, each -> disagreement(each, members, rounds, seed, keys));
+        Table disputed = new TableBuilder<>(shares)
+                .column("algorithm", Series::algorithm)
+                .column("halfway", row -> Format.finePercent(row.values().get(rounds / 2)))
+                .column("at the end", row -> Format.finePercent(row.values().get(rounds - 1)))
+                .build("disputed-keys", "Keys mapped to different nodes");
         return new Study(
                 List.of(
                         members.size()
                                 + " nodes; in each round, two nodes leave and rejoin, and the second observer sees"
                                 + " the departures (in every other round, the rejoins) in reverse order",
                         "after each round both observers have the same membership"),
-                List.of(new Table(
-                        "disputed-keys",
-                        "Keys mapped to different nodes",
-                        List.of("algorithm", "halfway", "at the end"),
-                        IntStream.range(0, algorithms.size())
-                                .mapToObj(i -> List.of(
-                                        algorithms.get(i).toString(),
-                                        Format.finePercent(shares.get(i).get(rounds / 2)),
-                                        Format.finePercent(shares.get(i).get(rounds - 1))))
-                                .toList())),
+                List.of(disputed),
                 List.of(new LinePlot(
                         "disagreement",
                         "Keys that two observers with the same membership map differently",
                         Axis.linear("round"),
                         Axis.linear("keys (%)"),
-                        IntStream.range(0, algorithms.size())
-                                .mapToObj(i -> line(algorithms.get(i), shares.get(i)))
-                                .toList(),
-                        List.of())));
+                        shares.stream().map(series -> series.line(100)).toList())));
     }
 
-    private static List<Double> disagreement(
-            Algorithm algorithm, Members members, int rounds, Seed seed, long... keys) {
+    private static Series disagreement(Algorithm algorithm, Members members, int rounds, Seed seed, long... keys) {
         RandomStream random = new RandomStream(seed.key("changes"));
         Placement one = algorithm.place(members);
         Placement other = one;
@@ -108,7 +98,7 @@ public final class HistoryDivergenceStudy implements StudyProvider {
                     : afterReturn(afterDeparture(other, a, b), b, a);
             shares.add(disagreement(one, other, keys));
         }
-        return shares;
+        return new Series(algorithm, shares);
     }
 
     private static Placement afterDeparture(Placement placement, Member first, Member second) {
@@ -128,14 +118,5 @@ public final class HistoryDivergenceStudy implements StudyProvider {
                         .filter(i -> here[i] != there[i])
                         .count()
                 / keys.length;
-    }
-
-    private static Line line(Algorithm algorithm, List<Double> shares) {
-        return new Line(
-                algorithm.toString(),
-                Stroke.MEASURED,
-                IntStream.range(0, shares.size())
-                        .mapToObj(round -> new Point(round + 1, 100 * shares.get(round)))
-                        .toList());
     }
 }

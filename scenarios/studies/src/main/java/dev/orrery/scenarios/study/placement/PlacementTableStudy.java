@@ -216,12 +216,7 @@ public final class PlacementTableStudy implements StudyProvider {
                 Axis.logarithmic("moved / minimum"),
                 algorithms.stream().map(Algorithm::toString).toList(),
                 List.of(
-                        new BarPlot.Group(
-                                "the first node leaves",
-                                rows.stream().map(Rows::leave).toList()),
-                        new BarPlot.Group(
-                                "a node joins in the middle",
-                                rows.stream().map(Rows::join).toList())),
-                null);
+                        BarPlot.Group.of("the first node leaves", rows, Rows::leave),
+                        BarPlot.Group.of("a node joins in the middle", rows, Rows::join)));
     }
 }

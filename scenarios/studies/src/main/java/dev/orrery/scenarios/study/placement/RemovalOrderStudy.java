@@ -151,7 +151,6 @@ public final class RemovalOrderStudy implements StudyProvider {
                 title,
                 Axis.linear(unit),
                 algorithms.stream().map(Algorithm::toString).toList(),
-                groups,
-                null);
+                groups);
     }
 }

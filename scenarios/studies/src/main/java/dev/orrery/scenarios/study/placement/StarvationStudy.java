@@ -4,7 +4,7 @@ import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.BarPlot;
-import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.plot.TableBuilder;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.study.ParallelSteps;
 import dev.orrery.scenarios.study.Study;
@@ -14,7 +14,6 @@ import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** The study {@code starvation}: the members with the greatest and with the least load. */
 public final class StarvationStudy implements StudyProvider {
@@ -44,37 +43,29 @@ public final class StarvationStudy implements StudyProvider {
         Members members = SampleCluster.of(Math.toIntExact(options.get(NODES)));
         long[] keys = SampleCluster.keys(seed.key("keys"), Math.toIntExact(options.get(KEYS)));
         List<Algorithm> algorithms = PlacementOptions.of(options, ALGORITHMS);
-        List<LoadBalance> loads = new ParallelSteps(algorithms.size(), progress)
-                .map(algorithms.size(), i -> LoadBalance.of(algorithms.get(i).place(members), keys));
+        record Row(Algorithm algorithm, LoadBalance load) {}
+        List<Row> rows = ParallelSteps.mapAll(
+                algorithms, progress, each -> new Row(each, LoadBalance.of(each.place(members), keys)));
         // The standard deviation of a share if each key has a random member.
         double deviation = Math.sqrt((members.size() - 1.0) / keys.length);
         return new Study(
                 List.of(
                         Counted.of(members.size(), "node") + ", " + Counted.of(keys.length, "key"),
                         "the standard deviation with a random node for each key is " + Format.finePercent(deviation)),
-                List.of(new Table(
-                        "extremes",
-                        "Maximum and minimum node load relative to the mean",
-                        List.of("algorithm", "max/mean", "min/mean", "std dev"),
-                        IntStream.range(0, algorithms.size())
-                                .mapToObj(i -> List.of(
-                                        algorithms.get(i).toString(),
-                                        Format.threeDigits(loads.get(i).max()),
-                                        Format.threeDigits(loads.get(i).min()),
-                                        Format.finePercent(loads.get(i).deviation())))
-                                .toList())),
+                List.of(new TableBuilder<>(rows)
+                        .column("algorithm", Row::algorithm)
+                        .column("max/mean", row -> Format.threeDigits(row.load.max()))
+                        .column("min/mean", row -> Format.threeDigits(row.load.min()))
+                        .column("std dev", row -> Format.finePercent(row.load.deviation()))
+                        .build("extremes", "Maximum and minimum node load relative to the mean")),
                 List.of(new BarPlot(
                         "shares",
                         "Maximum and minimum node load relative to the mean",
                         Axis.linear("load / mean"),
                         algorithms.stream().map(Algorithm::toString).toList(),
                         List.of(
-                                new BarPlot.Group(
-                                        "maximum",
-                                        loads.stream().map(LoadBalance::max).toList()),
-                                new BarPlot.Group(
-                                        "minimum",
-                                        loads.stream().map(LoadBalance::min).toList())),
+                                BarPlot.Group.of("maximum", rows, row -> row.load.max()),
+                                BarPlot.Group.of("minimum", rows, row -> row.load.min())),
                         new BarPlot.Expected("fair", 1, 1 - 2 * deviation, 1 + 2 * deviation))));
     }
 }

@@ -7,9 +7,9 @@ import dev.orrery.algorithms.hashing.Ring;
 import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.LinePlot;
 import dev.orrery.reports.plot.LinePlot.Line;
-import dev.orrery.reports.plot.LinePlot.Point;
 import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.plot.TableBuilder;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.study.ParallelSteps;
 import dev.orrery.scenarios.study.Study;
@@ -141,20 +141,15 @@ public final class VnodeDilemmaStudy implements StudyProvider {
     }
 
     private static Table table(List<Trial> rows, int nodes, int replicas) {
-        return new Table(
-                "dilemma",
-                "Benefits and costs of more vnodes",
-                List.of("vnodes", "max/mean", "helpers", "theory", "repair time", "quorum lost", "data lost"),
-                rows.stream()
-                        .map(row -> List.of(
-                                Integer.toString(row.vnodes),
-                                Format.threeDigits(row.max),
-                                Format.threeDigits(row.helpers),
-                                Format.threeDigits(expectedHelpers(nodes, row.vnodes, replicas)),
-                                Format.finePercent(1 / row.helpers),
-                                Format.finePercent(row.quorumLost),
-                                Format.finePercent(row.dataLost)))
-                        .toList());
+        return new TableBuilder<>(rows)
+                .column("vnodes", row -> row.vnodes)
+                .column("max/mean", row -> Format.threeDigits(row.max))
+                .column("helpers", row -> Format.threeDigits(row.helpers))
+                .column("theory", row -> Format.threeDigits(expectedHelpers(nodes, row.vnodes, replicas)))
+                .column("repair time", row -> Format.finePercent(1 / row.helpers))
+                .column("quorum lost", row -> Format.finePercent(row.quorumLost))
+                .column("data lost", row -> Format.finePercent(row.dataLost))
+                .build("dilemma", "Benefits and costs of more vnodes");
     }
 
     private static LinePlot risks(List<Trial> rows) {
@@ -164,9 +159,8 @@ public final class VnodeDilemmaStudy implements StudyProvider {
                 Axis.logarithmic("virtual nodes per node"),
                 Axis.percent("rings (%)"),
                 List.of(
-                        line("a quorum is lost", rows, row -> 100 * row.quorumLost),
-                        line("data is lost", rows, row -> 100 * row.dataLost)),
-                List.of());
+                        Line.of("a quorum is lost", Stroke.MEASURED, rows, Trial::vnodes, row -> 100 * row.quorumLost),
+                        Line.of("data is lost", Stroke.MEASURED, rows, Trial::vnodes, row -> 100 * row.dataLost)));
     }
 
     private static LinePlot gains(List<Trial> rows, int nodes) {
@@ -176,23 +170,23 @@ public final class VnodeDilemmaStudy implements StudyProvider {
                 Axis.logarithmic("virtual nodes per node"),
                 Axis.logarithmic("%"),
                 List.of(
-                        line("maximum load above the mean", rows, row -> 100 * (row.max - 1)),
-                        line("repair time, relative to one helper", rows, row -> 100 / row.helpers),
-                        new Line(
+                        Line.of(
+                                "maximum load above the mean",
+                                Stroke.MEASURED,
+                                rows,
+                                Trial::vnodes,
+                                row -> 100 * (row.max - 1)),
+                        Line.of(
+                                "repair time, relative to one helper",
+                                Stroke.MEASURED,
+                                rows,
+                                Trial::vnodes,
+                                row -> 100 / row.helpers),
+                        Line.of(
                                 "minimum repair time",
                                 Stroke.EXPECTED,
-                                rows.stream()
-                                        .map(row -> new Point(row.vnodes, 100.0 / (nodes - 1)))
-                                        .toList())),
-                List.of());
-    }
-
-    private static Line line(String name, List<Trial> rows, ToDoubleFunction<Trial> value) {
-        return new Line(
-                name,
-                Stroke.MEASURED,
-                rows.stream()
-                        .map(row -> new Point(row.vnodes, value.applyAsDouble(row)))
-                        .toList());
+                                rows,
+                                row -> row.vnodes,
+                                row -> 100.0 / (nodes - 1))));
     }
 }

@@ -6,11 +6,11 @@ import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.LinePlot;
 import dev.orrery.reports.plot.LinePlot.Band;
 import dev.orrery.reports.plot.LinePlot.Line;
-import dev.orrery.reports.plot.LinePlot.Point;
 import dev.orrery.reports.plot.LinePlot.Reach;
 import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.plot.TableBuilder;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.study.ParallelSteps;
 import dev.orrery.scenarios.study.Quantile;
@@ -23,8 +23,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.DoubleUnaryOperator;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 
 /** The study {@code vnode-sweep}: the load balance and memory of a hash ring, by number of virtual nodes. */
 public final class VnodeSweepStudy implements StudyProvider {
@@ -109,33 +109,20 @@ public final class VnodeSweepStudy implements StudyProvider {
     }
 
     private static Table table(List<Row> rows) {
-        return new Table(
-                "extremes",
-                "Maximum and minimum node load relative to the mean",
-                List.of(
-                        "vnodes",
-                        "max/mean",
-                        "p5",
-                        "p95",
-                        "max in theory",
-                        "min/mean",
-                        "min in theory",
-                        "std dev",
-                        "std dev in theory",
-                        "bytes per vnode"),
-                rows.stream()
-                        .map(row -> List.of(
-                                Integer.toString(row.vnodes),
-                                Format.threeDigits(mean(row.max)),
-                                Format.threeDigits(Quantile.of(row.max, LOW)),
-                                Format.threeDigits(Quantile.of(row.max, HIGH)),
-                                Format.threeDigits(row.theory.max()),
-                                Format.threeDigits(mean(row.min)),
-                                Format.threeDigits(row.theory.min()),
-                                Format.finePercent(row.deviation),
-                                Format.finePercent(row.theory.deviation()),
-                                Format.threeDigits((double) row.bytes / row.vnodes / row.theory.members())))
-                        .toList());
+        return new TableBuilder<>(rows)
+                .column("vnodes", row -> row.vnodes)
+                .column("max/mean", row -> Format.threeDigits(mean(row.max)))
+                .column("p5", row -> Format.threeDigits(Quantile.of(row.max, LOW)))
+                .column("p95", row -> Format.threeDigits(Quantile.of(row.max, HIGH)))
+                .column("max in theory", row -> Format.threeDigits(row.theory.max()))
+                .column("min/mean", row -> Format.threeDigits(mean(row.min)))
+                .column("min in theory", row -> Format.threeDigits(row.theory.min()))
+                .column("std dev", row -> Format.finePercent(row.deviation))
+                .column("std dev in theory", row -> Format.finePercent(row.theory.deviation()))
+                .column(
+                        "bytes per vnode",
+                        row -> Format.threeDigits((double) row.bytes / row.vnodes / row.theory.members()))
+                .build("extremes", "Maximum and minimum node load relative to the mean");
     }
 
     private static Plot shares(List<Row> rows) {
@@ -145,37 +132,23 @@ public final class VnodeSweepStudy implements StudyProvider {
                 Axis.logarithmic("virtual nodes per node"),
                 Axis.linear("load / mean"),
                 List.of(
-                        line("maximum", Stroke.MEASURED, rows, row -> mean(row.max)),
-                        line("maximum, in theory", Stroke.EXPECTED, rows, row -> row.theory.max()),
-                        line("minimum", Stroke.MEASURED, rows, row -> mean(row.min)),
-                        line("minimum, in theory", Stroke.EXPECTED, rows, row -> row.theory.min())),
+                        Line.of("maximum", Stroke.MEASURED, rows, Row::vnodes, row -> mean(row.max)),
+                        Line.of("maximum, in theory", Stroke.EXPECTED, rows, Row::vnodes, row -> row.theory.max()),
+                        Line.of("minimum", Stroke.MEASURED, rows, Row::vnodes, row -> mean(row.min)),
+                        Line.of("minimum, in theory", Stroke.EXPECTED, rows, Row::vnodes, row -> row.theory.min())),
                 List.of(
                         band("maximum, 90% interval", rows, theory -> theory::max),
                         band("minimum, 90% interval", rows, theory -> theory::min)));
     }
 
-    /** The quantile function of a distribution. */
-    private interface Distribution {
-        double quantile(double probability);
-    }
-
-    private static Band band(String name, List<Row> rows, Function<RingTheory, Distribution> distribution) {
+    private static Band band(String name, List<Row> rows, Function<RingTheory, DoubleUnaryOperator> quantile) {
         return new Band(
                 name,
                 rows.stream()
                         .map(row -> new Reach(
                                 row.vnodes,
-                                distribution.apply(row.theory).quantile(LOW),
-                                distribution.apply(row.theory).quantile(HIGH)))
-                        .toList());
-    }
-
-    private static Line line(String name, Stroke stroke, List<Row> rows, ToDoubleFunction<Row> value) {
-        return new Line(
-                name,
-                stroke,
-                rows.stream()
-                        .map(row -> new Point(row.vnodes, value.applyAsDouble(row)))
+                                quantile.apply(row.theory).applyAsDouble(LOW),
+                                quantile.apply(row.theory).applyAsDouble(HIGH)))
                         .toList());
     }
 
@@ -185,12 +158,6 @@ public final class VnodeSweepStudy implements StudyProvider {
                 "Load balance by ring memory",
                 Axis.logarithmic("ring memory (KB)"),
                 Axis.linear("max/mean load"),
-                List.of(new Line(
-                        "maximum",
-                        Stroke.MEASURED,
-                        rows.stream()
-                                .map(row -> new Point(row.bytes / 1e3, mean(row.max)))
-                                .toList())),
-                List.of());
+                List.of(Line.of("maximum", Stroke.MEASURED, rows, row -> row.bytes / 1e3, row -> mean(row.max))));
     }
 }
