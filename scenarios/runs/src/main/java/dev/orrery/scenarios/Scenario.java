@@ -11,6 +11,7 @@ import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.schedule.Schedule;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apiguardian.api.API;
 
 /**
@@ -69,37 +70,37 @@ public record Scenario(
 
     /** Returns this scenario with another name. */
     public Scenario withName(String other) {
-        return with(other, seed, workload, expectedFailure);
+        return with(copy -> copy.name = other);
     }
 
     /** Returns this scenario with another default seed. */
     public Scenario withSeed(Seed other) {
-        return with(name, Optional.of(other), workload, expectedFailure);
+        return with(copy -> copy.seed = Optional.of(other));
     }
 
     /** Returns this scenario with another workload. */
     public Scenario withWorkload(WorkloadSpec other) {
-        return with(name, seed, other, expectedFailure);
+        return with(copy -> copy.workload = other);
     }
 
     /** Returns this scenario with another check that must fail; empty if all checks must pass. */
     public Scenario withExpectedFailure(Optional<String> check) {
-        return with(name, seed, workload, check);
+        return with(copy -> copy.expectedFailure = check);
     }
 
     /** Returns this scenario with another network. */
     public Scenario withNetwork(NetworkConfig other) {
-        return with(other, clock, disk, cpu);
+        return with(copy -> copy.network = other);
     }
 
     /** Returns this scenario with other clocks. */
     public Scenario withClock(ClockSpec other) {
-        return with(network, other, disk, cpu);
+        return with(copy -> copy.clock = other);
     }
 
     /** Returns this scenario with other disks. */
     public Scenario withDisk(DiskConfig other) {
-        return with(network, clock, other, cpu);
+        return with(copy -> copy.disk = other);
     }
 
     /**
@@ -107,141 +108,85 @@ public record Scenario(
      * cleared.
      */
     public Scenario withCpu(Optional<CpuConfig> other) {
-        Scenario changed = with(network, clock, disk, other);
+        Scenario changed = with(copy -> copy.cpu = other);
         return other.isPresent() ? changed : changed.withSystem(system.withoutCores());
     }
 
     /** Returns this scenario with other checks, goals and thresholds. */
     public Scenario withCriteria(List<Check> otherChecks, List<String> otherGoals, List<Threshold> otherThresholds) {
-        return new Scenario(
-                name,
-                description,
-                system,
-                seed,
-                duration,
-                warmUp,
-                schedule,
-                network,
-                clock,
-                disk,
-                cpu,
-                workload,
-                faults,
-                otherChecks,
-                otherGoals,
-                otherThresholds,
-                expectedFailure,
-                hunt);
+        return with(copy -> {
+            copy.checks = otherChecks;
+            copy.goals = otherGoals;
+            copy.thresholds = otherThresholds;
+        });
     }
 
     /** Returns this scenario with hunting enabled or disabled. In a hunt, each run uses a random variation of the scenario. */
     public Scenario withHunt(boolean vary) {
-        return new Scenario(
-                name,
-                description,
-                system,
-                seed,
-                duration,
-                warmUp,
-                schedule,
-                network,
-                clock,
-                disk,
-                cpu,
-                workload,
-                faults,
-                checks,
-                goals,
-                thresholds,
-                expectedFailure,
-                vary);
+        return with(copy -> copy.hunt = vary);
     }
 
     /** Returns this scenario with other faults. */
     public Scenario withFaults(FaultPlan plan) {
-        return with(system, duration, schedule, plan);
+        return with(copy -> copy.faults = plan);
     }
 
     /** Returns this scenario with another duration, in nanoseconds of virtual time. */
     public Scenario withDuration(long nanos) {
-        return with(system, nanos, schedule, faults);
+        return with(copy -> copy.duration = nanos);
     }
 
     /** Returns this scenario with another event schedule. */
     public Scenario withSchedule(Schedule other) {
-        return with(system, duration, other, faults);
+        return with(copy -> copy.schedule = other);
     }
 
     /** Returns this scenario with another system. */
     public Scenario withSystem(SystemSpec other) {
-        return with(other, duration, schedule, faults);
+        return with(copy -> copy.system = other);
     }
 
-    private Scenario with(
-            String otherName, Optional<Seed> otherSeed, WorkloadSpec otherWorkload, Optional<String> otherFailure) {
+    private Scenario with(Consumer<Copy> change) {
+        Copy copy = new Copy();
+        change.accept(copy);
         return new Scenario(
-                otherName,
+                copy.name,
                 description,
-                system,
-                otherSeed,
-                duration,
+                copy.system,
+                copy.seed,
+                copy.duration,
                 warmUp,
-                schedule,
-                network,
-                clock,
-                disk,
-                cpu,
-                otherWorkload,
-                faults,
-                checks,
-                goals,
-                thresholds,
-                otherFailure,
-                hunt);
+                copy.schedule,
+                copy.network,
+                copy.clock,
+                copy.disk,
+                copy.cpu,
+                copy.workload,
+                copy.faults,
+                copy.checks,
+                copy.goals,
+                copy.thresholds,
+                copy.expectedFailure,
+                copy.hunt);
     }
 
-    private Scenario with(
-            NetworkConfig otherNetwork, ClockSpec otherClock, DiskConfig otherDisk, Optional<CpuConfig> otherCpu) {
-        return new Scenario(
-                name,
-                description,
-                system,
-                seed,
-                duration,
-                warmUp,
-                schedule,
-                otherNetwork,
-                otherClock,
-                otherDisk,
-                otherCpu,
-                workload,
-                faults,
-                checks,
-                goals,
-                thresholds,
-                expectedFailure,
-                hunt);
-    }
-
-    private Scenario with(SystemSpec servers, long nanos, Schedule order, FaultPlan plan) {
-        return new Scenario(
-                name,
-                description,
-                servers,
-                seed,
-                nanos,
-                warmUp,
-                order,
-                network,
-                clock,
-                disk,
-                cpu,
-                workload,
-                plan,
-                checks,
-                goals,
-                thresholds,
-                expectedFailure,
-                hunt);
+    /** A mutable copy of the components that can be replaced. */
+    private final class Copy {
+        String name = name();
+        SystemSpec system = system();
+        Optional<Seed> seed = seed();
+        long duration = duration();
+        Schedule schedule = schedule();
+        NetworkConfig network = network();
+        ClockSpec clock = clock();
+        DiskConfig disk = disk();
+        Optional<CpuConfig> cpu = cpu();
+        WorkloadSpec workload = workload();
+        FaultPlan faults = faults();
+        List<Check> checks = checks();
+        List<String> goals = goals();
+        List<Threshold> thresholds = thresholds();
+        Optional<String> expectedFailure = expectedFailure();
+        boolean hunt = hunt();
     }
 }
