@@ -1,5 +1,7 @@
 package dev.orrery.reports.export;
 
+import static dev.orrery.scenarios.document.JsonText.object;
+
 import dev.orrery.reports.trace.Json;
 import dev.orrery.reports.trace.TraceEvent;
 import java.io.IOException;
@@ -59,7 +61,7 @@ final class PerfettoTrace implements TraceExporter {
 
         void write(Window window) throws IOException {
             out.write("{\"displayTimeUnit\":\"ns\",\"metadata\":"
-                    + Json.of(keys("scenario", trace.scenario(), "seed", trace.seed())) + ",\"traceEvents\":[");
+                    + Json.of(object("scenario", trace.scenario(), "seed", trace.seed())) + ",\"traceEvents\":[");
             process(CLUSTER, "the run");
             for (String node : trace.nodes()) {
                 of(node);
@@ -106,21 +108,8 @@ final class PerfettoTrace implements TraceExporter {
         }
 
         private void message(TraceEvent event, String verb, String flow, String type) throws IOException {
-            Map<String, Object> keys = keys(
-                    "ph",
-                    "X",
-                    "pid",
-                    of(event.node()),
-                    "tid",
-                    MESSAGES,
-                    "ts",
-                    time(event.time()),
-                    "dur",
-                    "0.001",
-                    "name",
-                    verb + type,
-                    "cat",
-                    "message");
+            Map<String, Object> keys = entry("X", event, MESSAGES);
+            keys.putAll(object("dur", "0.001", "name", verb + type, "cat", "message"));
             if (!flow.isEmpty()) {
                 keys.put("bind_id", "0x" + Long.toHexString(event.number("m")));
                 keys.put(flow, true);
@@ -141,39 +130,22 @@ final class PerfettoTrace implements TraceExporter {
                 }
             } else if (event.value("d") instanceof Map<?, ?> numbers) {
                 for (Map.Entry<?, ?> number : numbers.entrySet()) {
-                    add(keys(
-                            "ph",
-                            "C",
-                            "pid",
-                            of(event.node()),
-                            "tid",
-                            0,
-                            "ts",
-                            time(event.time()),
-                            "name",
-                            number.getKey(),
-                            "args",
-                            keys("value", number.getValue())));
+                    Map<String, Object> keys = entry("C", event, 0);
+                    keys.putAll(object("name", number.getKey(), "args", object("value", number.getValue())));
+                    add(keys);
                 }
             }
         }
 
         private void endRole(TraceEvent role, long until) throws IOException {
-            add(keys(
-                    "ph",
-                    "X",
-                    "pid",
-                    of(role.node()),
-                    "tid",
-                    ROLE,
-                    "ts",
-                    time(role.time()),
-                    "dur",
-                    time(until - role.time()),
-                    "name",
-                    role.text("role"),
-                    "cat",
-                    "role"));
+            Map<String, Object> keys = entry("X", role, ROLE);
+            keys.putAll(object("dur", time(until - role.time()), "name", role.text("role"), "cat", "role"));
+            add(keys);
+        }
+
+        /** Starts an entry at the time of an event, on a track of its node. */
+        private Map<String, Object> entry(String phase, TraceEvent event, int track) throws IOException {
+            return object("ph", phase, "pid", of(event.node()), "tid", track, "ts", time(event.time()));
         }
 
         /** Writes the begin or end of an operation as an asynchronous span. */
@@ -183,7 +155,7 @@ final class PerfettoTrace implements TraceExporter {
                 return;
             }
             Object key = event.value("key");
-            Map<String, Object> keys = keys(
+            Map<String, Object> keys = object(
                     "ph",
                     begins ? "b" : "e",
                     "pid",
@@ -207,11 +179,11 @@ final class PerfettoTrace implements TraceExporter {
         }
 
         private static Map<String, Object> position(TraceEvent event) {
-            return event.step() == 0 ? keys("event", event.id()) : keys("event", event.id(), "step", event.step());
+            return event.step() == 0 ? object("event", event.id()) : object("event", event.id(), "step", event.step());
         }
 
         private void mark(TraceEvent event, int process, String scope, String name) throws IOException {
-            add(keys("ph", "i", "s", scope, "pid", process, "tid", 0, "ts", time(event.time()), "name", name));
+            add(object("ph", "i", "s", scope, "pid", process, "tid", 0, "ts", time(event.time()), "name", name));
         }
 
         private int of(String node) throws IOException {
@@ -226,32 +198,16 @@ final class PerfettoTrace implements TraceExporter {
         }
 
         private void process(int number, String name) throws IOException {
-            add(keys("ph", "M", "pid", number, "tid", 0, "name", "process_name", "args", keys("name", name)));
-            add(keys(
-                    "ph",
-                    "M",
-                    "pid",
-                    number,
-                    "tid",
-                    0,
-                    "name",
-                    "process_sort_index",
-                    "args",
-                    keys("sort_index", number)));
+            metadata(number, 0, "process_name", object("name", name));
+            metadata(number, 0, "process_sort_index", object("sort_index", number));
             if (number != CLUSTER) {
-                add(keys(
-                        "ph",
-                        "M",
-                        "pid",
-                        number,
-                        "tid",
-                        MESSAGES,
-                        "name",
-                        "thread_name",
-                        "args",
-                        keys("name", "messages")));
-                add(keys("ph", "M", "pid", number, "tid", ROLE, "name", "thread_name", "args", keys("name", "role")));
+                metadata(number, MESSAGES, "thread_name", object("name", "messages"));
+                metadata(number, ROLE, "thread_name", object("name", "role"));
             }
+        }
+
+        private void metadata(int process, int track, String name, Map<String, Object> arguments) throws IOException {
+            add(object("ph", "M", "pid", process, "tid", track, "name", name, "args", arguments));
         }
 
         private void add(Map<String, Object> keys) throws IOException {
@@ -263,14 +219,6 @@ final class PerfettoTrace implements TraceExporter {
         /** Formats a time in microseconds, the unit of the format, without losing nanoseconds as a double would. */
         private static String time(long nanos) {
             return nanos / 1000 + "." + Long.toString(1000 + nanos % 1000).substring(1);
-        }
-
-        private static Map<String, Object> keys(Object... keysAndValues) {
-            Map<String, Object> keys = new LinkedHashMap<>();
-            for (int i = 0; i < keysAndValues.length; i += 2) {
-                keys.put(keysAndValues[i].toString(), keysAndValues[i + 1]);
-            }
-            return keys;
         }
     }
 }

@@ -1,9 +1,10 @@
 package dev.orrery.reports.latency;
 
+import static dev.orrery.scenarios.document.JsonText.object;
+
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.version.Version;
 import dev.orrery.sim.request.RequestCounts;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -98,14 +99,5 @@ record LogJson(LogAnalysis log) {
     /** Starts a document. */
     static Map<String, @Nullable Object> document(String format, List<String> findings) {
         return object("format", format, "v", 1, "orrery", Version.current().toString(), "findings", findings);
-    }
-
-    /** Creates an object from alternating keys and values. */
-    static Map<String, @Nullable Object> object(Object... pairs) {
-        Map<String, @Nullable Object> json = new LinkedHashMap<>();
-        for (int i = 0; i < pairs.length; i += 2) {
-            json.put((String) pairs[i], pairs[i + 1]);
-        }
-        return json;
     }
 }

@@ -108,7 +108,7 @@ public record LogReport(
         json.put(
                 "thresholds",
                 thresholds.stream()
-                        .map(each -> LogJson.object(
+                        .map(each -> JsonText.object(
                                 "name",
                                 each.name(),
                                 "limit",

@@ -2,8 +2,10 @@ package dev.orrery.scenarios.document;
 
 import java.io.StringWriter;
 import java.math.BigDecimal;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
@@ -32,6 +34,15 @@ public final class JsonText {
 
     private JsonText() {}
 
+    /** Returns a JSON object of alternating keys and values, in their order. */
+    public static Map<String, Object> object(Object... keysAndValues) {
+        Map<String, Object> object = new LinkedHashMap<>();
+        for (int i = 0; i < keysAndValues.length; i += 2) {
+            object.put((String) keysAndValues[i], keysAndValues[i + 1]);
+        }
+        return object;
+    }
+
     /** A value with its codec. */
     interface Value {
         void writeTo(JsonGenerator json);
@@ -43,7 +54,12 @@ public final class JsonText {
      * @throws IllegalArgumentException if the value contains an object of another type
      */
     public static String line(@Nullable Object value) {
-        return text(value, ObjectWriteContext.empty());
+        return line(value, UnaryOperator.identity());
+    }
+
+    /** Returns such a line, after a function has converted each key and value to a type that JSON has. */
+    public static String line(@Nullable Object value, UnaryOperator<Object> conversion) {
+        return text(value, conversion, ObjectWriteContext.empty());
     }
 
     /**
@@ -52,13 +68,13 @@ public final class JsonText {
      * @throws IllegalArgumentException if the value contains an object of another type
      */
     public static String lines(Map<String, ?> document) {
-        return text(document, LinePrinter.context()) + "\n";
+        return text(document, UnaryOperator.identity(), LinePrinter.context()) + "\n";
     }
 
-    private static String text(@Nullable Object value, ObjectWriteContext context) {
+    private static String text(@Nullable Object value, UnaryOperator<Object> conversion, ObjectWriteContext context) {
         StringWriter text = new StringWriter();
         try (JsonGenerator generator = FACTORY.createGenerator(context, text)) {
-            write(value, generator);
+            write(value, conversion, generator);
         }
         return text.toString();
     }
@@ -69,7 +85,7 @@ public final class JsonText {
      * @throws IllegalArgumentException if the value contains an object of another type
      */
     public static String of(@Nullable Object value) {
-        return text(value, INDENTED) + "\n";
+        return text(value, UnaryOperator.identity(), INDENTED) + "\n";
     }
 
     /**
@@ -78,6 +94,11 @@ public final class JsonText {
      * @throws IllegalArgumentException if the value contains an object of another type
      */
     public static void write(@Nullable Object value, JsonGenerator generator) {
+        write(value, UnaryOperator.identity(), generator);
+    }
+
+    private static void write(@Nullable Object given, UnaryOperator<Object> conversion, JsonGenerator generator) {
+        Object value = given == null ? null : conversion.apply(given);
         if (value == null) {
             generator.writeNull();
         } else if (value instanceof Value known) {
@@ -85,13 +106,13 @@ public final class JsonText {
         } else if (value instanceof Map<?, ?> map) {
             generator.writeStartObject();
             map.forEach((key, inner) -> {
-                generator.writeName(String.valueOf(key));
-                write(inner, generator);
+                generator.writeName(key == null ? "null" : conversion.apply(key).toString());
+                write(inner, conversion, generator);
             });
             generator.writeEndObject();
         } else if (value instanceof List<?> list) {
             generator.writeStartArray();
-            list.forEach(inner -> write(inner, generator));
+            list.forEach(inner -> write(inner, conversion, generator));
             generator.writeEndArray();
         } else if (value instanceof String text) {
             generator.writeString(text);

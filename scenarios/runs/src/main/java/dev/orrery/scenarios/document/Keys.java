@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.document;
 
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,13 @@ public abstract sealed class Keys<T> {
 
     /** Names a key that is left out if there is no value. */
     public abstract <V> @Nullable V optional(String name, Function<T, @Nullable V> part, Codec<V> codec);
+
+    /** Names a key that is omitted if its list is empty. */
+    public <V> List<V> optionalList(String name, Function<T, List<V>> part, Codec<V> element) {
+        List<V> list =
+                optional(name, whole -> part.apply(whole).isEmpty() ? null : part.apply(whole), Codec.list(element));
+        return list == null ? List.of() : list;
+    }
 
     /** Names a key for other programs, which is left out if there is no value, and not read back. */
     public abstract <V> void written(String name, Function<T, @Nullable V> part, Codec<V> codec);

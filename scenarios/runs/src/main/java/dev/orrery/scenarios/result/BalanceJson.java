@@ -16,7 +16,6 @@ import dev.orrery.sim.exhibit.LoadBalance.Change;
 import dev.orrery.sim.exhibit.LoadBalance.Load;
 import dev.orrery.sim.exhibit.LoadBalance.Peak;
 import dev.orrery.sim.exhibit.LoadBalance.Server;
-import java.util.List;
 import java.util.Locale;
 
 /** The load balance of a ring, as a part of {@code result.json}. The metrics come first, and readers compute them from the rest. */
@@ -36,7 +35,7 @@ final class BalanceJson {
             keys.key("moved", Change::moved, NUMBER),
             keys.key("minimum", Change::minimum, NUMBER)));
 
-    private static final Codec<BackendLoad> BACKEND = object(keys -> new BackendLoad(
+    static final Codec<BackendLoad> BACKEND = object(keys -> new BackendLoad(
             keys.key("name", BackendLoad::name, TEXT),
             keys.key("requests", BackendLoad::requests, NUMBER),
             keys.key("failures", BackendLoad::failures, NUMBER),
@@ -50,13 +49,6 @@ final class BalanceJson {
     static final Codec<LoadBalance> BALANCE = object(BalanceJson::balance);
 
     private BalanceJson() {}
-
-    /** Maps the servers of a load balancer. The results of other systems omit the key. */
-    static List<BackendLoad> backends(Keys<CapacityFigures> keys) {
-        List<BackendLoad> backends = keys.optional(
-                "backends", capacity -> capacity.backends().isEmpty() ? null : capacity.backends(), list(BACKEND));
-        return backends == null ? List.of() : backends;
-    }
 
     private static LoadBalance balance(Keys<LoadBalance> keys) {
         for (Load load : Load.values()) {

@@ -161,17 +161,9 @@ public final class ResultJson {
                 keys.key("versions", RunResult::versions, object(ResultJson::versions)),
                 keys.key("notices", RunResult::notices, TEXTS),
                 keys.optional("balance", RunResult::balance, BalanceJson.BALANCE),
-                breakdowns(keys),
+                keys.optionalList("latencyBreakdown", RunResult::breakdown, object(ResultJson::breakdown)),
                 LockJson.usage(keys),
                 requests(keys, RunResult::requests, RequestFigures.ofSent(operations, latency)));
-    }
-
-    private static List<LatencyBreakdown> breakdowns(Keys<RunResult> keys) {
-        List<LatencyBreakdown> breakdowns = keys.optional(
-                "latencyBreakdown",
-                result -> result.breakdown().isEmpty() ? null : result.breakdown(),
-                list(object(ResultJson::breakdown)));
-        return breakdowns == null ? List.of() : breakdowns;
     }
 
     private static LatencyBreakdown breakdown(Keys<LatencyBreakdown> keys) {
@@ -406,7 +398,7 @@ public final class ResultJson {
                 keys.key("latencyRemarks", CapacityFigures::latencyRemarks, TEXTS, List.of()),
                 keys.key("servers", CapacityFigures::servers, list(object(ResultJson::server))),
                 keys.key("hotKeys", CapacityFigures::hotKeys, list(object(ResultJson::hotKey))),
-                BalanceJson.backends(keys));
+                keys.optionalList("backends", CapacityFigures::backends, BalanceJson.BACKEND));
     }
 
     private static ServerLoad server(Keys<ServerLoad> keys) {
@@ -430,12 +422,7 @@ public final class ResultJson {
                 keys.key("trace", Versions::trace, INDEX),
                 keys.key("java", Versions::java, TEXT),
                 keys.key("os", Versions::os, TEXT),
-                Objects.requireNonNullElse(
-                        keys.optional(
-                                "binaries",
-                                all -> all.binaries().isEmpty() ? null : all.binaries(),
-                                list(object(ResultJson::binary))),
-                        List.of()));
+                keys.optionalList("binaries", Versions::binaries, object(ResultJson::binary)));
     }
 
     private static Binary binary(Keys<Binary> keys) {

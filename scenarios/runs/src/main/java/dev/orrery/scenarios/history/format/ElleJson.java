@@ -8,16 +8,13 @@ import dev.orrery.sim.history.file.JepsenEvent;
 import dev.orrery.sim.history.file.RecordedEvent;
 import dev.orrery.sim.history.file.UnreadableHistoryException;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.json.JsonFactory;
 
 /**
  * Reads and writes Jepsen's events as JSON, in the format of elle-cli: an array with one event per line.
@@ -30,7 +27,6 @@ import tools.jackson.core.json.JsonFactory;
  * <p>JSON has no keywords, so the first string of each micro-operation, such as {@code "append"}, is read as one.
  */
 final class ElleJson {
-    private static final JsonFactory FACTORY = new JsonFactory();
 
     private ElleJson() {}
 
@@ -106,34 +102,22 @@ final class ElleJson {
     }
 
     private static void write(String separator, JepsenEvent event, Appendable out) {
-        StringWriter line = new StringWriter();
-        try (JsonGenerator json = FACTORY.createGenerator(ObjectWriteContext.empty(), line)) {
-            json.writeStartObject();
-            json.writeNumberProperty("index", event.index());
-            json.writeNumberProperty("time", event.time());
-            json.writeStringProperty("type", event.type());
-            if (event.process() == null) {
-                json.writeStringProperty("process", "nemesis");
-            } else {
-                json.writeNumberProperty("process", event.process());
-            }
-            json.writeStringProperty("f", event.f());
-            json.writeName("value");
-            JsonValues.write(event.value(), json);
-            if (event.client() != null) {
-                json.writeStringProperty("client", event.client());
-            }
-            if (event.error() != null) {
-                json.writeStringProperty("error", event.error());
-            }
-            for (Map.Entry<String, Object> more : event.more().entrySet()) {
-                json.writeName(more.getKey());
-                JsonValues.write(more.getValue(), json);
-            }
-            json.writeEndObject();
+        Map<String, @Nullable Object> json = new LinkedHashMap<>();
+        json.put("index", event.index());
+        json.put("time", event.time());
+        json.put("type", event.type());
+        json.put("process", event.process() == null ? "nemesis" : event.process());
+        json.put("f", event.f());
+        json.put("value", event.value());
+        if (event.client() != null) {
+            json.put("client", event.client());
         }
+        if (event.error() != null) {
+            json.put("error", event.error());
+        }
+        json.putAll(event.more());
         try {
-            out.append(separator).append(line.getBuffer());
+            out.append(separator).append(JsonValues.line(json));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

@@ -9,16 +9,13 @@ import dev.orrery.sim.history.Operation.Outcome;
 import dev.orrery.sim.history.file.HistoryText;
 import dev.orrery.sim.history.file.UnreadableHistoryException;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonGenerator;
-import tools.jackson.core.ObjectWriteContext;
-import tools.jackson.core.json.JsonFactory;
 
 /**
  * Reads and writes Porcupine's {@code []Operation} in the JSON of Go's encoding/json, one operation per line.
@@ -36,7 +33,6 @@ import tools.jackson.core.json.JsonFactory;
  * unknown outcome.
  */
 final class PorcupineJson {
-    private static final JsonFactory FACTORY = new JsonFactory();
     /** The operations that are known to have ended only with an output. In Go, a missing one is null. */
     private static final List<String> RETURNING_VALUE =
             List.of("read", "get", "contains", "cas", "dequeue", "pop", "poll", "peek", "txn");
@@ -183,35 +179,22 @@ final class PorcupineJson {
     }
 
     private static String line(Operation operation, long call, boolean known, long end) {
-        StringWriter line = new StringWriter();
-        try (JsonGenerator json = FACTORY.createGenerator(ObjectWriteContext.empty(), line)) {
-            json.writeStartObject();
-            json.writeNumberProperty("ClientId", operation.process());
-            if (!operation.client().equals(defaultName(operation.process()))) {
-                json.writeStringProperty("Client", operation.client());
-            }
-            json.writeObjectPropertyStart("Input");
-            json.writeStringProperty("f", operation.f());
-            if (operation.key() != null) {
-                json.writeName("key");
-                JsonValues.write(operation.key(), json);
-            }
-            json.writeName("value");
-            JsonValues.write(withoutRecords(operation.input()), json);
-            json.writeEndObject();
-            json.writeNumberProperty("Call", call);
-            json.writeObjectPropertyStart("Output");
-            if (known) {
-                json.writeName("value");
-                JsonValues.write(operation.output(), json);
-            } else {
-                json.writeBooleanProperty("unknown", true);
-            }
-            json.writeEndObject();
-            json.writeNumberProperty("Return", end);
-            json.writeEndObject();
+        Map<String, @Nullable Object> input = new LinkedHashMap<>();
+        input.put("f", operation.f());
+        if (operation.key() != null) {
+            input.put("key", operation.key());
         }
-        return line.toString();
+        input.put("value", withoutRecords(operation.input()));
+        Map<String, @Nullable Object> json = new LinkedHashMap<>();
+        json.put("ClientId", operation.process());
+        if (!operation.client().equals(defaultName(operation.process()))) {
+            json.put("Client", operation.client());
+        }
+        json.put("Input", input);
+        json.put("Call", call);
+        json.put("Output", known ? Collections.singletonMap("value", operation.output()) : Map.of("unknown", true));
+        json.put("Return", end);
+        return JsonValues.line(json);
     }
 
     private static @Nullable Object withoutRecords(@Nullable Object input) {

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language.form;
 
+import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlNode.Scalar;
 import java.util.ArrayList;
@@ -45,8 +46,7 @@ public record ByKind<T>(
 
     @Override
     public Map<String, Object> schema(Definitions definitions) {
-        return Definitions.object(
-                "anyOf", new ArrayList<>(List.of(first.schema(definitions), other.schema(definitions))));
+        return JsonText.object("anyOf", new ArrayList<>(List.of(first.schema(definitions), other.schema(definitions))));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language.form;
 
+import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
 import java.util.ArrayList;
@@ -78,7 +79,7 @@ public final class Choice<T> implements Form<T> {
     public static Map<String, Object> oneOf(Map<String, String> descriptions) {
         List<Object> words = new ArrayList<>();
         descriptions.forEach(
-                (word, description) -> words.add(Definitions.object("const", word, "description", description)));
-        return Definitions.object("oneOf", words);
+                (word, description) -> words.add(JsonText.object("const", word, "description", description)));
+        return JsonText.object("oneOf", words);
     }
 }

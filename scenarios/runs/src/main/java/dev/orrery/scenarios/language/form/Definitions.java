@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language.form;
 
+import dev.orrery.scenarios.document.JsonText;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -15,20 +16,11 @@ public final class Definitions {
             all.put(name, Map.of());
             all.put(name, make.get());
         }
-        return object("$ref", "#/definitions/" + name);
+        return JsonText.object("$ref", "#/definitions/" + name);
     }
 
     /** Returns all parts by name. */
     public Map<String, Object> all() {
         return new LinkedHashMap<>(all);
-    }
-
-    /** Returns a JSON object of alternating keys and values, in their order. */
-    public static Map<String, Object> object(Object... keysAndValues) {
-        Map<String, Object> object = new LinkedHashMap<>();
-        for (int i = 0; i < keysAndValues.length; i += 2) {
-            object.put((String) keysAndValues[i], keysAndValues[i + 1]);
-        }
-        return object;
     }
 }

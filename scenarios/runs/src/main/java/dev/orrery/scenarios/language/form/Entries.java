@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language.form;
 
+import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.language.YamlNode;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -43,7 +44,7 @@ public record Entries<V>(String expected, Vocabulary names, Form<V> value) imple
 
     @Override
     public Map<String, Object> schema(Definitions definitions) {
-        return Definitions.object("type", "object", "additionalProperties", value.schema(definitions));
+        return JsonText.object("type", "object", "additionalProperties", value.schema(definitions));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language.form;
 
+import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.language.Problem;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
@@ -68,7 +69,7 @@ public record ListForm<T>(String expected, Form<T> item, int least, boolean dist
 
     @Override
     public Map<String, Object> schema(Definitions definitions) {
-        Map<String, Object> schema = Definitions.object("type", "array", "items", item.schema(definitions));
+        Map<String, Object> schema = JsonText.object("type", "array", "items", item.schema(definitions));
         if (least > 0) {
             schema.put("minItems", least);
         }

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language.form;
 
+import dev.orrery.scenarios.document.JsonText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +27,7 @@ final class MappingSchema {
             if (key.isRequired() && spellings(shape, key).size() == 1) {
                 required.add(key.name());
             } else if (key.isRequired()) {
-                all.add(Definitions.object("oneOf", spellings(shape, key)));
+                all.add(JsonText.object("oneOf", spellings(shape, key)));
             }
         }
         for (Alias alias : shape.aliases()) {
@@ -41,7 +42,7 @@ final class MappingSchema {
                                         () -> property(shape, alias, definitions)));
             }
         }
-        Map<String, Object> schema = Definitions.object(
+        Map<String, Object> schema = JsonText.object(
                 "type",
                 "object",
                 "description",
@@ -68,11 +69,11 @@ final class MappingSchema {
     private static Map<String, Object> property(Key<?, ?> key, Definitions definitions) {
         Map<String, Object> form = key.form().schema(definitions);
         if (key.form() instanceof ListForm<?> list && list.acceptsOneItem()) {
-            form = Definitions.object("anyOf", List.of(form, list.item().schema(definitions)));
+            form = JsonText.object("anyOf", List.of(form, list.item().schema(definitions)));
         }
-        Map<String, Object> property = Definitions.object("description", documentation(key));
+        Map<String, Object> property = JsonText.object("description", documentation(key));
         if (key.allowsEmpty()) {
-            property.put("anyOf", List.of(form, Definitions.object("type", "null")));
+            property.put("anyOf", List.of(form, JsonText.object("type", "null")));
         } else if (form.containsKey("$ref")) {
             // Draft 7 ignores all keywords beside a reference.
             property.put("allOf", List.of(form));
@@ -90,7 +91,7 @@ final class MappingSchema {
         Map<String, Object> value = form.schema(definitions);
         List<Object> allowed =
                 form instanceof ListForm<?> list ? List.of(list.item().schema(definitions), value) : List.of(value);
-        return Definitions.object("description", "Alias: the same as " + alias.spelledOut("…") + ".", "anyOf", allowed);
+        return JsonText.object("description", "Alias: the same as " + alias.spelledOut("…") + ".", "anyOf", allowed);
     }
 
     private static Form<?> formOf(Shape<?> shape, String name) {
@@ -103,10 +104,10 @@ final class MappingSchema {
 
     /** Returns one schema for each spelling of a key, which requires that spelling. */
     private static List<Object> spellings(Shape<?> shape, Key<?, ?> key) {
-        List<Object> spellings = new ArrayList<>(List.of(Definitions.object("required", List.of(key.name()))));
+        List<Object> spellings = new ArrayList<>(List.of(JsonText.object("required", List.of(key.name()))));
         for (Alias alias : shape.aliases()) {
             if (alias.key().equals(key.name()) && alias.inner() == null) {
-                spellings.add(Definitions.object("required", List.of(alias.name())));
+                spellings.add(JsonText.object("required", List.of(alias.name())));
             }
         }
         return spellings;
@@ -133,13 +134,13 @@ final class MappingSchema {
             one.addAll(
                     absorbing.isEmpty()
                             ? spellings(shape, key)
-                            : List.of(Definitions.object(
-                                    "required", List.of(key.name()), "not", Definitions.object("anyOf", absorbing))));
+                            : List.of(JsonText.object(
+                                    "required", List.of(key.name()), "not", JsonText.object("anyOf", absorbing))));
             none.addAll(spellings(shape, key));
         }
         if (!exclusion.exactlyOne()) {
-            one.add(Definitions.object("not", Definitions.object("anyOf", none)));
+            one.add(JsonText.object("not", JsonText.object("anyOf", none)));
         }
-        return Definitions.object("oneOf", one);
+        return JsonText.object("oneOf", one);
     }
 }

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language.form;
 
+import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.language.YamlNode;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,6 @@ public record OneOrList<T>(ListForm<T> list) implements Form<List<T>> {
 
     @Override
     public Map<String, Object> schema(Definitions definitions) {
-        return Definitions.object("anyOf", List.of(list.item().schema(definitions), list.schema(definitions)));
+        return JsonText.object("anyOf", List.of(list.item().schema(definitions), list.schema(definitions)));
     }
 }

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language.form;
 
+import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.language.Problem;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
@@ -478,9 +479,9 @@ public final class Shape<R> implements Form<R> {
         List<Object> forms = new ArrayList<>(List.of(mapping));
         shortKeys.forEach(key -> forms.add(
                 key.form() instanceof Shape<?>
-                        ? Definitions.object("type", List.of("string", "array"))
+                        ? JsonText.object("type", List.of("string", "array"))
                         : key.form().schema(definitions)));
-        return shortKeys.isEmpty() ? mapping : Definitions.object("anyOf", forms);
+        return shortKeys.isEmpty() ? mapping : JsonText.object("anyOf", forms);
     }
 
     /** Returns the schema itself instead of a reference to it. */

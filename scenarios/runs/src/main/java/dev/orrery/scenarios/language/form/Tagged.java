@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language.form;
 
+import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
 import java.util.ArrayList;
@@ -66,7 +67,7 @@ public record Tagged<T>(String expected, String tag, Map<String, Shape<T>> shape
     public Map<String, Object> schema(Definitions definitions) {
         List<Object> schemas = new ArrayList<>();
         shapesByTag.values().forEach(shape -> schemas.add(shape.schema(definitions)));
-        return Definitions.object("oneOf", schemas);
+        return JsonText.object("oneOf", schemas);
     }
 
     @Override

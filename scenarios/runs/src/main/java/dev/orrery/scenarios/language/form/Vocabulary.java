@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language.form;
 
+import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
 import java.util.Collection;
@@ -26,7 +27,7 @@ public record Vocabulary(
 
     /** Creates a vocabulary that depends on other keys, so that a schema can only demand a text. */
     public Vocabulary(String what, ProblemCode code, Function<Scope, Optional<Collection<String>>> known) {
-        this(what, code, known, () -> Definitions.object("type", "string"));
+        this(what, code, known, () -> JsonText.object("type", "string"));
     }
 
     @Override

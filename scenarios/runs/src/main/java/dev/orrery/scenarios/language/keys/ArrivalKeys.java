@@ -1,9 +1,9 @@
 package dev.orrery.scenarios.language.keys;
 
 import dev.orrery.scenarios.WorkloadSpec;
+import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
-import dev.orrery.scenarios.language.form.Definitions;
 import dev.orrery.scenarios.language.form.Form;
 import dev.orrery.scenarios.language.form.Key;
 import dev.orrery.scenarios.language.form.ListForm;
@@ -29,7 +29,7 @@ final class ArrivalKeys {
                     ProblemCode.WRONG_KIND,
                     TimedRequest::parse,
                     TimedRequest::toString,
-                    Definitions.object("type", "string")),
+                    JsonText.object("type", "string")),
             1,
             false);
 

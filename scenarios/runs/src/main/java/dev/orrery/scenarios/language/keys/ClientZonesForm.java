@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.language.keys;
 
 import dev.orrery.scenarios.ClientZones;
+import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.form.Definitions;
@@ -70,11 +71,11 @@ final class ClientZonesForm implements Form<ClientZones> {
 
     @Override
     public Map<String, Object> schema(Definitions definitions) {
-        return Definitions.object(
+        return JsonText.object(
                 "anyOf",
                 List.of(
                         NAMES.schema(definitions),
-                        Definitions.object(
+                        JsonText.object(
                                 "type",
                                 "object",
                                 "minProperties",

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language.keys;
 
+import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.form.Definitions;
 import dev.orrery.scenarios.language.form.Flow;
@@ -71,6 +72,6 @@ enum DataForm implements Form<Object> {
 
     @Override
     public Map<String, Object> schema(Definitions definitions) {
-        return Definitions.object("type", List.of("integer", "string", "array"));
+        return JsonText.object("type", List.of("integer", "string", "array"));
     }
 }

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language.keys;
 
+import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.form.ByKind;
@@ -80,7 +81,7 @@ final class DistributionKeys {
 
         @Override
         public Map<String, Object> schema(Definitions definitions) {
-            return Definitions.object(
+            return JsonText.object(
                     "anyOf",
                     List.of(
                             NAMED.schema(definitions),
@@ -142,7 +143,7 @@ final class DistributionKeys {
                 ProblemCode.NOT_A_NUMBER,
                 DistributionKeys::exponent,
                 String::valueOf,
-                Definitions.object("type", "number", "exclusiveMinimum", 0));
+                JsonText.object("type", "number", "exclusiveMinimum", 0));
         Key<Distribution, Double> alpha = Key.<Distribution, Double>of(
                         "alpha",
                         exponent,
@@ -211,7 +212,7 @@ final class DistributionKeys {
 
     private static Shape<Distribution> shape(String kind, String description) {
         TextForm<String> only = new TextForm<>(
-                kind, ProblemCode.UNKNOWN_WORD, text -> text, text -> text, Definitions.object("const", kind));
+                kind, ProblemCode.UNKNOWN_WORD, text -> text, text -> text, JsonText.object("const", kind));
         Shape<Distribution> shape = Shape.<Distribution>of(
                         "distribution " + kind, description, "network: {latency: {distribution: " + kind + ", …}}")
                 .key(Key.<Distribution, String>of(

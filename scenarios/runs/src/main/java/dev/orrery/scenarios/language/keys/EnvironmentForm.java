@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language.keys;
 
+import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.form.Definitions;
@@ -68,6 +69,6 @@ final class EnvironmentForm implements Form<Map<String, String>> {
 
     @Override
     public Map<String, Object> schema(Definitions definitions) {
-        return Definitions.object("type", List.of("object", "array"));
+        return JsonText.object("type", List.of("object", "array"));
     }
 }

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language.keys;
 
+import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.language.Problem;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
@@ -35,7 +36,7 @@ record FileForm<T>(String expected, Form<T> inline, Shape<Values> reference, Loa
             ProblemCode.WRONG_KIND,
             text -> text,
             text -> text,
-            Definitions.object("type", List.of("string", "number")));
+            JsonText.object("type", List.of("string", "number")));
 
     /** A function that reads a data file. */
     @FunctionalInterface
@@ -108,7 +109,7 @@ record FileForm<T>(String expected, Form<T> inline, Shape<Values> reference, Loa
 
     @Override
     public Map<String, Object> schema(Definitions definitions) {
-        return Definitions.object(
+        return JsonText.object(
                 "anyOf", new ArrayList<>(List.of(inline.schema(definitions), reference.schema(definitions))));
     }
 

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language.keys;
 
+import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.ShortForms;
 import dev.orrery.scenarios.language.YamlNode;
@@ -131,7 +132,7 @@ record OptionsForm(String of, Function<Scope, Optional<List<Option<?>>>> known) 
 
     @Override
     public Map<String, Object> schema(Definitions definitions) {
-        return Definitions.object("type", "object");
+        return JsonText.object("type", "object");
     }
 
     /**
@@ -146,26 +147,26 @@ record OptionsForm(String of, Function<Scope, Optional<List<Option<?>>>> known) 
             Map<String, Object> properties = new LinkedHashMap<>();
             for (Option<?> option : table) {
                 Map<String, Object> property =
-                        Definitions.object("description", option.description() + " Default: " + option.initial() + ".");
+                        JsonText.object("description", option.description() + " Default: " + option.initial() + ".");
                 property.putAll(
                         option.hasLines()
-                                ? Definitions.object("type", List.of("string", "array"))
+                                ? JsonText.object("type", List.of("string", "array"))
                                 : schema(option.form()));
                 properties.put(option.name(), property);
             }
             ShortForms.optionAliases(owner)
-                    .forEach((alias, name) -> properties.put(
-                            alias, Definitions.object("description", "Alias: the same as " + name + ".")));
-            Map<String, Object> allowed = Definitions.object("additionalProperties", false, "properties", properties);
-            conditions.add(Definitions.object(
+                    .forEach((alias, name) ->
+                            properties.put(alias, JsonText.object("description", "Alias: the same as " + name + ".")));
+            Map<String, Object> allowed = JsonText.object("additionalProperties", false, "properties", properties);
+            conditions.add(JsonText.object(
                     "if",
-                    Definitions.object(
+                    JsonText.object(
                             "required",
                             List.of(key),
                             "properties",
-                            Definitions.object(key, Definitions.object("const", owner))),
+                            JsonText.object(key, JsonText.object("const", owner))),
                     "then",
-                    Definitions.object("properties", Definitions.object("options", allowed))));
+                    JsonText.object("properties", JsonText.object("options", allowed))));
         });
         return conditions;
     }
@@ -182,19 +183,17 @@ record OptionsForm(String of, Function<Scope, Optional<List<Option<?>>>> known) 
             return Scalars.number(count.min(), count.max()).schema(none);
         }
         if (form instanceof Option.Form.Choice choice) {
-            return Definitions.object("enum", choice.words());
+            return JsonText.object("enum", choice.words());
         }
         if (form instanceof Option.Form.Text) {
-            return Definitions.object("type", "string", "minLength", 1);
+            return JsonText.object("type", "string", "minLength", 1);
         }
 
         if (form instanceof Option.Form.Several several) {
             Map<String, Object> one = schema(several.of());
-            return Definitions.object(
+            return JsonText.object(
                     "anyOf",
-                    List.of(
-                            one,
-                            Definitions.object("type", "array", "minItems", 1, "uniqueItems", true, "items", one)));
+                    List.of(one, JsonText.object("type", "array", "minItems", 1, "uniqueItems", true, "items", one)));
         }
         return Scalars.FLAG.schema(none);
     }
@@ -253,7 +252,7 @@ record OptionsForm(String of, Function<Scope, Optional<List<Option<?>>>> known) 
 
         @Override
         public Map<String, Object> schema(Definitions definitions) {
-            return Definitions.object();
+            return JsonText.object();
         }
     }
 }

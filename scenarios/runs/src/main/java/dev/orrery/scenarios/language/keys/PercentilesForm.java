@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language.keys;
 
+import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.language.Problem;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
@@ -108,7 +109,7 @@ final class PercentilesForm implements Form<Distribution> {
 
     @Override
     public Map<String, Object> schema(Definitions definitions) {
-        return Definitions.object(
+        return JsonText.object(
                 "type",
                 "object",
                 "minProperties",

@@ -1,9 +1,9 @@
 package dev.orrery.scenarios.language.keys;
 
+import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.language.Problem;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
-import dev.orrery.scenarios.language.form.Definitions;
 import dev.orrery.scenarios.language.form.Entries;
 import dev.orrery.scenarios.language.form.Form;
 import dev.orrery.scenarios.language.form.Key;
@@ -34,7 +34,7 @@ final class ProgramKeys<R> {
             ProblemCode.WRONG_KIND,
             ProgramKeys::script,
             text -> text,
-            Definitions.object("type", "string"));
+            JsonText.object("type", "string"));
 
     static final Form<Map<String, String>> FILES = new Entries<>(
             "a mapping from relative paths to strings",

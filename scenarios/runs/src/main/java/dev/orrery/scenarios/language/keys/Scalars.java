@@ -1,8 +1,8 @@
 package dev.orrery.scenarios.language.keys;
 
+import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.form.Choice;
-import dev.orrery.scenarios.language.form.Definitions;
 import dev.orrery.scenarios.language.form.Form;
 import dev.orrery.scenarios.language.form.TextForm;
 import dev.orrery.sim.random.Probability;
@@ -98,10 +98,10 @@ final class Scalars {
             ProblemCode.NOT_A_SEED,
             Seed::parse,
             Seed::brief,
-            Definitions.object(
+            JsonText.object(
                     "anyOf",
                     List.of(
-                            Definitions.object(
+                            JsonText.object(
                                     "type", "integer", "minimum", 0, "maximum", new BigDecimal("18446744073709551615")),
                             pattern("^(0[xX][0-9a-fA-F_]+|[0-9][0-9_]*)$"))));
 
@@ -129,10 +129,10 @@ final class Scalars {
             ProblemCode.NOT_A_NUMBER,
             text -> number(text.replaceFirst("(?<=[0-9])\\s*%$", ""), 0, MAX_WEIGHT),
             String::valueOf,
-            Definitions.object(
+            JsonText.object(
                     "anyOf",
                     List.of(
-                            Definitions.object("type", "integer", "minimum", 0, "maximum", MAX_WEIGHT),
+                            JsonText.object("type", "integer", "minimum", 0, "maximum", MAX_WEIGHT),
                             pattern("^[0-9]{1,6}\\s*%$"))));
 
     /** True or false. */
@@ -141,7 +141,7 @@ final class Scalars {
             ProblemCode.NOT_A_FLAG,
             Option.flag("", false, "")::parse,
             String::valueOf,
-            Definitions.object("type", "boolean"));
+            JsonText.object("type", "boolean"));
 
     /** A name: lower case, digits and hyphens. */
     static final Form<String> NAME = new TextForm<>(
@@ -158,7 +158,7 @@ final class Scalars {
             ProblemCode.WRONG_KIND,
             text -> text,
             text -> text,
-            Definitions.object("type", List.of("string", "number", "boolean", "null")));
+            JsonText.object("type", List.of("string", "number", "boolean", "null")));
 
     private Scalars() {}
 
@@ -169,7 +169,7 @@ final class Scalars {
                 ProblemCode.NOT_A_NUMBER,
                 text -> (int) number(text, least, most),
                 String::valueOf,
-                Definitions.object("type", "integer", "minimum", least, "maximum", most));
+                JsonText.object("type", "integer", "minimum", least, "maximum", most));
     }
 
     /** Returns the form of a whole number in a range, as {@link #count(int, int)}, for large numbers. */
@@ -179,7 +179,7 @@ final class Scalars {
                 ProblemCode.NOT_A_NUMBER,
                 text -> number(text, least, most),
                 String::valueOf,
-                Definitions.object("type", "integer", "minimum", least, "maximum", most));
+                JsonText.object("type", "integer", "minimum", least, "maximum", most));
     }
 
     /** Returns a choice among the constants of an enum, in lower case with hyphens. */
@@ -195,7 +195,7 @@ final class Scalars {
     }
 
     static Map<String, Object> pattern(String pattern) {
-        return Definitions.object("type", "string", "pattern", pattern);
+        return JsonText.object("type", "string", "pattern", pattern);
     }
 
     private static Form<DurationRange> range(String more, Function<String, DurationRange> parser, String ahead) {

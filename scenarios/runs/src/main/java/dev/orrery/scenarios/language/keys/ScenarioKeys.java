@@ -7,11 +7,11 @@ import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.WorkloadSpec;
+import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.form.ByKind;
-import dev.orrery.scenarios.language.form.Definitions;
 import dev.orrery.scenarios.language.form.Key;
 import dev.orrery.scenarios.language.form.ListForm;
 import dev.orrery.scenarios.language.form.Scope;
@@ -239,7 +239,7 @@ public final class ScenarioKeys {
                             ProblemCode.EXPECT_NO_CHECK,
                             ReleasedNames.CHECKS::current,
                             text -> text,
-                            Definitions.object("type", "string")),
+                            JsonText.object("type", "string")),
                     scenario -> scenario.expectedFailure().orElse(PASS),
                     "The expected result: pass, or the name of the check that must fail. Specify a check to keep a"
                             + " known bug as a regression test.")

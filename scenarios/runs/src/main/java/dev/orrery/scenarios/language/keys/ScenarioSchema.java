@@ -21,15 +21,15 @@ public final class ScenarioSchema {
 
     static Map<String, Object> schema() {
         Definitions definitions = new Definitions();
-        Map<String, Object> schema = Definitions.object(
+        Map<String, Object> schema = JsonText.object(
                 "$schema", "http://json-schema.org/draft-07/schema#", "title", "An Orrery scenario or study");
-        schema.put("if", Definitions.object("type", "object", "required", List.of(StudyKeys.STUDY)));
+        schema.put("if", JsonText.object("type", "object", "required", List.of(StudyKeys.STUDY)));
         schema.put("then", StudyKeys.SHAPE.object(definitions));
         schema.put(
                 "else",
-                Definitions.object(
+                JsonText.object(
                         "if",
-                        Definitions.object("type", "object", "required", List.of(ServiceScenarioKeys.SERVICES.name())),
+                        JsonText.object("type", "object", "required", List.of(ServiceScenarioKeys.SERVICES.name())),
                         "else",
                         ScenarioKeys.SHAPE.object(definitions),
                         "then",

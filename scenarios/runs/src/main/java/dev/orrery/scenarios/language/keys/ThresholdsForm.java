@@ -4,6 +4,7 @@ import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.Measure.Unit;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.Threshold.Part;
+import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.form.Definitions;
@@ -51,7 +52,7 @@ public final class ThresholdsForm implements Form<List<Threshold>> {
                             ProblemCode.NOT_A_THRESHOLD,
                             text -> text,
                             text -> text,
-                            Definitions.object("type", "string")),
+                            JsonText.object("type", "string")),
                     Restricted::limit,
                     "The limit for the metric.")
             .required()
@@ -305,7 +306,7 @@ public final class ThresholdsForm implements Form<List<Threshold>> {
                         bound(Unit.COUNT.pattern(), "The number of these events: " + event.description(), definitions));
             }
         }
-        return Definitions.object(
+        return JsonText.object(
                 "type",
                 "object",
                 "additionalProperties",
@@ -313,7 +314,7 @@ public final class ThresholdsForm implements Form<List<Threshold>> {
                 "properties",
                 properties,
                 "patternProperties",
-                Definitions.object(
+                JsonText.object(
                         "^[a-z][a-z0-9-]*-latency\\.(p[0-9]{2,9}|max|mean)$",
                         bound(
                                 Unit.NANOSECONDS.pattern(),
@@ -326,15 +327,14 @@ public final class ThresholdsForm implements Form<List<Threshold>> {
         Map<String, Object> restricted = RESTRICTED.schema(definitions);
         Map<String, Object> several = definitions.reference(
                 "thresholds",
-                () -> Definitions.object(
+                () -> JsonText.object(
                         "type",
                         "array",
                         "minItems",
                         1,
                         "items",
-                        Definitions.object(
-                                "anyOf",
-                                List.of(Definitions.object("type", "string"), RESTRICTED.schema(definitions)))));
-        return Definitions.object("description", description, "anyOf", List.of(whole, restricted, several));
+                        JsonText.object(
+                                "anyOf", List.of(JsonText.object("type", "string"), RESTRICTED.schema(definitions)))));
+        return JsonText.object("description", description, "anyOf", List.of(whole, restricted, several));
     }
 }

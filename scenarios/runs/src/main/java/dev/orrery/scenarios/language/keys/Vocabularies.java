@@ -1,8 +1,8 @@
 package dev.orrery.scenarios.language.keys;
 
+import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.form.Choice;
-import dev.orrery.scenarios.language.form.Definitions;
 import dev.orrery.scenarios.language.form.Scope;
 import dev.orrery.scenarios.language.form.Vocabulary;
 import dev.orrery.sim.fault.PartitionSides;
@@ -150,6 +150,6 @@ final class Vocabularies {
     }
 
     private static Map<String, Object> described(Map<String, String> descriptions) {
-        return descriptions.isEmpty() ? Definitions.object("type", "string") : Choice.oneOf(descriptions);
+        return descriptions.isEmpty() ? JsonText.object("type", "string") : Choice.oneOf(descriptions);
     }
 }
