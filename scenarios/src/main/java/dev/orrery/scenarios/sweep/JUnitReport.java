@@ -1,11 +1,11 @@
 package dev.orrery.scenarios.sweep;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.random.Seed;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,24 +22,10 @@ public final class JUnitReport {
 
     /** Returns the XML document for some tests. */
     public static String of(String suite, List<TestCase> cases) {
-        StringBuilder xml = new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
-        xml.append("<testsuite name=" + quoted(suite) + " tests=\"" + cases.size() + "\" failures=\""
-                + count(cases, Verdict.FAIL) + "\" errors=\"" + count(cases, Verdict.INCONCLUSIVE)
-                + "\" skipped=\"0\">\n");
-        for (TestCase test : cases) {
-            xml.append("  <testcase classname=" + quoted(suite) + " name=" + quoted(test.name()));
-            String element = test.verdict() == Verdict.FAIL ? "failure" : "error";
-            xml.append(
-                    test.verdict() == Verdict.PASS
-                            ? "/>\n"
-                            : ">\n    <" + element + " message=" + quoted(test.message()) + ">"
-                                    + escaped(test.message()) + "</" + element + ">\n  </testcase>\n");
-        }
-        return xml.append("</testsuite>\n").toString();
-    }
-
-    private static long count(List<TestCase> cases, Verdict verdict) {
-        return cases.stream().filter(test -> test.verdict() == verdict).count();
+        String content = cases.stream()
+                .map(test -> testCase(suite, test, "", problem(test, "", test.message())))
+                .collect(Collectors.joining());
+        return suite(suite, cases, "", content);
     }
 
     /**
@@ -52,37 +38,64 @@ public final class JUnitReport {
         boolean failed = summary.verdict() == Verdict.FAIL;
         boolean passed = summary.verdict() == Verdict.PASS && summary.ending() != Ending.INTERRUPTED;
         String scenario = summary.plan().scenario();
-        String time = String.format(Locale.ROOT, "%.3f", seconds);
-        StringBuilder xml = new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
-        xml.append("<testsuite name=" + quoted("orrery sweep " + scenario) + " tests=\"1\" failures=\""
-                + (failed ? 1 : 0) + "\" errors=\"" + (failed || passed ? 0 : 1) + "\" skipped=\"0\" time=\"" + time
-                + "\">\n  <properties>\n");
-        property(xml, "seeds", summary.plan().range().toString());
-        property(xml, "run", Long.toString(summary.seeds()));
-        property(xml, "ending", summary.ending().text());
-        property(xml, "orrery", summary.plan().version());
-        property(xml, "scenarioSha256", summary.plan().sha256());
-        xml.append("  </properties>\n  <testcase classname=" + quoted(scenario.replace('/', '.'))
-                + " name=\"sweep\" time=\"" + time + "\"");
+        String time = attribute("time", Format.decimals(seconds, 3));
+        TestCase test = new TestCase(
+                "sweep", failed ? Verdict.FAIL : passed ? Verdict.PASS : Verdict.INCONCLUSIVE, reasons(summary));
+        String stories = passed
+                ? ""
+                : Stream.concat(summary.failures().stream(), summary.doubts().stream())
+                        .map(group -> story(summary, group, reproduction))
+                        .collect(Collectors.joining());
+        // Some build servers show only the text, and none of the attributes.
+        String content = problem(test, attribute("type", "sweep"), stories.isEmpty() ? test.message() : stories);
         String remarks = remarks(summary);
-        if (passed && remarks.isEmpty()) {
-            return xml.append("/>\n</testsuite>\n").toString();
-        }
-        xml.append(">\n");
-        if (!passed) {
-            String element = failed ? "failure" : "error";
-            xml.append("    <" + element + " type=\"sweep\" message=" + quoted(reasons(summary)) + ">");
-            String stories = Stream.concat(summary.failures().stream(), summary.doubts().stream())
-                    .map(group -> story(summary, group, reproduction))
-                    .collect(Collectors.joining());
-            // Some build servers show only the text, and none of the attributes.
-            xml.append(escaped(stories.isEmpty() ? reasons(summary) : stories));
-            xml.append("</" + element + ">\n");
-        }
         if (!remarks.isEmpty()) {
-            xml.append("    <system-out>" + escaped(remarks) + "</system-out>\n");
+            content += textElement("system-out", "", remarks);
         }
-        return xml.append("  </testcase>\n</testsuite>\n").toString();
+        String testCase = testCase(scenario.replace('/', '.'), test, time, content);
+        return suite("orrery sweep " + scenario, List.of(test), time, properties(summary) + testCase);
+    }
+
+    private static String suite(String name, List<TestCase> cases, String attributes, String content) {
+        return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuite" + attribute("name", name)
+                + attribute("tests", cases.size()) + attribute("failures", count(cases, Verdict.FAIL))
+                + attribute("errors", count(cases, Verdict.INCONCLUSIVE)) + attribute("skipped", 0) + attributes + ">\n"
+                + content + "</testsuite>\n";
+    }
+
+    private static long count(List<TestCase> cases, Verdict verdict) {
+        return cases.stream().filter(test -> test.verdict() == verdict).count();
+    }
+
+    private static String testCase(String className, TestCase test, String attributes, String content) {
+        return "  <testcase" + attribute("classname", className) + attribute("name", test.name()) + attributes
+                + (content.isEmpty() ? "/>\n" : ">\n" + content + "  </testcase>\n");
+    }
+
+    /** Returns the failure or the error of a test; empty if it passed. */
+    private static String problem(TestCase test, String attributes, String text) {
+        String name = test.verdict() == Verdict.FAIL ? "failure" : "error";
+        return test.verdict() == Verdict.PASS
+                ? ""
+                : textElement(name, attributes + attribute("message", test.message()), text);
+    }
+
+    private static String textElement(String name, String attributes, String text) {
+        return "    <" + name + attributes + ">" + escaped(text) + "</" + name + ">\n";
+    }
+
+    private static String properties(Summary summary) {
+        return "  <properties>\n"
+                + property("seeds", summary.plan().range())
+                + property("run", summary.seeds())
+                + property("ending", summary.ending().text())
+                + property("orrery", summary.plan().version())
+                + property("scenarioSha256", summary.plan().sha256())
+                + "  </properties>\n";
+    }
+
+    private static String property(String name, Object value) {
+        return "    <property" + attribute("name", name) + attribute("value", value) + "/>\n";
     }
 
     /** Returns what the status of the test case does not show: an expected failure, and the checks and faults that were not exercised. */
@@ -111,14 +124,6 @@ public final class JUnitReport {
                 + seed.brief() + ": " + group.message() + "\nreproduce: " + reproduction.apply(seed) + "\n\n";
     }
 
-    private static void property(StringBuilder xml, String name, String value) {
-        xml.append("    <property name=" + quoted(name) + " value=" + quoted(value) + "/>\n");
-    }
-
-    private static String quoted(String text) {
-        return '"' + escaped(text).replace("\"", "&quot;").replace("\n", "&#10;") + '"';
-    }
-
     /** Escapes the text of an element; characters that XML does not allow become question marks. */
     private static String escaped(String text) {
         StringBuilder escaped = new StringBuilder();
@@ -140,5 +145,11 @@ public final class JUnitReport {
                 || (character >= 0x20 && character <= 0xD7FF)
                 || (character >= 0xE000 && character <= 0xFFFD)
                 || character >= 0x10000;
+    }
+
+    /** Returns an attribute with a leading space. */
+    private static String attribute(String name, Object value) {
+        return " " + name + "=\""
+                + escaped(value.toString()).replace("\"", "&quot;").replace("\n", "&#10;") + '"';
     }
 }
