@@ -3,10 +3,7 @@ package dev.orrery.reports.figure;
 import dev.orrery.reports.plot.Hue;
 import dev.orrery.reports.plot.Style.Texture;
 import dev.orrery.reports.text.Markup;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.orrery.reports.text.TextFile;
 import java.util.Locale;
 
 /** The style of all pictures: colours for light and dark mode, and patterns. */
@@ -17,14 +14,7 @@ public final class StyleSheet {
 
     /** Returns the text of the style sheet. */
     public static String text() {
-        try (InputStream stream = StyleSheet.class.getResourceAsStream(NAME)) {
-            if (stream == null) {
-                throw new IllegalStateException("missing resource " + NAME);
-            }
-            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return TextFile.resource(StyleSheet.class, NAME);
     }
 
     /** Returns the name of the CSS variable that holds a colour. */

@@ -10,6 +10,7 @@ import dev.orrery.reports.text.Markup;
 import dev.orrery.scenarios.document.JsonReader;
 import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.RunResult.Threshold;
 import dev.orrery.scenarios.result.Verdict;
@@ -109,8 +110,7 @@ public final class IndexPage {
 
     private static String medianLatency(List<Entry> entries, boolean late) {
         long[] lengths = entries.stream()
-                .flatMap(entry -> entry.result().requests().latency().stream())
-                .filter(latency -> latency.f().equals("all"))
+                .flatMap(entry -> entry.result().requests().latency(LatencyFigures.ALL).stream())
                 .mapToLong(latency -> late ? latency.p99() : latency.p50())
                 .sorted()
                 .toArray();

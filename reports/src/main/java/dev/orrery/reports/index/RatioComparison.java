@@ -1,6 +1,7 @@
 package dev.orrery.reports.index;
 
 import dev.orrery.reports.index.RunCollection.Entry;
+import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.RunResult.MessageCounts;
 import dev.orrery.sim.random.Seed;
@@ -69,11 +70,10 @@ record RatioComparison(String what, int seeds, double ratio, double low, double 
     }
 
     private static double latency(RunResult result, boolean late) {
-        return result.requests().latency().stream()
-                .filter(latency -> latency.f().equals("all"))
-                .mapToDouble(latency -> late ? latency.p99() : latency.p50())
-                .findFirst()
-                .orElse(0);
+        return result.requests()
+                .latency(LatencyFigures.ALL)
+                .map(all -> late ? all.p99() : all.p50())
+                .orElse(0L);
     }
 
     private static double throughput(RunResult result) {

@@ -66,8 +66,7 @@ final class SeedDistributions {
         List<Line> lines = new ArrayList<>();
         for (Map.Entry<String, List<Entry>> scenario : scenarios) {
             List<Double> lengths = scenario.getValue().stream()
-                    .flatMap(entry -> entry.result().requests().latency().stream())
-                    .filter(latency -> latency.f().equals("all"))
+                    .flatMap(entry -> entry.result().requests().latency(LatencyFigures.ALL).stream())
                     .map(latency -> figure.applyAsLong(latency) / 1e6)
                     .sorted()
                     .toList();

@@ -11,7 +11,6 @@ import dev.orrery.reports.text.OperationFormat;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.result.AttemptFigures;
 import dev.orrery.scenarios.result.LatencyFigures;
-import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.ZoneFigures;
 import dev.orrery.sim.history.Operation;
@@ -114,7 +113,9 @@ final class LoadSection {
                 .count("Ok", zone -> zone.requests().counts().ok())
                 .count("Failed", zone -> zone.requests().counts().failedOrLate())
                 .count("Unknown", zone -> zone.requests().counts().unknown())
-                .number("Longest outage", LoadSection::longestOutage)
+                .number(
+                        "Longest outage",
+                        zone -> zone.longestOutage() == 0 ? "none" : Format.duration(zone.longestOutage()))
                 .write(page);
         Plot byZone = plots.byZone();
         if (byZone.hasData()) {
@@ -125,11 +126,6 @@ final class LoadSection {
     private static String latency(ZoneFigures zone, ToLongFunction<LatencyFigures> statistic) {
         LatencyFigures latency = zone.requests().latency(LatencyFigures.ALL).orElse(null);
         return latency == null ? "none" : Format.duration(statistic.applyAsLong(latency));
-    }
-
-    private static String longestOutage(ZoneFigures zone) {
-        long outage = zone.outages().stream().mapToLong(Outage::length).max().orElse(0);
-        return outage == 0 ? "none" : Format.duration(outage);
     }
 
     private static void percentiles(Markup page, List<LatencyFigures> rows) {

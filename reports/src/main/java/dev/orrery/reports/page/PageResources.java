@@ -1,9 +1,6 @@
 package dev.orrery.reports.page;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.orrery.reports.text.TextFile;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -54,13 +51,6 @@ final class PageResources {
     }
 
     private static String text(String name) {
-        try (InputStream stream = PageResources.class.getResourceAsStream(name)) {
-            if (stream == null) {
-                throw new IllegalStateException("missing resource " + name);
-            }
-            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return TextFile.resource(PageResources.class, name);
     }
 }

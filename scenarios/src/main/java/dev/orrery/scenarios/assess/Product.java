@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.assess;
 
+import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlNode.Scalar;
 import dev.orrery.scenarios.language.YamlReader;
@@ -39,7 +40,7 @@ public record Product(
      * @param hasOwnCpu whether the scenario specifies the CPU time of requests
      */
     public static Product of(String name, boolean hasOwnCpu) {
-        Mapping all = (Mapping) YamlReader.parse(YamlReader.resource(Product.class, "settings.yaml"));
+        Mapping all = (Mapping) YamlReader.parse(TextFile.resource(Product.class, "settings.yaml"));
         if (!(all.find(name) instanceof Mapping known)) {
             return new Product(name, List.of(), List.of(), Map.of(), Map.of(), "", List.of());
         }

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.assess;
 
+import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.assess.FailureMode.Evidence;
@@ -56,7 +57,7 @@ public record Situation(String name, String faults, int load, long peak, List<St
 
     /** Returns all situations, in the order of tables. */
     public static List<Situation> all() {
-        String text = YamlReader.resource(Situation.class, FILE);
+        String text = TextFile.resource(Situation.class, FILE);
         return ((Mapping) YamlReader.parse(text))
                 .entries().stream().map(Situation::of).toList();
     }

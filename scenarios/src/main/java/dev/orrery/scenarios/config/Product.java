@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.config;
 
+import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlNode.Entry;
 import dev.orrery.scenarios.language.YamlNode.Mapping;
@@ -27,7 +28,7 @@ final class Product {
     private static final int DISTINCTIVE = 8;
 
     static final List<Product> ALL = ((Mapping)
-                    YamlReader.parse(YamlReader.resource(Product.class, "configurations.yaml")))
+                    YamlReader.parse(TextFile.resource(Product.class, "configurations.yaml")))
             .entries().stream()
                     .map(entry -> new Product(entry.key().text(), (Mapping) entry.value()))
                     .toList();

@@ -3,7 +3,7 @@ package dev.orrery.scenarios.assess;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.orrery.scenarios.language.YamlReader;
+import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.NodeLog;
 import dev.orrery.scenarios.run.Subject;
@@ -73,7 +73,7 @@ final class RealPatroniTest {
     }
 
     private static String file(String name) {
-        return YamlReader.resource(RealPatroniTest.class, "patroni/" + name);
+        return TextFile.resource(RealPatroniTest.class, "patroni/" + name);
     }
 
     private static Impact measured(FinishedRun run) {

@@ -2,7 +2,7 @@ package dev.orrery.scenarios.assess;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.orrery.scenarios.language.YamlReader;
+import dev.orrery.reports.text.TextFile;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +19,7 @@ final class ValidatedTest {
     @MethodSource("dev.orrery.scenarios.assess.RemedyTest#products")
     void eachValidatedFailureModeHasAComparison(String product) {
         boolean isPatroni = product.equals("postgres-patroni");
-        String rows = YamlReader.resource(getClass(), isPatroni ? "patroni/comparisons.csv" : "real-comparisons.csv");
+        String rows = TextFile.resource(getClass(), isPatroni ? "patroni/comparisons.csv" : "real-comparisons.csv");
 
         assertEquals(
                 CALIBRATED.getOrDefault(product, List.of()),

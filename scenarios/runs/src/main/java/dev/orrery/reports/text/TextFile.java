@@ -4,8 +4,11 @@ import dev.orrery.scenarios.input.TextDecoder;
 import dev.orrery.scenarios.input.TextStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 
 /** A text file that is read into memory. It may be gzipped, and in any encoding that {@link TextDecoder} accepts. */
 public final class TextFile {
@@ -26,5 +29,14 @@ public final class TextFile {
     /** Returns the decompressed bytes of a file. Stops one byte after a limit, so that you can detect a larger file. */
     public static byte[] bytes(InputStream file, int maxBytes) throws IOException {
         return TextStream.decompressed(file).content().readNBytes(maxBytes + 1);
+    }
+
+    /** Returns the text of a resource beside a class. */
+    public static String resource(Class<?> owner, String name) {
+        try (InputStream in = Objects.requireNonNull(owner.getResourceAsStream(name), name)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException broken) {
+            throw new UncheckedIOException(broken);
+        }
     }
 }

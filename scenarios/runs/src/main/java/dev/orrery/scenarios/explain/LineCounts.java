@@ -14,14 +14,13 @@ final class LineCounts implements Observer, StepListener, IntConsumer {
     /** By line, the number of steps that executed it. */
     private int[] steps = {};
 
-    private long[] firstStep = {};
     private long[] lastStep = {};
 
     /** The running step; 0 between handlers. */
     private long step;
 
     /** The executions of one line in a run. */
-    record Executed(int line, int steps, long firstStep, long lastStep) {}
+    record Executed(int line, int steps, long lastStep) {}
 
     @Override
     public void enters(Simulation simulation) {
@@ -47,14 +46,11 @@ final class LineCounts implements Observer, StepListener, IntConsumer {
         }
         if (line >= steps.length) {
             steps = Arrays.copyOf(steps, 2 * line + 1);
-            firstStep = Arrays.copyOf(firstStep, steps.length);
             lastStep = Arrays.copyOf(lastStep, steps.length);
         }
         if (lastStep[line] != step) {
             lastStep[line] = step;
-            if (steps[line]++ == 0) {
-                firstStep[line] = step;
-            }
+            steps[line]++;
         }
     }
 
@@ -65,7 +61,7 @@ final class LineCounts implements Observer, StepListener, IntConsumer {
     List<Executed> executed() {
         return IntStream.range(0, steps.length)
                 .filter(this::wasExecuted)
-                .mapToObj(line -> new Executed(line, steps[line], firstStep[line], lastStep[line]))
+                .mapToObj(line -> new Executed(line, steps[line], lastStep[line]))
                 .toList();
     }
 }

@@ -10,6 +10,7 @@ import dev.orrery.scenarios.result.NodeReports;
 import dev.orrery.scenarios.result.NodeReports.RoleChange;
 import dev.orrery.scenarios.result.NodeReports.StateChange;
 import dev.orrery.scenarios.result.OperationCounts;
+import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.RunResult.Extent;
@@ -107,8 +108,11 @@ final class PathResult {
                 List.of(),
                 null,
                 Versions.current(version, List.of()),
-                List.of(
-                        "an exhaustive search found this path: each step takes one millisecond, and nothing is random"));
+                List.of("an exhaustive search found this path: each step takes one millisecond, and nothing is random"),
+                null,
+                List.of(),
+                null,
+                RequestFigures.ofSent(operations, List.of()));
     }
 
     private void add(long id) {

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language;
 
+import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.language.YamlNode.Entry;
 import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlNode.Scalar;
@@ -96,7 +97,7 @@ public final class ShortForms {
     }
 
     private static boolean isProduct(String name) {
-        return YamlReader.resource(ShortForms.class, "keys/products.yaml").contains("\n" + name + ":");
+        return TextFile.resource(ShortForms.class, "keys/products.yaml").contains("\n" + name + ":");
     }
 
     /** Returns a mapping with one entry, at the position of its value. */

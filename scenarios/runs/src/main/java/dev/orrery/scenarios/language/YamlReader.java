@@ -4,11 +4,8 @@ import dev.orrery.scenarios.input.NotTextException;
 import dev.orrery.scenarios.input.TextDecoder;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,15 +80,6 @@ public final class YamlReader {
             throw new IllegalArgumentException("'" + text + "' is not YAML: " + problems.sorted());
         }
         return root;
-    }
-
-    /** Returns the text of a resource beside a class. */
-    public static String resource(Class<?> owner, String name) {
-        try (InputStream in = Objects.requireNonNull(owner.getResourceAsStream(name), name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException broken) {
-            throw new UncheckedIOException(broken);
-        }
     }
 
     private static boolean isText(byte[] bytes, Problems problems) {

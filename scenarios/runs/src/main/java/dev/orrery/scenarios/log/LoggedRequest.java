@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.log;
 
-import dev.orrery.scenarios.input.Lines;
 import dev.orrery.sim.request.Request.Outcome;
 
 /**
@@ -33,9 +32,4 @@ public record LoggedRequest(
         long bytes) {
     /** A time that the log lacks. */
     public static final long UNKNOWN = Long.MIN_VALUE;
-
-    /** Returns the key decoded as UTF-8. */
-    public String keyText() {
-        return Lines.decoded(key);
-    }
 }

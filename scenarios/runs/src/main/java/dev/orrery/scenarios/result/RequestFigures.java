@@ -56,7 +56,7 @@ public record RequestFigures(
     }
 
     /** Returns what a result from before version 0.4.0 knows about its requests. */
-    static RequestFigures ofSent(OperationCounts sent, List<LatencyFigures> successful) {
+    public static RequestFigures ofSent(OperationCounts sent, List<LatencyFigures> successful) {
         return new RequestFigures(
                 -1,
                 new RequestCounts(sent.ok(), 0, sent.fail(), sent.info(), 0, sent.open(), 0),

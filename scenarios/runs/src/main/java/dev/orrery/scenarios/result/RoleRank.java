@@ -6,30 +6,19 @@ package dev.orrery.scenarios.result;
  */
 public enum RoleRank {
     /** A role that only one node should have at a time, such as leader or lock holder. */
-    FIRST(0.8),
+    FIRST,
     /** A node that tries to become first, such as a candidate. */
-    CONTENDING(0.58),
+    CONTENDING,
     /** A node that asks whether it could become first, such as a pre-candidate. */
-    ASKING(0.46),
+    ASKING,
     /** Any other role. */
-    OTHER(0.4),
+    OTHER,
     /** A node that is recovering or joining. */
-    STARTING(0.24),
+    STARTING,
     /** A node that is not running. */
-    DOWN(0.5),
+    DOWN,
     /** A node that is not a member, or has not reported a role yet. */
-    UNKNOWN(0.12);
-
-    private final double height;
-
-    RoleRank(double height) {
-        this.height = height;
-    }
-
-    /** Returns the height of a bar, as a fraction of its lane. */
-    public double height() {
-        return height;
-    }
+    UNKNOWN;
 
     /** Returns the rank of a role; {@link #OTHER} for an unknown one. */
     public static RoleRank of(String role) {

@@ -11,6 +11,7 @@ import dev.orrery.sim.fault.Timing;
 import dev.orrery.sim.time.DurationRange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Simplifies each fault: fewer targets, a shorter duration, and an earlier, rounder time. */
@@ -65,9 +66,9 @@ final class SimplerFaults implements Reduction {
         } else {
             acceptFirst(simpler(current[0]), accepts);
             acceptFirst(shorter(current[0]), accepts);
-            acceptFirst(earlier(current[0]), accepts);
+            acceptFirst(moved(current[0], RoundDurations::below), accepts);
         }
-        acceptFirst(rounder(current[0]), accepts);
+        acceptFirst(moved(current[0], RoundDurations::rounder), accepts);
         return with(scenario, fault, current[0]);
     }
 
@@ -128,18 +129,10 @@ final class SimplerFaults implements Reduction {
         return shorter;
     }
 
-    /** Returns the fault at earlier times, the earliest first. */
-    private static List<PlannedFault> earlier(PlannedFault planned) {
+    /** Returns the fault at each alternative to its time; empty if it has no fixed time. */
+    private static List<PlannedFault> moved(PlannedFault planned, Function<Long, List<Long>> times) {
         return planned.timing() instanceof Timing.At at
-                ? RoundDurations.below(at.time()).stream()
-                        .map(time -> ScenarioEdits.at(planned, time))
-                        .toList()
-                : List.of();
-    }
-
-    private static List<PlannedFault> rounder(PlannedFault planned) {
-        return planned.timing() instanceof Timing.At at
-                ? RoundDurations.rounder(at.time()).stream()
+                ? times.apply(at.time()).stream()
                         .map(time -> ScenarioEdits.at(planned, time))
                         .toList()
                 : List.of();

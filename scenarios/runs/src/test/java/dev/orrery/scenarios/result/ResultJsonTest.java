@@ -92,7 +92,12 @@ final class ResultJsonTest {
                             1, List.of(new Ring.Part(3, List.of("n1", "n2")), new Ring.Part(4, List.of("n2", "n1"))))),
                     new TreeMap<>(Map.of("x", 2L))),
             new Versions("0.1.0+g1a2b3c4", 1, 1, "17.0.1", "Linux", List.of()),
-            List.of("a notice"));
+            List.of("a notice"),
+            null,
+            List.of(),
+            null,
+            RequestFigures.ofSent(
+                    new OperationCounts(1, 2, 3, 4), List.of(new LatencyFigures("all", 1, 2, 3, 4, 5, 6, 7))));
 
     @Test
     void resultHasOneKeyPerLineInAFixedOrder() {
@@ -250,7 +255,11 @@ final class ResultJsonTest {
                 RESULT.exhibits(),
                 RESULT.ring(),
                 RESULT.versions(),
-                RESULT.notices());
+                RESULT.notices(),
+                null,
+                List.of(),
+                null,
+                RESULT.requests());
         StringWriter out = new StringWriter();
         ResultJson.DOCUMENT.write(new ResultDocument(result, "orrery run greeter"), out);
         String onOneLine = out.toString().replaceAll("\\s*\n\\s*", "");

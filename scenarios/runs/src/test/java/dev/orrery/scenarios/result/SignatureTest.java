@@ -168,6 +168,10 @@ final class SignatureTest {
                 List.of(),
                 null,
                 Versions.current("0.1.0", List.of()),
-                List.of());
+                List.of(),
+                null,
+                List.of(),
+                null,
+                RequestFigures.ofSent(operations, List.of()));
     }
 }

@@ -13,6 +13,7 @@ import dev.orrery.scenarios.result.MetricFigures;
 import dev.orrery.scenarios.result.NodeReports;
 import dev.orrery.scenarios.result.OperationCounts;
 import dev.orrery.scenarios.result.Outage;
+import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.RunResult.Extent;
@@ -163,7 +164,21 @@ final class RunSummaryTest {
                 List.of(),
                 null,
                 Versions.current("0.1.0", List.of()),
-                List.of("something was left out"));
+                List.of("something was left out"),
+                null,
+                List.of(),
+                null,
+                RequestFigures.ofSent(
+                        operations,
+                        List.of(new LatencyFigures(
+                                "all",
+                                3871,
+                                8_600_000,
+                                9_000_000,
+                                210_000_000,
+                                1_019_600_000,
+                                1_020_000_000,
+                                9_000_000))));
     }
 
     private static Step step(String kind) {

@@ -129,19 +129,20 @@ final class FastlinWriter {
     /** Returns whether the operation took effect, and throws if that is unknown. */
     private boolean tookEffect(Operation operation) throws UnwritableHistoryException {
         if (operation.key() != null) {
-            throw unwritable(operation, "has a key; select one key with --key");
+            throw new UnwritableHistoryException(operation, "has a key; select one key with --key");
         }
         return switch (operation.outcome()) {
             case OK -> {
                 boolean hasResult = DataStructure.SET.operations().containsValue(operation.f());
                 if (hasResult && !(operation.output() instanceof Boolean)) {
-                    throw unwritable(operation, "does not return true or false");
+                    throw new UnwritableHistoryException(operation, "does not return true or false");
                 }
                 yield true;
             }
             case FAIL -> false;
             case INFO, OPEN ->
-                throw unwritable(operation, "has an unknown outcome, which " + format.text() + " cannot express");
+                throw new UnwritableHistoryException(
+                        operation, "has an unknown outcome, which " + format.text() + " cannot express");
         };
     }
 
@@ -151,7 +152,7 @@ final class FastlinWriter {
         for (Operation operation : operations) {
             Object value = value(operation);
             if (isInsertion(operation) && value != null && !inserted.add(value)) {
-                throw unwritable(
+                throw new UnwritableHistoryException(
                         operation,
                         "inserts " + value + " again, but " + (forPolylin ? "PolyLin" : "fastlin")
                                 + " requires unique values");
@@ -182,7 +183,7 @@ final class FastlinWriter {
                 values.add(value);
             }
             if (structure == DataStructure.PRIORITY_QUEUE && value != null && !(value instanceof Long)) {
-                throw unwritable(
+                throw new UnwritableHistoryException(
                         operation,
                         "has the value " + value + ", but priority queues of " + format.text() + " hold only integers");
             }
@@ -216,9 +217,5 @@ final class FastlinWriter {
 
     private static @Nullable Object value(Operation operation) {
         return operation.input() == null ? operation.output() : operation.input();
-    }
-
-    private static UnwritableHistoryException unwritable(Operation operation, String reason) {
-        return new UnwritableHistoryException("operation " + operation.index() + " (" + operation.f() + ") " + reason);
     }
 }

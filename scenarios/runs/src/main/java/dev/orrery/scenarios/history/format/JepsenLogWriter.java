@@ -41,13 +41,14 @@ final class JepsenLogWriter {
     /** Returns the values that an operation reads or writes. */
     private static List<Object> values(Operation operation) throws UnwritableHistoryException {
         if (operation.key() != null) {
-            throw unwritable(operation, "has a key, which jepsen-log cannot express; select one key with --key");
+            throw new UnwritableHistoryException(
+                    operation, "has a key, which jepsen-log cannot express; select one key with --key");
         }
         return switch (operation.f()) {
             case "read" -> operation.output() == null ? List.of() : List.of(operation.output());
             case "write" -> {
                 if (operation.input() == null) {
-                    throw unwritable(operation, "writes null, which jepsen-log cannot express");
+                    throw new UnwritableHistoryException(operation, "writes null, which jepsen-log cannot express");
                 }
                 yield List.of(operation.input());
             }
@@ -55,16 +56,15 @@ final class JepsenLogWriter {
                 if (!(operation.input() instanceof CompareAndSet change)
                         || change.from() == null
                         || change.to() == null) {
-                    throw unwritable(operation, "has null as a value, which jepsen-log cannot express");
+                    throw new UnwritableHistoryException(
+                            operation, "has null as a value, which jepsen-log cannot express");
                 }
                 yield List.of(change.from(), change.to());
             }
-            default -> throw unwritable(operation, "is not a read, write or cas, the only operations of jepsen-log");
+            default ->
+                throw new UnwritableHistoryException(
+                        operation, "is not a read, write or cas, the only operations of jepsen-log");
         };
-    }
-
-    private static UnwritableHistoryException unwritable(Operation operation, String reason) {
-        return new UnwritableHistoryException("operation " + operation.index() + " (" + operation.f() + ") " + reason);
     }
 
     private void write(History history) throws IOException {

@@ -139,13 +139,13 @@ record OptionsForm(String of, Function<Scope, Optional<List<Option<?>>>> known) 
      * Returns a schema for each owner that allows its options and no others if the mapping names it.
      *
      * @param key the key that names the owner
-     * @param options the options of each owner by its name
+     * @param owners the systems, workloads or studies by name
      */
-    static List<Object> conditions(String key, Map<String, List<Option<?>>> options) {
+    static <T> List<Object> conditions(String key, Map<String, T> owners, Function<T, List<Option<?>>> options) {
         List<Object> conditions = new ArrayList<>();
-        options.forEach((owner, table) -> {
+        owners.forEach((owner, provider) -> {
             Map<String, Object> properties = new LinkedHashMap<>();
-            for (Option<?> option : table) {
+            for (Option<?> option : options.apply(provider)) {
                 Map<String, Object> property =
                         JsonText.object("description", option.description() + " Default: " + option.initial() + ".");
                 property.putAll(

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language.keys;
 
+import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.ShortForms;
 import dev.orrery.scenarios.language.YamlNode;
@@ -49,7 +50,7 @@ public enum Profile {
     }
 
     private String text() {
-        return YamlReader.resource(Profile.class, file);
+        return TextFile.resource(Profile.class, file);
     }
 
     /** Returns the profiles by name. The file is parsed at the first call, since most scenarios take none. */

@@ -103,16 +103,7 @@ public final class ScenarioReader {
 
     /** Reads a text that may refer to data files, as {@link #read(String, InputStream, Overrides, Catalog, Path)} does. */
     public static Reading read(String name, String text, Overrides overrides, Catalog catalog, Path directory) {
-        try {
-            return read(
-                    name,
-                    new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)),
-                    overrides,
-                    catalog,
-                    directory);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
+        return readText(name, text, overrides, catalog, new InputFiles(directory));
     }
 
     private static Reading readWith(
@@ -183,8 +174,14 @@ public final class ScenarioReader {
 
     /** Reads a text, as {@link #read(String, InputStream, Overrides, Catalog)} does a file. */
     public static Reading read(String name, String text, Overrides overrides, Catalog catalog) {
+        return readText(name, text, overrides, catalog, null);
+    }
+
+    private static Reading readText(
+            String name, String text, Overrides overrides, Catalog catalog, @Nullable InputFiles files) {
         try {
-            return read(name, new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), overrides, catalog);
+            return readWith(
+                    name, new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), overrides, catalog, files);
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }

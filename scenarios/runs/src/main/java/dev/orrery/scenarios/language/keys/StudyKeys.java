@@ -8,10 +8,7 @@ import dev.orrery.scenarios.language.form.Shape;
 import dev.orrery.scenarios.language.form.Values;
 import dev.orrery.scenarios.study.StudyProvider;
 import dev.orrery.sim.random.Seed;
-import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -68,7 +65,7 @@ final class StudyKeys {
             .key(SEED)
             .key(OPTIONS)
             .rule(StudyKeys::checkOptions)
-            .condition(() -> OptionsForm.conditions(STUDY, optionsByName()))
+            .condition(() -> OptionsForm.conditions(STUDY, Catalog.onClassPath().studies(), StudyProvider::options))
             .make(values -> {
                 StudyProvider provider = Catalog.onClassPath().study(values.get(PROVIDER));
                 String description = values.find(DESCRIPTION);
@@ -93,11 +90,5 @@ final class StudyKeys {
         if (objection != null) {
             scope.problem(ProblemCode.WRONG_OPTION, OptionsForm.place(values.at(OPTIONS), objection), objection);
         }
-    }
-
-    private static Map<String, List<Option<?>>> optionsByName() {
-        Map<String, List<Option<?>>> options = new LinkedHashMap<>();
-        Catalog.onClassPath().studies().forEach((name, study) -> options.put(name, study.options()));
-        return options;
     }
 }

@@ -253,7 +253,8 @@ final class SystemKeys {
             .rule(SystemKeys::provideNames)
             .rule(SystemKeys::checkNames)
             .rule(SystemKeys::checkOptions)
-            .condition(() -> OptionsForm.conditions("name", optionsByName()))
+            .condition(
+                    () -> OptionsForm.conditions("name", Catalog.onClassPath().systems(), SystemProvider::options))
             .make((values, scope) -> {
                 SystemProvider provider = Catalog.in(scope).system(values.get(NAME));
                 return new SystemSpec(
@@ -423,11 +424,5 @@ final class SystemKeys {
         if (doubt != null) {
             scope.problem(ProblemCode.ODD_OPTIONS, OptionsForm.place(values.at(OPTIONS), doubt), doubt);
         }
-    }
-
-    private static Map<String, List<Option<?>>> optionsByName() {
-        Map<String, List<Option<?>>> options = new LinkedHashMap<>();
-        Catalog.onClassPath().systems().forEach((name, system) -> options.put(name, system.options()));
-        return options;
     }
 }

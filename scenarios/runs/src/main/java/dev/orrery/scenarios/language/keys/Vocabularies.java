@@ -5,8 +5,11 @@ import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.form.Choice;
 import dev.orrery.scenarios.language.form.Scope;
 import dev.orrery.scenarios.language.form.Vocabulary;
+import dev.orrery.scenarios.study.StudyProvider;
 import dev.orrery.sim.fault.PartitionSides;
+import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.system.SystemProvider.EventType;
+import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -14,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The names that a scenario may use, defined by its own nodes or by the class path. */
@@ -24,21 +28,21 @@ final class Vocabularies {
             "system",
             ProblemCode.UNKNOWN_SYSTEM,
             scope -> Optional.of(Catalog.in(scope).systems().keySet()),
-            () -> described(systems()));
+            () -> described(Catalog.onClassPath().systems(), SystemProvider::description));
 
     /** Workloads. */
     static final Vocabulary WORKLOAD = new Vocabulary(
             "workload",
             ProblemCode.UNKNOWN_WORKLOAD,
             scope -> Optional.of(Catalog.in(scope).workloads().keySet()),
-            () -> described(workloads()));
+            () -> described(Catalog.onClassPath().workloads(), WorkloadProvider::description));
 
     /** Studies on the class path. */
     static final Vocabulary STUDY = new Vocabulary(
             "study",
             ProblemCode.UNKNOWN_STUDY,
             scope -> Optional.of(Catalog.onClassPath().studies().keySet()),
-            () -> described(studies()));
+            () -> described(Catalog.onClassPath().studies(), StudyProvider::description));
 
     /** Servers, including those that the faults read so far add. */
     static final Vocabulary SERVER = new Vocabulary(
@@ -131,25 +135,9 @@ final class Vocabularies {
         });
     }
 
-    private static Map<String, String> systems() {
+    private static <T> Map<String, Object> described(Map<String, T> providers, Function<T, String> description) {
         Map<String, String> descriptions = new LinkedHashMap<>();
-        Catalog.onClassPath().systems().forEach((name, system) -> descriptions.put(name, system.description()));
-        return descriptions;
-    }
-
-    private static Map<String, String> workloads() {
-        Map<String, String> descriptions = new LinkedHashMap<>();
-        Catalog.onClassPath().workloads().forEach((name, workload) -> descriptions.put(name, workload.description()));
-        return descriptions;
-    }
-
-    private static Map<String, String> studies() {
-        Map<String, String> descriptions = new LinkedHashMap<>();
-        Catalog.onClassPath().studies().forEach((name, study) -> descriptions.put(name, study.description()));
-        return descriptions;
-    }
-
-    private static Map<String, Object> described(Map<String, String> descriptions) {
+        providers.forEach((name, provider) -> descriptions.put(name, description.apply(provider)));
         return descriptions.isEmpty() ? JsonText.object("type", "string") : Choice.oneOf(descriptions);
     }
 }

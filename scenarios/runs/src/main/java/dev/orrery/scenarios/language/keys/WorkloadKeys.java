@@ -16,7 +16,6 @@ import dev.orrery.scenarios.language.form.Shape;
 import dev.orrery.scenarios.language.form.Values;
 import dev.orrery.sim.random.KeyDistribution;
 import dev.orrery.sim.random.Probability;
-import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.time.Durations;
@@ -26,7 +25,6 @@ import dev.orrery.sim.workload.TimedRequest;
 import dev.orrery.sim.workload.WorkloadProvider;
 import dev.orrery.sim.workload.shared.Requests;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -192,7 +190,8 @@ final class WorkloadKeys {
                 .rule(WorkloadKeys::checkMix)
                 .rule(WorkloadKeys::checkOptions)
                 .rule((values, scope) -> checkEffects(shape.keys(), values, scope))
-                .condition(() -> OptionsForm.conditions("name", optionsByName()))
+                .condition(() ->
+                        OptionsForm.conditions("name", Catalog.onClassPath().workloads(), WorkloadProvider::options))
                 .make((values, scope) -> {
                     List<TimedRequest> arrivals = values.find(ArrivalKeys.ARRIVALS);
                     WorkloadProvider provider =
@@ -386,11 +385,5 @@ final class WorkloadKeys {
             }
         }
         return mapping;
-    }
-
-    private static Map<String, List<Option<?>>> optionsByName() {
-        Map<String, List<Option<?>>> options = new LinkedHashMap<>();
-        Catalog.onClassPath().workloads().forEach((name, workload) -> options.put(name, workload.options()));
-        return options;
     }
 }

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.study.calibration;
 
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.YamlNode.Entry;
 import dev.orrery.scenarios.language.YamlNode.Mapping;
@@ -160,7 +161,7 @@ public final class CalibrationStudy implements StudyProvider {
     }
 
     private static List<Measurement> measurements() {
-        String text = YamlReader.resource(CalibrationStudy.class, FILE);
+        String text = TextFile.resource(CalibrationStudy.class, FILE);
         return ((Mapping) YamlReader.parse(text))
                 .entries().stream().map(Measurement::of).toList();
     }

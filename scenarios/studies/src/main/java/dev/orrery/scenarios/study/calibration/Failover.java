@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.study.calibration;
 
+import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.language.YamlNode.Entry;
 import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlReader;
@@ -53,7 +54,7 @@ record Failover(String product, String name, String source, long outage, String 
     static List<Failover> all() {
         List<Failover> all = new ArrayList<>();
         for (Entry product :
-                ((Mapping) YamlReader.parse(YamlReader.resource(Failover.class, "failovers.yaml"))).entries()) {
+                ((Mapping) YamlReader.parse(TextFile.resource(Failover.class, "failovers.yaml"))).entries()) {
             Mapping shared = (Mapping) product.value();
             for (Entry row : ((Mapping) Objects.requireNonNull(shared.find("rows"))).entries()) {
                 all.add(of(product.key().text(), shared, row.key().text(), (Mapping) row.value()));

@@ -21,7 +21,6 @@ import java.util.TreeSet;
  *
  * @param algorithm the lock
  * @param clients the number of clients
- * @param heavy whether clients almost always wait for the lock, or hardly ever
  * @param messages the number of messages per entry
  * @param delay the mean synchronization delay: the time from an exit to the next entry while a client waits, in message
  *     latencies; NaN if no client waited
@@ -33,7 +32,6 @@ import java.util.TreeSet;
 record LockCost(
         ComparedLock algorithm,
         int clients,
-        boolean heavy,
         double messages,
         double delay,
         List<Long> waits,
@@ -83,7 +81,6 @@ record LockCost(
         return new LockCost(
                 algorithm,
                 clients,
-                heavy,
                 (double) messages / all,
                 handover.meanNanos() / latency,
                 waits(history),
