@@ -85,7 +85,7 @@ final class ReportTest {
     void passingRunShowsItsVerdictAndCommand() throws Exception {
         String page = page();
 
-        assertContains(page, "<p class=\"headline\">All 4 checks pass.</p>");
+        assertContains(page, "<p class=\"headline\">Passed 4 checks.</p>");
         assertContains(page, "<pre id=\"reproduce\" tabindex=\"0\">orrery run raft-leader-isolated --seed 0x2A</pre>");
         assertContains(page, "<title>✓ raft-leader-isolated · Orrery</title>");
     }
@@ -97,7 +97,7 @@ final class ReportTest {
 
         String page = page();
 
-        assertContains(page, "All 4 checks pass, but clients got no response for up to 10.1\u202Fs.");
+        assertContains(page, "Passed 4 checks, unavailable for up to 10.1s.");
         assertContains(page, " starting at 10\u202Fs, during f1; it ended 7ms after n4 became leader.");
     }
 

@@ -9,6 +9,7 @@ import dev.orrery.reports.series.HistoryFaults;
 import dev.orrery.reports.series.HistoryPlots;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
+import dev.orrery.reports.wording.RunWording;
 import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputKind;
@@ -49,7 +50,7 @@ public final class HistoryReport {
         lines.add(name + "  " + recorded.format().text() + ", " + extent());
         lines.add(TextLayout.field("timestamps", ControlCharacters.escape(recorded.timestamps())));
         ignoredFields().ifPresent(fields -> lines.add(TextLayout.field("ignored", fields)));
-        lines.add(TextLayout.field("operations", outcomes("  ")));
+        lines.add(TextLayout.field("operations", RunWording.outcomes(OperationCounts.of(history), "  ")));
         coarseClock().ifPresent(remark -> lines.add(TextLayout.field("note", remark)));
         lines.addAll(
                 latencies.isEmpty()
@@ -111,20 +112,12 @@ public final class HistoryReport {
                 : "median " + Durations.brief(latencies.get(0).p50()) + ", p99 "
                         + Durations.brief(latencies.get(0).p99()) + ", maximum "
                         + Durations.brief(latencies.get(0).max());
-        return extent() + ": " + outcomes(", ") + ". Latency: " + latency + "."
+        return extent() + ": " + RunWording.outcomes(OperationCounts.of(history), ", ") + ". Latency: " + latency + "."
                 + coarseClock().map(remark -> " Note: " + remark + ".").orElse("");
     }
 
     private String extent() {
         return Format.count(history.size(), "operation") + " in " + Durations.brief(history.lastAt());
-    }
-
-    private String outcomes(String separator) {
-        OperationCounts counts = OperationCounts.of(history);
-        long unknown = counts.info() + counts.open();
-        return Format.count(counts.ok()) + " ok"
-                + (counts.fail() > 0 ? separator + Format.count(counts.fail()) + " failed" : "")
-                + (unknown > 0 ? separator + Format.count(unknown) + " unknown" : "");
     }
 
     private List<List<String>> rows() {

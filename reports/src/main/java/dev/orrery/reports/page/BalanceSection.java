@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /** The section with the load of each server on a ring or behind a load balancer, and the keys that membership changes have moved. */
 final class BalanceSection {
@@ -46,11 +45,7 @@ final class BalanceSection {
                         + " counts every attempt after the warm-up, including retries, with its latency at the proxy. The"
                         + " chart and the CPU usage cover the whole run.");
         List<List<String>> cells = BackendTable.of(capacity);
-        List<String> headings = cells.get(0);
-        HtmlTable<List<String>> table = new HtmlTable<>(cells.subList(1, cells.size()));
-        table.name(headings.get(0), row -> row.get(0));
-        IntStream.range(1, headings.size()).forEach(i -> table.number(headings.get(i), row -> row.get(i)));
-        table.tall(true).write(page);
+        Section.numbers(cells.get(0), cells.subList(1, cells.size())).tall(true).write(page);
     }
 
     private static void ring(Markup page, LoadBalance balance) {

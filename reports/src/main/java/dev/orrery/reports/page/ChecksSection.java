@@ -3,6 +3,7 @@ package dev.orrery.reports.page;
 import dev.orrery.reports.figure.OperationsFigure;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
+import dev.orrery.reports.wording.RunWording;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.Verdict;
@@ -82,21 +83,11 @@ final class ChecksSection {
     }
 
     private static String where(CheckVerdict check) {
-        Long at = check.at();
-        // Checks of recorded histories and results of earlier versions have no step.
-        Long event = check.step() == null ? check.event() : check.step();
-        if (at == null && event == null) {
-            return check.operations().isEmpty()
-                    ? ""
-                    : Format.count(check.operations().size(), "operation");
-        }
-        String moment = at == null ? "" : Format.time(at);
-        return event == null
-                ? moment
-                : moment
-                        + (moment.isEmpty() ? "" : ", ")
-                        + (check.step() == null ? "event " : "step ")
-                        + Format.count(event);
+        String place = RunWording.place(check);
+        // Results of earlier versions have an event instead of a step.
+        return check.step() == null && check.event() != null
+                ? place + (place.isEmpty() ? "" : ", ") + "event " + Format.count(check.event())
+                : place;
     }
 
     /** Returns whether the history has all operations of the explanation; false if it is missing or from another run. */

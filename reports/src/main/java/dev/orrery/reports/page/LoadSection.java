@@ -3,20 +3,18 @@ package dev.orrery.reports.page;
 import dev.orrery.reports.figure.Figure;
 import dev.orrery.reports.figure.PlotFigure;
 import dev.orrery.reports.plot.Plot;
+import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.series.HistoryPlots;
 import dev.orrery.reports.series.RunPlots;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
 import dev.orrery.reports.text.OperationFormat;
+import dev.orrery.reports.wording.RunWording;
 import dev.orrery.scenarios.folder.SavedRun;
-import dev.orrery.scenarios.result.AttemptFigures;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.RunResult;
-import dev.orrery.scenarios.result.ZoneFigures;
 import dev.orrery.sim.history.Operation;
 import java.util.List;
-import java.util.Objects;
-import java.util.function.ToLongFunction;
 
 /** Section with the throughput, latency and errors that clients saw. */
 final class LoadSection {
@@ -70,7 +68,7 @@ final class LoadSection {
         zones(page, run, plots);
         RunPlots.attempts(result).ifPresent(plot -> {
             Section.chart(page, plot);
-            Section.note(page, attempts(Objects.requireNonNull(result.attempts())));
+            Section.note(page, "Attempts: " + RunWording.attempts(result.attempts()) + ".");
         });
         page.close().line();
     }
@@ -91,41 +89,18 @@ final class LoadSection {
         page.close().line();
     }
 
-    private static String attempts(AttemptFigures attempts) {
-        long all = attempts.operations() + attempts.retries();
-        return Format.count(attempts.operations()) + " operations took " + Format.count(all) + " attempts, of which "
-                + attempts.retryPercent() + "% were retries. The maximum for one operation was "
-                + Format.count(attempts.most()) + ".";
-    }
-
     /** Writes what the clients of each zone experienced. */
     private static void zones(Markup page, SavedRun run, HistoryPlots plots) {
-        List<ZoneFigures> zones = run.result().zones();
-        if (zones.isEmpty()) {
+        Table zones = RunWording.zones(run.result());
+        if (zones.rows().isEmpty()) {
             return;
         }
-        page.element("h3", "By client zone").line();
-        new HtmlTable<>(zones)
-                .name("Zone", ZoneFigures::zone)
-                .count("Clients", ZoneFigures::clients)
-                .number("Median", zone -> latency(zone, LatencyFigures::p50))
-                .number("99 %", zone -> latency(zone, LatencyFigures::p99))
-                .count("Ok", zone -> zone.requests().counts().ok())
-                .count("Failed", zone -> zone.requests().counts().failedOrLate())
-                .count("Unknown", zone -> zone.requests().counts().unknown())
-                .number(
-                        "Longest outage",
-                        zone -> zone.longestOutage() == 0 ? "none" : Format.duration(zone.longestOutage()))
-                .write(page);
+        page.element("h3", zones.title()).line();
+        Section.numbers(zones.columns(), zones.rows()).write(page);
         Plot byZone = plots.byZone();
         if (byZone.hasData()) {
             Section.chart(page, byZone);
         }
-    }
-
-    private static String latency(ZoneFigures zone, ToLongFunction<LatencyFigures> statistic) {
-        LatencyFigures latency = zone.requests().latency(LatencyFigures.ALL).orElse(null);
-        return latency == null ? "none" : Format.duration(statistic.applyAsLong(latency));
     }
 
     private static void percentiles(Markup page, List<LatencyFigures> rows) {

@@ -7,6 +7,7 @@ import dev.orrery.reports.figure.StyleSheet;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.text.Markup;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Building blocks of the page's sections. */
 final class Section {
@@ -106,5 +107,13 @@ final class Section {
             }
         }
         table.write(page);
+    }
+
+    /** Returns a table in which each row is a name followed by numbers. */
+    static HtmlTable<List<String>> numbers(List<String> headings, List<List<String>> rows) {
+        HtmlTable<List<String>> table = new HtmlTable<>(rows);
+        table.name(headings.get(0), row -> row.get(0));
+        IntStream.range(1, headings.size()).forEach(i -> table.number(headings.get(i), row -> row.get(i)));
+        return table;
     }
 }

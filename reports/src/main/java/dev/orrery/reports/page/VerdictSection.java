@@ -3,6 +3,7 @@ package dev.orrery.reports.page;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
 import dev.orrery.reports.text.OperationFormat;
+import dev.orrery.reports.wording.RunWording;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.result.FaultWarning;
@@ -11,7 +12,6 @@ import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
-import dev.orrery.scenarios.result.ZoneFigures;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.time.Durations;
 import java.util.Comparator;
@@ -55,29 +55,25 @@ final class VerdictSection {
         page.element("p", Verdicts.headline(result), "class", "headline");
         result.checks().stream()
                 .filter(check -> check.verdict() == result.outcome().verdict() && check.verdict() != Verdict.PASS)
-                .forEach(check -> page.element("p", check.brief(), "class", "because"));
+                .forEach(check -> because(page, check.brief()));
         thresholds(page, result);
         faultWarnings(page, result.plan().warnings());
         unsuccessful(page, run);
         outages(page, result, hasViewer);
-        result.atOnce().forEach(notice -> page.element("p", notice + ".", "class", "because"));
+        result.atOnce().forEach(notice -> because(page, notice + "."));
         if (!result.capacity().remark().isEmpty()) {
-            page.element("p", "Load: " + result.capacity().remark() + ".", "class", "because");
+            because(page, "Load: " + result.capacity().remark() + ".");
         }
-        result.capacity()
-                .latencyRemarks()
-                .forEach(remark -> page.element("p", "Latency: " + remark + ".", "class", "because"));
+        result.capacity().latencyRemarks().forEach(remark -> because(page, "Latency: " + remark + "."));
         if (result.outcome().interrupted()) {
-            page.element(
-                    "p",
+            because(
+                    page,
                     "The run was interrupted after "
                             + Format.duration(result.extent().virtualNanos())
-                            + " of virtual time. This report shows the events up to that point.",
-                    "class",
-                    "because");
+                            + " of virtual time. This report shows the events up to that point.");
         }
         if (!result.source().overrides().isEmpty()) {
-            page.element("p", "With " + String.join(", ", result.source().overrides()), "class", "because");
+            because(page, "With " + String.join(", ", result.source().overrides()));
         }
         if (!result.source().description().isBlank()) {
             page.element("p", result.source().description().strip(), "class", "note");
@@ -111,15 +107,13 @@ final class VerdictSection {
         for (RunResult.Threshold threshold : result.thresholds()) {
             if (threshold.verdict() != Verdict.PASS) {
                 page.open("p", "class", "because")
-                        .element(
-                                "strong",
-                                threshold.name() + ": " + Durations.brief(threshold.value(), threshold.limit()))
-                        .text(", limit " + threshold.limit())
+                        .element("strong", threshold.name())
+                        .text(": " + RunWording.measured(threshold))
                         .close();
             }
         }
         if (result.notices().contains(RunResult.THRESHOLDS_SKIPPED)) {
-            page.element("p", "The thresholds were not evaluated, because the run ended early.", "class", "because");
+            because(page, "The thresholds were " + RunWording.skippedThresholds(result) + ".");
         }
     }
 
@@ -131,8 +125,7 @@ final class VerdictSection {
                         .text(" " + warning.text())
                         .close());
         if (warnings.size() > MAX_WARNINGS) {
-            page.element(
-                    "p", "result.json lists all " + Format.count(warnings.size(), "warning") + ".", "class", "because");
+            because(page, "result.json lists all " + Format.count(warnings.size(), "warning") + ".");
         }
     }
 
@@ -144,7 +137,7 @@ final class VerdictSection {
         for (Operation operation : run.history().operations()) {
             if (operation.outcome() != Operation.Outcome.OK) {
                 String reason = operation.error() == null ? "" : ": " + operation.error();
-                page.element("p", OperationFormat.brief(operation) + reason + ".", "class", "because");
+                because(page, OperationFormat.brief(operation) + reason + ".");
             }
         }
     }
@@ -155,44 +148,26 @@ final class VerdictSection {
                 .sorted(Comparator.comparingLong(Outage::length).reversed())
                 .limit(MAX_OUTAGES)
                 .forEach(outage -> {
-                    page.open("p", "class", "because")
-                            .text("No operation succeeded "
-                                    + (outage.scope().isEmpty() ? "for " : "(" + outage.scope() + ") for "));
-                    String length = Format.duration(outage.length());
+                    page.open("p", "class", "because").text("Unavailable for ");
+                    String length = Durations.brief(outage.length());
                     if (hasViewer) {
                         page.element("a", length, "href", "#t=" + outage.from());
                     } else {
                         page.text(length);
                     }
-                    page.text(" starting at " + Format.duration(outage.from())
-                                    + (outage.faults().isEmpty()
-                                            ? ""
-                                            : ", during " + String.join(", ", outage.faults()))
-                                    + (outage.reason().isEmpty() ? "" : ": " + outage.reason())
-                                    + (outage.end().isEmpty() ? "." : "; it ended " + outage.end() + "."))
+                    page.text(RunWording.circumstances(result, outage) + ".")
+                            .text(outage.reason().isEmpty() ? "" : " Cause: " + outage.reason() + ".")
                             .close();
                 });
-        result.zones().forEach(zone -> outage(page, result, zone));
+
         if (result.outages().size() > MAX_OUTAGES) {
-            page.element(
-                    "p", "There were " + Format.count(result.outages().size(), "outage") + ".", "class", "because");
+            because(page, "There were " + Format.count(result.outages().size(), "outage") + ".");
         }
     }
 
-    /** Writes the longest outage of a zone, unless the clients of all zones had one of that length. */
-    private static void outage(Markup page, RunResult result, ZoneFigures zone) {
-        long everywhere =
-                result.outages().stream().mapToLong(Outage::length).max().orElse(0);
-        zone.outages().stream()
-                .max(Comparator.comparingLong(Outage::length))
-                .filter(outage -> outage.length() > 2 * everywhere)
-                .ifPresent(outage -> page.element(
-                        "p",
-                        "No operation from clients in zone " + zone.zone() + " succeeded for "
-                                + Format.duration(outage.length()) + ", starting at "
-                                + Format.duration(outage.from()) + ".",
-                        "class",
-                        "because"));
+    /** Writes a sentence that explains or qualifies the verdict. */
+    private static void because(Markup page, String sentence) {
+        page.element("p", sentence, "class", "because");
     }
 
     private static void command(Markup page, String label, String id, String command) {

@@ -35,7 +35,6 @@ import java.util.function.UnaryOperator;
  * the system under test may not return.
  */
 final class FailedRun {
-    private static final int MAX_SHRINK_RUNS = 5_000;
 
     /** The minimum time limit for finding suspect lines, in nanoseconds. */
     private static final long SUSPECTS_NANOS = 10_000_000_000L;
@@ -127,8 +126,8 @@ final class FailedRun {
         add("  report  "
                 + page(subject, seed, base, method.command(seed), thread).toUri());
         if (hasTimeToShrink(System.nanoTime() - begin)) {
-            Optional<ShrinkResult> shrunk =
-                    Shrinker.shrink(subject, seed, MAX_SHRINK_RUNS, Shrinker.Listener.of(limited(thread, shrinkNanos)));
+            Optional<ShrinkResult> shrunk = Shrinker.shrink(
+                    subject, seed, Shrinker.DEFAULT_MAX_RUNS, Shrinker.Listener.of(limited(thread, shrinkNanos)));
             if (shrunk.isPresent()) {
                 describe(shrunk.get(), code, base, thread);
             }

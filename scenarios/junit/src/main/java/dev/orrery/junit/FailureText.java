@@ -1,5 +1,6 @@
 package dev.orrery.junit;
 
+import dev.orrery.reports.wording.RunWording;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
@@ -40,8 +41,7 @@ final class FailureText {
         }
         result.thresholds().stream()
                 .filter(threshold -> threshold.verdict() != Verdict.PASS)
-                .forEach(threshold -> text.add(
-                        "  " + threshold.name() + " is " + threshold.value() + ", limit " + threshold.limit()));
+                .forEach(threshold -> text.add("  " + threshold.name() + "  " + RunWording.measured(threshold)));
         result.notices().stream()
                 .filter(notice -> !text.toString().contains(notice))
                 .forEach(notice -> text.add("  note: " + notice));

@@ -3,6 +3,7 @@ package dev.orrery.junit;
 import dev.orrery.junit.SeedSearch.Failure;
 import dev.orrery.junit.Trial.Played;
 import dev.orrery.reports.text.TextFile;
+import dev.orrery.reports.wording.RunWording;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.corpus.CaseReplay;
 import dev.orrery.scenarios.corpus.Corpus;
@@ -203,13 +204,14 @@ final class ScenarioTestExtension implements TestTemplateInvocationContextProvid
                     Subject.of(played.subject().scenario(), text),
                     played.run(),
                     new SimilarRuns(check, Settings.similarRuns(), runner, progress));
+            String state = RunWording.savedCase(replay.outcome(), check) + ": " + replay.reason();
             Scenario similar = replay.similar();
             if (similar != null) {
-                throw new SimilarFailure(check + " still fails: " + replay.reason(), similar);
+                throw new SimilarFailure(state, similar);
             } else if (replay.outcome() != CaseReplay.Outcome.FIXED) {
                 throw noLongerApplies(replay.reason());
             }
-            System.out.println(file.getFileName() + " no longer fails " + check + ": " + replay.reason());
+            System.out.println(file.getFileName() + " " + state);
         }
 
         private TestAbortedException noLongerApplies(String reason) {

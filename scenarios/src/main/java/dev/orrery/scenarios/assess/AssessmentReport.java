@@ -10,8 +10,13 @@ import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.assess.Mitigation.Effect;
 import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.document.ReleasedNames;
+import dev.orrery.scenarios.folder.Draft;
+import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.OutputKind;
+import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.time.Durations;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,10 +40,21 @@ public record AssessmentReport(
         String reproduce,
         Function<Finding, String> reproduction,
         List<String> notes) {
+    /** The name of the JSON document. */
+    public static final String FILE = "assessment.json";
+
     private static final double NANOS_PER_SECOND = 1e9;
 
-    /** Returns the HTML report. */
-    public String page() {
+    /** Writes the JSON document and the HTML report. */
+    public void write(Path directory) throws FolderException {
+        try (Draft draft = Draft.begin(directory, OutputKind.SUMMARY)) {
+            draft.write(FILE, json());
+            draft.write(RunFolder.REPORT, page());
+            draft.commit();
+        }
+    }
+
+    private String page() {
         AssessmentText text = new AssessmentText(assessment);
         List<Table> tables = new ArrayList<>();
         List<Finding> run = assessment.all().stream()

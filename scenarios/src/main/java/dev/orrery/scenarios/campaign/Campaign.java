@@ -6,9 +6,7 @@ import dev.orrery.scenarios.campaign.Search.Turn;
 import dev.orrery.scenarios.coverage.Coverage;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.hunt.Variation;
-import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
-import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.RunOptions;
@@ -16,6 +14,7 @@ import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.scenarios.seeds.SeedRange;
+import dev.orrery.scenarios.source.ScenarioText;
 import dev.orrery.scenarios.sweep.Group;
 import dev.orrery.scenarios.sweep.Part;
 import dev.orrery.scenarios.sweep.Summary;
@@ -25,9 +24,6 @@ import dev.orrery.scenarios.version.Version;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Option;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -149,16 +145,7 @@ public final class Campaign {
     }
 
     private static Scenario read(String name) {
-        try (InputStream in = Library.open(name)) {
-            Scenario scenario = ScenarioReader.read(name, in).scenario();
-            if (scenario == null) {
-                throw new IllegalStateException(
-                        "the bundled scenario " + name + " has errors: orrery validate " + name);
-            }
-            return scenario;
-        } catch (IOException broken) {
-            throw new UncheckedIOException("cannot read the bundled scenario " + name, broken);
-        }
+        return Objects.requireNonNull(ScenarioText.bundled(name).scenario());
     }
 
     private CampaignResult run(Batches batches) {

@@ -1,15 +1,10 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.scenarios.assess.Assessment;
+import dev.orrery.scenarios.assess.AssessmentPlan;
 import dev.orrery.scenarios.assess.AssessmentReport;
 import dev.orrery.scenarios.assess.Assessor;
-import dev.orrery.scenarios.assess.FailureMode;
 import dev.orrery.scenarios.assess.Finding;
-import dev.orrery.scenarios.assess.Product;
-import dev.orrery.scenarios.assess.RealProduct;
-import dev.orrery.scenarios.assess.Remedy;
-import dev.orrery.scenarios.assess.Situation;
-import dev.orrery.scenarios.assess.Timing;
 import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.JobsOption;
 import dev.orrery.scenarios.cli.options.OpenOption;
@@ -25,10 +20,6 @@ import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.Overrides;
-import dev.orrery.scenarios.language.YamlNode.Mapping;
-import dev.orrery.scenarios.language.YamlReader;
-import dev.orrery.scenarios.language.keys.Profile;
-import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.scenarios.source.ScenarioArgument;
 import dev.orrery.scenarios.source.ScenarioSource;
@@ -75,7 +66,6 @@ import picocli.CommandLine.Parameters;
             "  workload: {name: register, clients: 20, rate: 500/s}"
         })
 final class AssessCommand extends Subcommand {
-    private static final String FILE = "assessment.json";
 
     @Parameters(
             paramLabel = "CLUSTER",
@@ -127,36 +117,22 @@ final class AssessCommand extends Subcommand {
         ScenarioText file = ScenarioText.read(cluster);
         Overrides overrides = override.values(file.text());
         ScenarioArgument argument = file.parse(null, overrides);
-        if (argument.subject().scenario().system().hasServices()) {
-            throw new UsageException("assess measures built-in clients, which services do not have: use sweep");
-        }
-        Product product = Product.of(Profile.product(file.text(), overrides), specifiesCpu(file, overrides))
-                .voidedBy(override.configuration().voids().keySet());
-        Timing timing = Timing.of(argument.subject().scenario());
-        Subject subject = real ? onRealServers(product, argument.subject()) : argument.subject();
-        List<FailureMode> modes = Situation.modes(subject, timing, product);
-        if (modes.isEmpty()) {
-            throw new UsageException(
-                    "'" + cluster + "' has settings that apply after the assessment ends, or that depend on its own"
-                            + " faults; remove them");
-        }
-        Draft.check(directory(argument), OutputKind.SUMMARY, FILE, RunFolder.REPORT);
+        AssessmentPlan plan = AssessmentPlan.of(
+                file, overrides, argument, override.configuration().voids().keySet(), real);
+        Draft.check(directory(argument), OutputKind.SUMMARY, AssessmentReport.FILE, RunFolder.REPORT);
         CommandOutput output = outputOptions.of(json);
         if (output.isDetailed()) {
             output.print(List.of(AssessmentSummary.heading(
-                    argument.subject(), real ? "real servers" : product.name(), seeds(), output.symbols())));
+                    argument.subject(), real ? "real servers" : plan.product().name(), seeds(), output.symbols())));
         }
         try (Interruption interruption = Interruption.watch()) {
             Assessment assessment = new Assessor(seeds(), jobs.count(), (what, runs) -> {
-                        ProgressDisplay display = output.progress();
-                        try {
+                        try (ProgressDisplay display = output.progress()) {
                             runs.accept(interruption.cancelling(
                                     real ? display.ofSteps(what, 0) : display.ofShortJob(what)));
-                        } finally {
-                            display.end();
                         }
                     })
-                    .assess(product, timing, modes, real ? List.of() : Remedy.all(product));
+                    .assess(plan.product(), plan.timing(), plan.modes(), plan.remedies());
             report(argument, assessment, output);
             return assessment.isInterrupted() ? ExitCode.INTERRUPTED : ExitCode.of(assessment.verdict());
         }
@@ -164,20 +140,6 @@ final class AssessCommand extends Subcommand {
 
     private SeedRange seeds() {
         return chosenSeeds == null ? SeedRange.parse(real ? "3" : "12") : chosenSeeds;
-    }
-
-    private static boolean specifiesCpu(ScenarioText file, Overrides overrides) {
-        return (YamlReader.parse(file.text()) instanceof Mapping keys && keys.find("cpu") != null)
-                || overrides.arguments().stream().anyMatch(value -> value.startsWith("cpu"));
-    }
-
-    private Subject onRealServers(Product product, Subject model) {
-        try {
-            return Situation.changed(model, RealProduct.values(product.name(), model))
-                    .orElseThrow();
-        } catch (RealProduct.UnsupportedException unsupported) {
-            throw new UsageException("--real: " + unsupported.getMessage(), unsupported);
-        }
     }
 
     private Path directory(ScenarioArgument argument) {
@@ -212,11 +174,7 @@ final class AssessCommand extends Subcommand {
                     + " still contains the earlier assessment");
             return;
         }
-        try (Draft draft = Draft.begin(directory(argument), OutputKind.SUMMARY)) {
-            draft.write(FILE, report.json());
-            draft.write(RunFolder.REPORT, report.page());
-            draft.commit();
-        }
+        report.write(directory(argument));
         if (!json) {
             output.printField("report", page.toString());
         }

@@ -1,17 +1,9 @@
 package dev.orrery.scenarios.cli;
 
-import dev.orrery.algorithms.hashing.Placement;
-import dev.orrery.reports.balance.BackendFilter;
-import dev.orrery.reports.balance.BalanceAnalysis;
-import dev.orrery.reports.balance.BalanceInput;
 import dev.orrery.reports.balance.BalanceReport;
-import dev.orrery.reports.balance.PolicyComparison;
-import dev.orrery.reports.balance.ReplayWindow;
 import dev.orrery.reports.balance.SimulationInput;
-import dev.orrery.reports.balance.SimulationReport;
 import dev.orrery.reports.balance.Threshold;
 import dev.orrery.reports.balance.TrafficReader;
-import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.cli.options.KeyOptions;
 import dev.orrery.scenarios.cli.options.LogFormatOption;
 import dev.orrery.scenarios.cli.options.OpenOption;
@@ -23,17 +15,11 @@ import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.input.UnreadableFileException;
-import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.invocation.UsageException;
-import dev.orrery.scenarios.keys.KeyCounts;
 import dev.orrery.scenarios.keys.KeyFields;
-import dev.orrery.scenarios.keys.KeyFileException;
+import dev.orrery.scenarios.placement.BalanceRequest;
 import dev.orrery.scenarios.placement.ChosenPlacement;
-import dev.orrery.sim.Progress;
-import dev.orrery.sim.history.ControlCharacters;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
+import dev.orrery.scenarios.placement.KeyFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,10 +54,6 @@ import picocli.CommandLine.Option;
             "  orrery balance -n @cluster-nodes.txt -k keys.txt --threshold 1.25"
         })
 final class BalanceCommand extends Subcommand {
-    /** Smaller inputs are done before a progress bar would help. */
-    private static final int MIN_KEYS_FOR_PROGRESS = 200_000;
-
-    private static final int MAX_MALFORMED_PERCENT = 10;
 
     @Mixin
     private PlacementOptions placementOptions = new PlacementOptions();
@@ -159,102 +141,22 @@ final class BalanceCommand extends Subcommand {
         }
         ChosenPlacement chosen = placementOptions.resolve(true, simulationOptions.isEnabled());
         SimulationInput simulated = simulationOptions.input(chosen);
-        if (chosen.assumed() && !limits.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "these nodes are not configured to hash, so a threshold cannot be checked;"
-                            + " to check what hashing would do, add --algorithm " + chosen.algorithm());
-        }
         int replicas = keyOptions.replicas(chosen);
-        checkSize(chosen.placement());
-        checkSize(chosen.then());
+        BalanceRequest request = new BalanceRequest(chosen, replicas, keyOptions.acrossZones(), limits, simulated);
         BalanceReport.check(out, simulated != null);
-        TrafficReader.Traffic traffic =
-                read(chosen, simulated == null ? null : simulated.window(), false, output.progress());
-        if (!limits.isEmpty() && 100 * traffic.malformedFraction() > MAX_MALFORMED_PERCENT) {
-            throw new IllegalArgumentException("a threshold cannot be checked, because over " + MAX_MALFORMED_PERCENT
-                    + "% of the requests in " + keyOptions.name()
-                    + " are unreadable; run without --threshold to see the first such line, and check --log-format");
-        }
-        KeyCounts keys = traffic.keys();
-        BalanceInput input = new BalanceInput(
-                keys,
-                chosen.group(),
-                chosen.algorithm(),
-                chosen.description(),
-                chosen.placement(),
-                chosen.then(),
-                chosen.hashedPart(),
-                chosen.assumed(),
-                replicas,
-                keyOptions.acrossZones());
-        ProgressDisplay display = output.progress();
-        try {
-            Progress progress = keys.size() < MIN_KEYS_FOR_PROGRESS ? Progress.NONE : display.ofBar("placing keys");
-            BalanceAnalysis analysis = new BalanceAnalysis(input, !noRanking, progress);
-            SimulationReport simulation = simulated == null
-                    ? null
-                    : new SimulationReport(new PolicyComparison(input, simulated, display.ofBar("simulating")));
-            return new BalanceReport(analysis, limits, origin(chosen, traffic, simulation), simulation);
-        } finally {
-            display.end();
-        }
-    }
-
-    private static void checkSize(@Nullable Placement placement) {
-        if (placement != null && placement.members().size() > BalanceInput.MAX_NODES) {
-            throw new IllegalArgumentException("a report supports at most " + Format.count(BalanceInput.MAX_NODES)
-                    + " nodes, not " + Format.count(placement.members().size()) + "; orrery place has no such limit");
-        }
-    }
-
-    private TrafficReader.Traffic read(
-            ChosenPlacement chosen, @Nullable ReplayWindow window, boolean anyBackend, ProgressDisplay display)
-            throws FolderException, UnreadableFileException {
         KeyFields fields = new KeyFields(keyOptions.field(), requestsField, bytesField, chosen.keyField());
-        boolean predicts = chosen.isConfigured()
-                && !chosen.assumed()
-                && !chosen.group().rules().boundsLoad();
-        BackendFilter filter = new BackendFilter(chosen.group(), predicts ? chosen.placement() : null, anyBackend);
-        TrafficReader reader = new TrafficReader(chosen.group(), fields, logFormat.options(), filter, window);
-        try (InputStream file = keyOptions.open()) {
-            Path path = keyOptions.path();
-            long size = path == null ? 0 : Files.size(path);
-            return reader.read(display.reading(
-                    "reading keys", file, size, keyOptions.name().endsWith(".gz")));
-        } catch (KeyFileException invalid) {
-            if (!filter.rejectedAll()) {
-                throw keyOptions.invalid(invalid);
-            }
-            Path path = keyOptions.path();
-            if (path == null || !Files.isRegularFile(path)) {
-                throw new IllegalArgumentException(
-                        "no request in the log went to " + chosen.group().title()
-                                + ": choose another with --backend, or save the log to a file to use all its requests",
-                        invalid);
-            }
-            return read(chosen, window, true, display);
-        } catch (IOException failed) {
-            throw keyOptions.unreadable(failed);
-        } finally {
-            display.end();
+        KeyFile keys = keyOptions.prompted();
+        boolean compressed = keys.name().endsWith(".gz");
+        TrafficReader.Traffic traffic;
+        try (ProgressDisplay display = output.progress()) {
+            traffic = request.read(
+                    keys,
+                    fields,
+                    logFormat.options(),
+                    (in, size) -> display.reading("reading keys", in, size, compressed));
         }
-    }
-
-    private BalanceReport.Origin origin(
-            ChosenPlacement chosen, TrafficReader.Traffic traffic, @Nullable SimulationReport simulation) {
-        List<String> notes = new ArrayList<>(chosen.notes());
-        traffic.notes().forEach(note -> notes.add(keyOptions.name() + ": " + ControlCharacters.escape(note)));
-        List<String> warnings = new ArrayList<>(chosen.warnings());
-        traffic.warnings()
-                .forEach(warning -> warnings.add(keyOptions.name() + ": " + ControlCharacters.escape(warning)));
-        if (simulation != null) {
-            warnings.addAll(simulation.warnings());
+        try (ProgressDisplay display = output.progress()) {
+            return request.report(keys.name(), traffic, !noRanking, typedCommand(), display::ofBar);
         }
-        List<String> words = spec.root().commandLine().getParseResult().originalArgs();
-        return new BalanceReport.Origin(
-                Reproduction.anywhere(words),
-                notes,
-                warnings,
-                traffic.doubts().stream().map(ControlCharacters::escape).toList());
     }
 }

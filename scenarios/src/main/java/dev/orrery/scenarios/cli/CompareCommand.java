@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.cli;
 
-import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.JobsOption;
 import dev.orrery.scenarios.cli.options.LogFormatOption;
@@ -11,16 +10,10 @@ import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.ComparisonSummary;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.compare.Comparison;
+import dev.orrery.scenarios.compare.ComparisonFolder;
 import dev.orrery.scenarios.compare.ComparisonJson;
-import dev.orrery.scenarios.compare.ComparisonPage;
-import dev.orrery.scenarios.compare.ComparisonState;
-import dev.orrery.scenarios.compare.PairedRuns;
 import dev.orrery.scenarios.compare.Variant;
-import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.folder.FolderName;
-import dev.orrery.scenarios.folder.OutputFile;
-import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.invocation.Reproduction;
@@ -32,15 +25,14 @@ import dev.orrery.scenarios.source.ScenarioSource;
 import dev.orrery.scenarios.source.ScenarioText;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -78,8 +70,6 @@ import picocli.CommandLine.Parameters;
             "  orrery compare old.yaml new.yaml --json | jq '.variants[0].result'"
         })
 final class CompareCommand extends Subcommand {
-    /** The name of the file with the state of a comparison. */
-    private static final String PART = "part.json";
 
     /** The number of seeds below which the usual number of measures leaves no difference certain. */
     private static final int MIN_SEEDS = 12;
@@ -167,11 +157,14 @@ final class CompareCommand extends Subcommand {
         if (seeds.count() < MIN_SEEDS) {
             output.report("fewer than " + MIN_SEEDS + " seeds are usually too few to find a difference");
         }
-        Path folder = folder(variants);
-        Draft.check(folder, OutputKind.SUMMARY, PART, RunFolder.COMPARISON, RunFolder.REPORT);
-        ComparisonState state = startingState(compared, folder);
+        Path baseline = out.resolve(variants.values().iterator().next().folder());
+        ComparisonFolder folder = ComparisonFolder.in(baseline, compared, seeds);
         try (Interruption interruption = Interruption.watch()) {
-            Comparison comparison = compare(state, folder, output, interruption);
+            Comparison comparison;
+            try (ProgressDisplay display = output.progress()) {
+                Progress progress = interruption.cancelling(display.ofSteps("seeds", 0));
+                comparison = folder.run(resume, jobs.count(), timeLimit, progress);
+            }
             if (comparison.done() == 0) {
                 output.report("the comparison stopped before one seed had run on all variants");
                 return ExitCode.of(comparison.verdict(), interruption.isRequested());
@@ -180,19 +173,22 @@ final class CompareCommand extends Subcommand {
             for (Map.Entry<Variant, ScenarioArgument> variant : variants.entrySet()) {
                 commands.put(variant.getKey(), variant.getValue().reproductions(out, List.of()));
             }
-            Function<Comparison.Failure, Reproduction> reproduction =
-                    failure -> find(commands, failure.variant()).apply(failure.seed());
-            String document = ComparisonJson.of(comparison, reproduce(), reproduction.andThen(Reproduction::anywhere));
+            Function<Comparison.Failure, Reproduction> reproduction = failure ->
+                    Objects.requireNonNull(commands.get(failure.variant())).apply(failure.seed());
+            Function<Comparison.Failure, String> anywhere = reproduction.andThen(Reproduction::anywhere);
             if (json) {
-                output.printDocument(document);
+                output.printDocument(ComparisonJson.of(comparison, reproduce(), anywhere));
             } else {
                 print(comparison, reproduction, output);
             }
-            if (interruption.isRequested() && Files.exists(folder.resolve(RunFolder.REPORT))) {
-                output.report("this comparison was interrupted, so " + folder + " still contains the earlier"
+            Path page = folder.path().resolve(RunFolder.REPORT);
+            if (interruption.isRequested() && Files.exists(page)) {
+                output.report("this comparison was interrupted, so " + folder.path() + " still contains the earlier"
                         + " comparison");
             } else {
-                write(comparison, document, reproduction, folder, output);
+                folder.write(comparison, reproduce(), anywhere);
+                output.printPath("report", page);
+                open.show(page);
             }
             if (comparison.done() < seeds.count() && !json) {
                 output.printField("to resume", "run the same command with --resume");
@@ -244,38 +240,6 @@ final class CompareCommand extends Subcommand {
         return name.isEmpty() ? "unchanged" : name;
     }
 
-    /** Returns the state from which the comparison starts: that of an earlier command if it is resumed. */
-    private ComparisonState startingState(List<Variant> variants, Path folder) throws FolderException {
-        ComparisonState begun = new ComparisonState(variants, seeds);
-        Path part = folder.resolve(PART);
-        if (!resume || Files.notExists(part)) {
-            return begun;
-        }
-        try {
-            return ComparisonState.read(TextFile.read(part), begun);
-        } catch (IOException failed) {
-            throw FolderException.of("read", part, failed);
-        } catch (IllegalArgumentException other) {
-            throw new UsageException("cannot resume from " + part + ": " + other.getMessage(), other);
-        }
-    }
-
-    private Comparison compare(ComparisonState state, Path folder, CommandOutput output, Interruption interruption)
-            throws FolderException {
-        ProgressDisplay display = output.progress();
-        Progress progress = interruption.cancelling(display.ofSteps("seeds", 0));
-        try {
-            return PairedRuns.compare(
-                    state,
-                    jobs.count(),
-                    timeLimit,
-                    progress,
-                    () -> OutputFile.write(folder.resolve(PART), OutputKind.SUMMARY, state.text()));
-        } finally {
-            display.end();
-        }
-    }
-
     private void print(
             Comparison comparison, Function<Comparison.Failure, Reproduction> reproduction, CommandOutput output) {
         ComparisonSummary summary = new ComparisonSummary(comparison, output.symbols());
@@ -287,47 +251,6 @@ final class CompareCommand extends Subcommand {
             output.printField("failed", ComparisonSummary.failure(failure));
             output.printField("reproduce", reproduction.apply(failure).typed());
         }
-    }
-
-    private void write(
-            Comparison comparison,
-            String document,
-            Function<Comparison.Failure, Reproduction> reproduction,
-            Path folder,
-            CommandOutput output)
-            throws FolderException {
-        Path page = folder.resolve(RunFolder.REPORT);
-        String text = ComparisonPage.of(comparison, reproduce(), reproduction.andThen(Reproduction::anywhere));
-        try (Draft draft = Draft.begin(folder, OutputKind.SUMMARY)) {
-            draft.write(RunFolder.COMPARISON, document);
-            draft.write(RunFolder.REPORT, text);
-            draft.commit();
-        }
-        if (output.isDetailed()) {
-            output.printField("report", page.toString());
-        }
-        open.show(page);
-    }
-
-    /** Returns the folder of the comparison: in that of the baseline, named after the other variants and the seeds. */
-    private Path folder(Map<Variant, ScenarioArgument> variants) {
-        String baseline = variants.values().iterator().next().folder();
-        String others = variants.keySet().stream()
-                .skip(1)
-                .map(variant -> variant.name().replace(", ", ","))
-                .collect(Collectors.joining("+"));
-        return out.resolve(baseline)
-                .resolve("compare")
-                .resolve(FolderName.of(others))
-                .resolve(seeds.toString());
-    }
-
-    private static <T> T find(Map<Variant, T> variants, Variant variant) {
-        T argument = variants.get(variant);
-        if (argument == null) {
-            throw new IllegalArgumentException(variant.name() + " was not compared");
-        }
-        return argument;
     }
 
     private String reproduce() {

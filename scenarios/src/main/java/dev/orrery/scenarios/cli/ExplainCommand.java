@@ -10,8 +10,8 @@ import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.explain.Explanation;
+import dev.orrery.scenarios.explain.ExplanationJson;
 import dev.orrery.scenarios.explain.RunExplainer;
-import dev.orrery.scenarios.explore.PathTrace;
 import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputFile;
@@ -20,17 +20,11 @@ import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.listing.WordExplanation;
-import dev.orrery.scenarios.replay.RecordedPath;
-import dev.orrery.scenarios.replay.TraceFile;
 import dev.orrery.scenarios.replay.UnreadableRunException;
-import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.rerun.StoredCounterexample;
 import dev.orrery.scenarios.source.RunArgument;
 import dev.orrery.scenarios.source.ScenarioSource;
-import dev.orrery.scenarios.source.ScenarioText;
-import dev.orrery.sim.explore.Counterexample;
 import dev.orrery.sim.random.Seed;
-import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,7 +35,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParseResult;
 
 /** {@code orrery explain RUN|WORD}: explains a failed run, an error code, a check, a fault or a key. */
 @Command(
@@ -136,11 +129,15 @@ final class ExplainCommand extends Subcommand {
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    int execute() throws FolderException {
+    int execute() throws FolderException, UnreadableRunException {
         if (Files.exists(Path.of(word))) {
-            TraceFile file = counterexample();
-            RecordedPath path = file == null ? null : file.counterexample();
-            return file == null || path == null ? explainRun() : explainCounterexample(file, path);
+            StoredCounterexample stored = StoredCounterexample.in(Path.of(word));
+            if (stored == null) {
+                return explainRun();
+            }
+            return stored.explain()
+                    .map(this::print)
+                    .orElseGet(() -> reportPassed("the counterexample no longer violates a check"));
         }
         List<String> explanations = WordExplanation.of(ReleasedNames.CHECKS.current(word), Terminal.textWidth());
         if (Library.has(word) && (seed != null || explanations.isEmpty())) {
@@ -152,9 +149,7 @@ final class ExplainCommand extends Subcommand {
         if (explanations.isEmpty()) {
             throw new UsageException(ScenarioSource.unknown("unknown code or name", word, WordExplanation.words()));
         }
-        PrintWriter out = out();
-        out.print(String.join("\n", explanations));
-        out.flush();
+        out().print(String.join("\n", explanations));
         return ExitCode.OK;
     }
 
@@ -167,15 +162,14 @@ final class ExplainCommand extends Subcommand {
             Draft.check(argument.folder(), OutputKind.RUN, RunFolder.EXPLANATION);
         }
         try (Interruption interruption = Interruption.watch()) {
-            ParseResult given = spec.commandLine().getParseResult();
-            boolean thresholds = given.hasMatchedOption("--points") || given.hasMatchedOption("--tries");
+            boolean thresholds = isGiven("--points") || isGiven("--tries");
             boolean isProgram = argument.subject().scenario().system().isExternal();
             long nanos = budget != null ? budget : thresholds ? Long.MAX_VALUE : DEFAULT_BUDGET_NANOS;
             long started = System.nanoTime();
             ProgressDisplay display = outputOptions.of(json).progress();
             RunExplainer explaining = new RunExplainer(
-                    isProgram && !given.hasMatchedOption("--points") ? POINTS_OF_A_PROGRAM : points,
-                    isProgram && !given.hasMatchedOption("--tries") ? TRIES_OF_A_PROGRAM : tries,
+                    isProgram && !isGiven("--points") ? POINTS_OF_A_PROGRAM : points,
+                    isProgram && !isGiven("--tries") ? TRIES_OF_A_PROGRAM : tries,
                     thresholds,
                     interruption
                             .cancelling(display.ofSearch("reruns"))
@@ -194,54 +188,22 @@ final class ExplainCommand extends Subcommand {
                 OutputFile.write(
                         argument.folder().resolve(RunFolder.EXPLANATION),
                         OutputKind.RUN,
-                        new ExplanationSummary(explanation.get()).json());
+                        ExplanationJson.of(explanation.get()));
             }
-            print(explanation.get());
-            return ExitCode.OK;
+            return print(explanation.get());
         }
     }
 
     private int reportPassed(String reason) {
-        outputOptions.of(json).report("nothing to explain: " + reason);
+        report("nothing to explain: " + reason);
         return ExitCode.INCONCLUSIVE;
     }
 
-    private void print(Explanation explanation) {
+    private int print(Explanation explanation) {
         CommandOutput output = outputOptions.of(json);
-        ExplanationSummary summary = new ExplanationSummary(explanation);
-        int width = Terminal.textWidth();
-        output.print(json ? List.of(summary.json()) : summary.lines(output.symbols(), width, output.verbose()));
-    }
-
-    /** Returns the trace of a counterexample in a folder; null if the folder is that of a run, or has no trace. */
-    private @Nullable TraceFile counterexample() {
-        Path trace = Path.of(word).resolve(RunFolder.TRACE);
-        if (!Files.isRegularFile(trace)) {
-            return null;
-        }
-        try {
-            TraceFile file = TraceFile.read(trace);
-            return file.counterexample() == null ? null : file;
-        } catch (IOException failed) {
-            throw new UsageException("cannot read " + trace + ": " + failed.getMessage(), failed);
-        } catch (UnreadableRunException none) {
-            throw new UsageException(none);
-        }
-    }
-
-    private int explainCounterexample(TraceFile file, RecordedPath path) {
-        Subject subject = ScenarioText.parseStored(file.path() + " (scenario)", file.source());
-        try {
-            PathTrace trace = new PathTrace(subject, file.seed(), path.extent(), path.steps());
-            Counterexample violated = trace.violation();
-            if (violated == null) {
-                return reportPassed("the counterexample no longer violates a check");
-            }
-            print(Explanation.of(subject.scenario(), trace, trace.result(violated, 0)));
-            return ExitCode.OK;
-        } catch (IllegalArgumentException impossible) {
-            throw new UsageException(
-                    "the steps of the counterexample are no longer possible: " + impossible.getMessage(), impossible);
-        }
+        ExplanationSummary summary =
+                new ExplanationSummary(explanation, output.symbols(), Terminal.textWidth(), output.verbose());
+        output.print(json ? List.of(ExplanationJson.of(explanation)) : summary.lines());
+        return ExitCode.OK;
     }
 }

@@ -18,6 +18,7 @@ import dev.orrery.scenarios.history.format.UnwritableHistoryException;
 import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.UnknownWord;
+import dev.orrery.scenarios.source.HistorySource;
 import dev.orrery.scenarios.source.RunArgument;
 import dev.orrery.scenarios.source.ScenarioSource;
 import dev.orrery.sim.history.History;
@@ -124,14 +125,15 @@ final class ExportCommand extends Subcommand {
         if (key != null) {
             throw new UsageException("--key works only with history formats, but " + to + " is a run format");
         }
-        if (argument.count() > 1) {
+        HistorySource source = argument.source();
+        if (source.count() > 1) {
             throw new UsageException("several files can only be a history, but " + to + " is a run format");
         }
-        if (argument.isHistory()) {
-            throw new UsageException(argument.name() + " is a history, but " + to
+        if (source.isHistory()) {
+            throw new UsageException(source.name() + " is a history, but " + to
                     + " is a run format; the history formats are " + String.join(", ", HistoryFormat.writable()));
         }
-        RunArgument run = RunArgument.read(argument.word(), seed);
+        RunArgument run = RunArgument.read(source.word(), seed);
         ProgressDisplay display = new ProgressDisplay(spec.commandLine().getErr(), false, Terminal.isError());
         ExportedRun exported = new ExportedRun(
                 seed == null ? run.folder() : null,
@@ -153,7 +155,7 @@ final class ExportCommand extends Subcommand {
                 .filter(HistoryFormat::isWritable)
                 .orElseThrow(() -> new UsageException(UnknownWord.message("cannot write the format", to, formats())
                         + " (" + String.join(", ", formats()) + ")"));
-        History history = ofKey(argument.read().history());
+        History history = ofKey(argument.source().read().history());
         StringBuilder text = new StringBuilder();
         try {
             format.write(history, text);

@@ -4,8 +4,6 @@ import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.Terminal;
-import dev.orrery.scenarios.document.JsonText;
-import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.language.UnknownWord;
 import dev.orrery.scenarios.listing.Listing;
 import dev.orrery.scenarios.listing.ListingDetails;
@@ -20,7 +18,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -84,7 +81,7 @@ final class ListCommand implements Runnable {
 
     @Override
     public void run() {
-        Optional<Listing> kind = arguments.stream().findFirst().flatMap(ListCommand::kind);
+        Optional<Listing> kind = arguments.stream().findFirst().flatMap(Listing::named);
         List<String> words = arguments.subList(kind.isPresent() ? 1 : 0, arguments.size());
         PrintWriter out = spec.commandLine().getOut();
         if (arguments.isEmpty() && !json) {
@@ -92,7 +89,7 @@ final class ListCommand implements Runnable {
         } else if (words.isEmpty()) {
             Listing listing = kind.orElse(Listing.SCENARIOS);
             if (json) {
-                out.print(JsonText.of(withReleasedNames(listing.all())));
+                out.print(Listing.json(listing.all()));
             } else {
                 List<Map<String, Object>> all = listing.all();
                 List<Map<String, Object>> shown = withoutCampaign(all);
@@ -105,36 +102,11 @@ final class ListCommand implements Runnable {
         out.flush();
     }
 
-    /** Returns a JSON value in which each check and topic has its released name. */
-    private static @Nullable Object withReleasedNames(@Nullable Object value) {
-        if (value instanceof Map<?, ?> item) {
-            Map<Object, @Nullable Object> released = new LinkedHashMap<>();
-            item.forEach((key, inner) -> released.put(key, withReleasedNames(inner)));
-            return released;
-        }
-        if (value instanceof List<?> items) {
-            return items.stream().map(ListCommand::withReleasedNames).toList();
-        }
-        return value instanceof String name
-                ? ReleasedNames.TOPICS.released(ReleasedNames.CHECKS.released(name))
-                : value;
-    }
-
-    private static Optional<Listing> kind(String word) {
-        if (word.equals("metrics")) {
-            return Optional.of(Listing.MEASURES);
-        }
-        return Arrays.stream(Listing.values())
-                .filter(kind -> kind.toString().equals(word))
-                .findFirst();
-    }
-
     /** Prints the items that mention all words, with a heading for each kind if there are several. */
     private void search(List<Listing> kinds, List<String> words, PrintWriter out) {
         Map<String, List<Map<String, Object>>> found = new LinkedHashMap<>();
         for (Listing kind : kinds) {
-            List<Map<String, Object>> items =
-                    kind.all().stream().filter(item -> mentions(item, words)).toList();
+            List<Map<String, Object>> items = kind.search(words);
             if (!items.isEmpty()) {
                 found.put(kind.toString(), items);
             }
@@ -150,8 +122,7 @@ final class ListCommand implements Runnable {
                                     + String.join(" and ", words));
         }
         if (json) {
-            out.print(JsonText.of(withReleasedNames(
-                    found.values().stream().flatMap(List::stream).toList())));
+            out.print(Listing.json(found.values().stream().flatMap(List::stream).toList()));
             return;
         }
         boolean wantsCampaign =
@@ -190,13 +161,6 @@ final class ListCommand implements Runnable {
         }
         String command = ("orrery list " + CAMPAIGN + " " + String.join(" ", words)).strip();
         Terminal.printFitted(Format.count(hidden, "campaign scenario") + " not shown; see: " + command, out);
-    }
-
-    private static boolean mentions(Map<String, Object> item, List<String> words) {
-        String text = (item.get("name") + " " + item.get("description") + " " + item.getOrDefault("topic", ""))
-                .toLowerCase(Locale.ROOT);
-        return words.stream()
-                .allMatch(word -> text.contains(ReleasedNames.CHECKS.current(word.toLowerCase(Locale.ROOT))));
     }
 
     /** Prints all items of a kind, those with topics below headings. */

@@ -1,11 +1,11 @@
 package dev.orrery.scenarios.cli;
 
-import dev.orrery.scenarios.cli.maelstrom.MaelstromOptions;
-import dev.orrery.scenarios.cli.maelstrom.MaelstromScenario;
+import dev.orrery.scenarios.cli.options.MaelstromOptions;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputFile;
 import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.maelstrom.MaelstromScenario;
 import dev.orrery.scenarios.source.ScenarioSource;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -95,7 +95,7 @@ final class MaelstromCommand extends Subcommand {
 
     @Override
     int execute() throws FolderException {
-        MaelstromScenario scenario = new MaelstromScenario(test);
+        MaelstromScenario scenario = test.scenario();
         if (seeds != null && (seed != null || open || paranoid)) {
             throw new UsageException(
                     "--seeds runs many seeds, but " + (open ? "--open" : paranoid ? "--paranoid" : "--seed")

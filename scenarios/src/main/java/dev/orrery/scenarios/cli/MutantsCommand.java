@@ -1,17 +1,15 @@
 package dev.orrery.scenarios.cli;
 
-import dev.orrery.algorithms.mutant.Mutant;
-import dev.orrery.algorithms.mutant.Mutants;
-import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.campaign.Campaign;
 import dev.orrery.scenarios.campaign.CampaignResult;
 import dev.orrery.scenarios.campaign.MutantFamily;
+import dev.orrery.scenarios.campaign.MutantOutcome;
+import dev.orrery.scenarios.campaign.MutantResults;
+import dev.orrery.scenarios.campaign.MutantSearch;
 import dev.orrery.scenarios.campaign.MutantsPage;
-import dev.orrery.scenarios.campaign.Search;
 import dev.orrery.scenarios.cli.options.JobsOption;
 import dev.orrery.scenarios.cli.options.OutputOptions;
 import dev.orrery.scenarios.cli.output.MutantsTable;
-import dev.orrery.scenarios.corpus.SavedCase;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputFile;
 import dev.orrery.scenarios.folder.OutputKind;
@@ -19,17 +17,13 @@ import dev.orrery.scenarios.invocation.Invocation;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.UnknownWord;
-import dev.orrery.scenarios.result.Verdict;
-import dev.orrery.scenarios.shrink.ShrinkResult;
-import dev.orrery.scenarios.shrink.Shrinker;
+import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.source.ScenarioText;
 import dev.orrery.sim.Progress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -68,9 +62,6 @@ final class MutantsCommand extends Subcommand {
     /** The file with the results. */
     private static final String RESULT = "mutants.json";
 
-    /** The maximum number of runs for shrinking without {@code --shrink}. */
-    private static final int QUICK_MAX_RUNS = 200;
-
     /** The maximum number of earlier runs; more would take months. */
     private static final long MAX_SKIPPED = 1_000_000_000;
 
@@ -105,9 +96,6 @@ final class MutantsCommand extends Subcommand {
                             + " or the campaign if omitted. With --correct, runs only variations.")
     private @Nullable String hunt;
 
-    /** The scenario of {@link #hunt}; null for those of the campaign. */
-    private @Nullable Scenario base;
-
     @Option(
             names = "--seeds",
             paramLabel = "N",
@@ -128,7 +116,7 @@ final class MutantsCommand extends Subcommand {
     @Option(
             names = "--shrink",
             description = "Shrink each failed run to a minimal case. Without this option, shrinking stops after "
-                    + QUICK_MAX_RUNS + " runs.")
+                    + MutantSearch.QUICK_MAX_RUNS + " runs.")
     private boolean shrink;
 
     @Option(names = "--json", description = "Print the results as JSON instead of text.")
@@ -156,26 +144,31 @@ final class MutantsCommand extends Subcommand {
             return ExitCode.OK;
         }
         checkOptions();
-        if (hunt != null && !hunt.isEmpty()) {
-            base = ScenarioText.read(hunt).parse(null, Overrides.NONE).subject().scenario();
-        }
-        Path result = out.resolve("mutants").resolve(RESULT);
+        Subject base = hunt == null || hunt.isEmpty()
+                ? null
+                : ScenarioText.read(hunt).parse(null, Overrides.NONE).subject();
+        Path directory = out.resolve("mutants");
+        Campaign.RunRange range = new Campaign.RunRange(after, seeds);
+        MutantSearch search = new MutantSearch(
+                base == null ? null : base.scenario(), correct, hunt != null, shrink, range, jobs.count(), directory);
+        Path result = directory.resolve(RESULT);
         OutputFile.check(result, OutputKind.SUMMARY);
-        MutantsTable table = new MutantsTable(outputOptions.of(json), correct);
+        MutantResults results = new MutantResults(correct);
+        MutantsTable table = new MutantsTable(outputOptions.of(json), correct, results);
         try (Interruption interruption = Interruption.watch()) {
             for (MutantFamily each : family == null ? List.of(MutantFamily.values()) : List.of(family)) {
-                for (String code : codes(each)) {
-                    search(each, code, table, interruption);
+                for (String code : search.codes(each, codes)) {
+                    search(search, each, code, table, interruption);
                 }
             }
             if (interruption.isRequested() && Files.exists(result)) {
                 Invocation.report(
                         "this campaign was interrupted, so " + result + " still contains the earlier campaign");
             } else {
-                OutputFile.write(result, OutputKind.SUMMARY, table.document());
+                OutputFile.write(result, OutputKind.SUMMARY, results.document());
             }
             table.end();
-            return ExitCode.of(table.isAsExpected() ? Verdict.PASS : Verdict.FAIL, interruption.isRequested());
+            return ExitCode.of(results.verdict(), interruption.isRequested());
         }
     }
 
@@ -205,35 +198,17 @@ final class MutantsCommand extends Subcommand {
         }
     }
 
-    private List<String> codes(MutantFamily each) {
-        if (correct) {
-            return List.of(Mutants.NONE);
-        }
-        return each.mutants().stream()
-                .<String>map(Mutant::code)
-                .filter(code -> codes.isEmpty() || codes.contains(code))
-                .filter(code -> base == null || Campaign.canPlant(code, base))
-                .toList();
-    }
-
-    private void search(MutantFamily each, String code, MutantsTable table, Interruption interruption)
+    private void search(
+            MutantSearch search, MutantFamily each, String code, MutantsTable table, Interruption interruption)
             throws FolderException {
         if (interruption.isRequested()) {
             return;
         }
         Progress progress = interruption.cancelling(table.begin(each, code));
-        Campaign.RunRange range = new Campaign.RunRange(after, seeds);
-        Map<String, Scenario> scenarios = base == null ? Campaign.scenarios(each) : Map.of(base.name(), base);
-        Search search = hunt == null ? Search.MIXED : correct ? Search.VARIED : Search.WRITTEN;
-        CampaignResult finding = Campaign.run(scenarios, search, code, range, jobs.count(), progress);
-        CampaignResult hunted = search == Search.WRITTEN && finding.complete()
-                ? Campaign.run(scenarios, Search.VARIED, code, range, jobs.count(), progress)
-                : null;
-        CampaignResult.Failure failure = finding.failure();
-        ShrinkResult shrunk = failure != null && (hunted == null || shrink) ? shrunk(failure, interruption) : null;
-        String name = (correct ? each + "-" : "") + code;
-        table.add(each, save(finding, shrunk, name), hunted == null ? null : save(hunted, null, name + "-hunt"));
-        if (coverage && failure == null) {
+        MutantOutcome outcome = search.run(each, code, progress);
+        table.add(outcome);
+        CampaignResult finding = outcome.first().result();
+        if (coverage && finding.failure() == null) {
             table.printHoles(each, finding.holes());
         }
         if (!finding.complete()) {
@@ -241,35 +216,5 @@ final class MutantsCommand extends Subcommand {
                     + (after + finding.runs()) + " --seeds " + (seeds - finding.runs())
                     + (hunt == null ? "" : (" --hunt " + hunt).stripTrailing()));
         }
-    }
-
-    private @Nullable ShrinkResult shrunk(CampaignResult.Failure failure, Interruption interruption) {
-        int maxRuns = shrink ? Shrinker.DEFAULT_MAX_RUNS : QUICK_MAX_RUNS;
-        Optional<ShrinkResult> shrunk = Shrinker.shrink(
-                failure.subject(), failure.seed(), maxRuns, Shrinker.Listener.of(interruption.progress()));
-        // A smaller case may fail for another reason, such as too few servers.
-        return shrunk.filter(small ->
-                        correct || !Campaign.failsWithoutBug(small.subject().scenario(), small.seed()))
-                .orElse(null);
-    }
-
-    /** Writes the failed runs of a campaign as scenarios, to files whose names start with {@code name}. */
-    private MutantsTable.Saved save(CampaignResult result, @Nullable ShrinkResult shrunk, String name)
-            throws FolderException {
-        CampaignResult.Failure failure = result.failure();
-        CampaignResult.Failure unconfirmed = result.firstUnconfirmed();
-        return new MutantsTable.Saved(
-                result,
-                shrunk,
-                failure == null ? null : write(name, shrunk == null ? failure.asScenario() : SavedCase.text(shrunk)),
-                unconfirmed == null
-                        ? null
-                        : write(name + "-without-bug", unconfirmed.withoutBug().asScenario()));
-    }
-
-    private Path write(String name, String scenario) throws FolderException {
-        Path file = out.resolve("mutants").resolve(name + ".yaml");
-        OutputFile.write(file, OutputKind.SUMMARY, scenario);
-        return file;
     }
 }

@@ -102,9 +102,9 @@ final class PlaceCommand extends Subcommand {
         } catch (IllegalArgumentException noHash) {
             throw new UsageException(String.valueOf(noHash.getMessage()));
         } catch (KeyFileException invalid) {
-            throw keyOptions.invalid(invalid);
+            throw keyOptions.file().invalid(invalid);
         } catch (IOException failed) {
-            throw keyOptions.unreadable(failed);
+            throw keyOptions.file().unreadable(failed);
         }
         return ExitCode.OK;
     }
@@ -137,7 +137,7 @@ final class PlaceCommand extends Subcommand {
 
     private void placeKeys(ChosenPlacement chosen, int replicas, OutputStream out)
             throws IOException, KeyFileException {
-        try (InputStream file = readsFile() ? keyOptions.open() : InputStream.nullInputStream()) {
+        try (InputStream file = readsFile() ? keyOptions.prompted().open() : InputStream.nullInputStream()) {
             KeyReader reader = keyOptions.field() == null
                     ? KeyReader.wholeLines(file, "choose the key with --field, or confirm with --field line")
                     : KeyReader.open(file, new KeyFields(keyOptions.field(), KeyFields.NONE, KeyFields.NONE, null));
@@ -154,9 +154,10 @@ final class PlaceCommand extends Subcommand {
             String summary = chosen.then() == null ? lines.printNodes(all) : lines.printMoves(all, chosen.then());
             out.flush();
             if (!reader.isPlainList()) {
-                report(keyOptions.name() + ": " + reader.description());
+                report(keyOptions.file().name() + ": " + reader.description());
             }
-            reader.warnings().forEach(warning -> report("warning: " + keyOptions.name() + ": " + warning));
+            reader.warnings()
+                    .forEach(warning -> report("warning: " + keyOptions.file().name() + ": " + warning));
             if (chosen.then() != null || keyOptions.hasFile()) {
                 report(summary);
             }

@@ -1,7 +1,6 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.algorithms.proxy.LoadBalancer;
-import dev.orrery.reports.text.TextFile;
 import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.browser.Browser;
 import dev.orrery.scenarios.browser.PlayPage;
@@ -13,9 +12,9 @@ import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.source.InputFile;
 import dev.orrery.scenarios.source.RunArgument;
 import dev.orrery.sim.random.Seed;
-import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -147,11 +146,7 @@ final class PlayCommand extends Subcommand {
         if (seed != null || !Files.exists(plan)) {
             return ScenarioWriter.write(run.subject().scenario().withSeed(run.seed()));
         }
-        try {
-            return TextFile.read(plan);
-        } catch (IOException failed) {
-            throw FolderException.of("read", plan, failed);
-        }
+        return InputFile.read(plan);
     }
 
     private void requirePlayable(Subject subject) {

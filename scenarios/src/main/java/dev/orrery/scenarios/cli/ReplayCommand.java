@@ -1,38 +1,26 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.run.RunFolderException;
-import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.cli.options.OutputOptions;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
-import dev.orrery.scenarios.cli.output.ReplayReport;
 import dev.orrery.scenarios.cli.output.ReplaySummary;
 import dev.orrery.scenarios.cli.output.StatusSymbols;
 import dev.orrery.scenarios.corpus.Corpus;
 import dev.orrery.scenarios.corpus.SimilarRuns;
 import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.folder.MountChecksums;
 import dev.orrery.scenarios.folder.OutputFile;
 import dev.orrery.scenarios.folder.OutputKind;
-import dev.orrery.scenarios.folder.ProgramHash;
 import dev.orrery.scenarios.folder.RunFolder;
-import dev.orrery.scenarios.folder.SavedRun;
-import dev.orrery.scenarios.folder.StoredComparison;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.replay.Replay;
-import dev.orrery.scenarios.replay.TraceFile;
 import dev.orrery.scenarios.replay.UnreadableRunException;
-import dev.orrery.scenarios.result.RunResult;
-import dev.orrery.scenarios.result.Verdict;
-import dev.orrery.scenarios.run.Subject;
-import dev.orrery.scenarios.source.ScenarioText;
-import dev.orrery.scenarios.version.Version;
+import dev.orrery.scenarios.rerun.RecordedRun;
+import dev.orrery.scenarios.rerun.ReplayReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -93,12 +81,6 @@ final class ReplayCommand extends Subcommand {
     @Mixin
     private OutputOptions outputOptions = new OutputOptions();
 
-    /** Possible reasons for a difference, other than a run that is not deterministic. */
-    private final List<String> notes = new ArrayList<>();
-
-    private final List<String> compared = new ArrayList<>(List.of("digest"));
-    private final List<String> skipped = new ArrayList<>();
-
     @Override
     int execute() throws UnreadableRunException, RunFolderException, FolderException {
         if (similar != null && similar < 0) {
@@ -107,53 +89,23 @@ final class ReplayCommand extends Subcommand {
         if (junit != null) {
             OutputFile.check(junit, OutputKind.JUNIT);
         }
+        CommandOutput output = outputOptions.of(json);
+        ReplayReport report = new ReplayReport();
         try (Interruption interruption = Interruption.watch()) {
             List<Path> cases = cases();
-            if (!cases.isEmpty()) {
-                ReplayReport report = new ReplayReport();
-                Verdict verdict = new SavedCaseReplay(output(), report, similar).run(cases, interruption);
-                return verdict == null ? ExitCode.INTERRUPTED : end(report, verdict, ExitCode.of(verdict));
+            int exitCode = cases.isEmpty()
+                    ? replayRun(report, output, interruption)
+                    : new SavedCaseReplay(output, report, similar).run(cases, interruption);
+            if (exitCode != ExitCode.INTERRUPTED && json) {
+                output.print(List.of(report.json()));
             }
-            Replay replay = Files.isRegularFile(trace()) ? replayTrace(interruption) : replayResult(interruption);
-            if (interruption.isRequested()) {
-                return ExitCode.INTERRUPTED;
+            if (exitCode != ExitCode.INTERRUPTED && junit != null) {
+                OutputFile.write(junit, OutputKind.JUNIT, report.junit());
             }
-            if (replay instanceof Replay.Same same && Files.isDirectory(run)) {
-                StoredComparison files = StoredComparison.of(run, same.run());
-                compared.addAll(files.compared());
-                skipped.addAll(files.skipped());
-                replay = Objects.requireNonNullElse(files.difference(), replay);
-            }
-            if (!json) {
-                output().print(lines(replay, output().symbols()));
-            }
-            return end(replay);
+            return exitCode;
         } catch (IOException failed) {
-            FolderException reason = FolderException.of("read", run, failed);
-            throw new UsageException(reason);
+            throw new UsageException(FolderException.of("read", run, failed));
         }
-    }
-
-    private List<String> lines(Replay replay, StatusSymbols symbols) {
-        return ReplaySummary.lines(replay, compared, skipped, notes, symbols);
-    }
-
-    private int end(Replay replay) throws FolderException {
-        ReplayReport report = new ReplayReport();
-        ReplaySummary.Outcome outcome = ReplaySummary.outcome(replay);
-        String details = String.join("\n", lines(replay, StatusSymbols.plain()));
-        report.add(run.toString(), outcome.verdict(), outcome, details);
-        return end(report, outcome.verdict(), ExitCode.of(replay));
-    }
-
-    private int end(ReplayReport report, Verdict verdict, int exitCode) throws FolderException {
-        if (json) {
-            output().print(List.of(report.json(verdict)));
-        }
-        if (junit != null) {
-            OutputFile.write(junit, OutputKind.JUNIT, report.junit());
-        }
-        return exitCode;
     }
 
     /** Returns the saved cases of the argument; an empty list if it is a run. */
@@ -165,62 +117,21 @@ final class ReplayCommand extends Subcommand {
         return isRun ? List.of() : new Corpus(run).files();
     }
 
-    private Path trace() {
-        return Files.isDirectory(run) ? run.resolve(RunFolder.TRACE) : run;
-    }
-
-    private Replay replayTrace(Interruption interruption) throws IOException, UnreadableRunException {
-        TraceFile file = TraceFile.read(trace());
-        Subject subject = ScenarioText.parseStored(file.path() + " (scenario)", file.source());
-        TraceFile.End end = file.end();
-        if (end != null && !end.intact()) {
-            notes.add("the trace was changed after the run: its hash does not match");
-        }
-        compared.add(String.valueOf(file.path().getFileName()));
-        compareOrigin(file.orrery(), file.sha256(), subject);
-        ProgressDisplay display = output().progress();
-        Replay replay = Replay.of(file, subject, interruption.cancelling(display.ofRun()));
+    private int replayRun(ReplayReport report, CommandOutput output, Interruption interruption)
+            throws IOException, UnreadableRunException, RunFolderException {
+        RecordedRun recorded = new RecordedRun(run);
+        ProgressDisplay display = output.progress();
+        Replay replay = recorded.replay(interruption.cancelling(display.ofRun()));
         display.end();
-        return withChangedMounts(replay, subject);
-    }
-
-    private Replay replayResult(Interruption interruption) throws IOException, RunFolderException {
-        Path result = run.resolve(RunFolder.RESULT);
-        Path scenario = run.resolve(RunFolder.SCENARIO);
-        if (!Files.isRegularFile(result) || !Files.isRegularFile(scenario)) {
-            throw new UsageException(
-                    Files.exists(run)
-                            ? run + " is not a complete run: it has neither a trace nor a result with its scenario"
-                            : run + " does not exist");
+        if (interruption.isRequested()) {
+            return ExitCode.INTERRUPTED;
         }
-        RunResult recorded = SavedRun.result(run);
-        Subject subject = ScenarioText.parseStored(scenario.toString(), TextFile.read(scenario));
-        skipped.add("message contents: the run has no trace, which `run --trace` records");
-        compareOrigin(recorded.source().version(), recorded.source().sha256(), subject);
-        ProgressDisplay display = output().progress();
-        Replay replay = Replay.of(recorded, subject, interruption.cancelling(display.ofRun()));
-        display.end();
-        return withChangedMounts(replay, subject);
-    }
-
-    private Replay withChangedMounts(Replay replay, Subject subject) throws IOException {
-        MountChecksums.change(trace().resolveSibling("."), subject.scenario(), replay instanceof Replay.Different)
-                .ifPresent(notes::add);
-        return replay;
-    }
-
-    private void compareOrigin(String writtenBy, String sha256, Subject subject) throws IOException {
-        String version = Version.current().stamp();
-        if (!writtenBy.equals(version)) {
-            notes.add("the run was recorded by orrery " + writtenBy + "; this is " + version);
+        if (!json) {
+            output.print(ReplaySummary.lines(recorded, replay, output.symbols()));
         }
-        if (!sha256.equals(subject.sha256())) {
-            notes.add("the scenario was changed after the run: its hash does not match");
-        }
-        ProgramHash.change(trace().resolveSibling("."), subject.scenario()).ifPresent(notes::add);
-    }
-
-    private CommandOutput output() {
-        return outputOptions.of(json);
+        RecordedRun.Outcome outcome = RecordedRun.outcome(replay);
+        String details = String.join("\n", ReplaySummary.lines(recorded, replay, StatusSymbols.plain()));
+        report.add(run.toString(), outcome.verdict(), outcome, details);
+        return ExitCode.of(replay);
     }
 }

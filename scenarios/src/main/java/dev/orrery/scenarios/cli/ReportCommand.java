@@ -9,7 +9,6 @@ import dev.orrery.reports.latency.RequestTable;
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.Threshold;
-import dev.orrery.scenarios.cli.options.HistoryArgument;
 import dev.orrery.scenarios.cli.options.LogFormatOption;
 import dev.orrery.scenarios.cli.options.OpenOption;
 import dev.orrery.scenarios.cli.options.OutputOptions;
@@ -26,6 +25,7 @@ import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.log.LogOptions;
 import dev.orrery.scenarios.measured.MeasurementException;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.source.HistorySource;
 import dev.orrery.scenarios.source.ScenarioSource;
 import java.io.IOException;
 import java.io.InputStream;
@@ -126,7 +126,7 @@ final class ReportCommand extends Subcommand {
         if (Files.notExists(first) && !words.get(0).equals(ScenarioSource.STANDARD_INPUT)) {
             throw new UsageException("the file or directory " + first + " does not exist");
         }
-        if (Files.isDirectory(first) && !HistoryArgument.isStore(first)) {
+        if (Files.isDirectory(first) && !HistorySource.isStore(first)) {
             rejectLogOptions("a directory of runs");
             return show(reportRuns(first), Verdict.PASS);
         }
@@ -184,7 +184,7 @@ final class ReportCommand extends Subcommand {
 
     private Path reportHistory(@Nullable InputStream piped, @Nullable LatencyUnit unit, Path target)
             throws FolderException, UnreadableFileException {
-        HistoryArgument argument = HistoryArgument.of(words, format);
+        HistorySource argument = new HistorySource(words, format);
         TimedHistory history;
         try {
             history = TimedHistory.of(argument.readLatencies(unit == null ? "" : unit.toString(), piped), unit);

@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.cli;
 
-import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.OutputOptions;
@@ -11,9 +10,7 @@ import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.cli.output.ShrinkSummary;
 import dev.orrery.scenarios.cli.output.Terminal;
-import dev.orrery.scenarios.corpus.InvalidCaseException;
-import dev.orrery.scenarios.corpus.SavedCase;
-import dev.orrery.scenarios.folder.Draft;
+import dev.orrery.scenarios.corpus.ShrunkCase;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputFile;
 import dev.orrery.scenarios.folder.OutputKind;
@@ -24,7 +21,6 @@ import dev.orrery.scenarios.shrink.Shrinker;
 import dev.orrery.scenarios.source.RunArgument;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -127,58 +123,24 @@ final class ShrinkCommand extends Subcommand {
                         }
                     });
             display.end();
+            String name = argument.subject().scenario().name();
             if (shrunk.isEmpty()) {
-                return reportPassed(argument);
+                report("nothing to shrink: " + name + " with seed "
+                        + argument.seed().brief() + " does not fail");
+                return ExitCode.INCONCLUSIVE;
             }
 
-            ShrinkSummary summary =
-                    new ShrinkSummary(argument.subject().scenario().name(), shrunk.get(), file);
-            boolean keepsEarlier = holdsSmallerCase(file, shrunk.get());
-            if (!keepsEarlier) {
-                write(file, out == null ? SavedCase.text(shrunk.get()) : SavedCase.text(shrunk.get(), file), summary);
-            }
+            ShrunkCase found = new ShrunkCase(name, shrunk.get(), file);
+            boolean isSaved = found.save(/* inRun= */ out == null);
+            ShrinkSummary summary = new ShrinkSummary(name, shrunk.get(), file);
             output.print(
-                    json ? List.of(summary.json()) : summary.lines(argument.seed(), output.symbols(), output.quiet()));
-            if (keepsEarlier) {
+                    json ? List.of(found.json()) : summary.lines(argument.seed(), output.symbols(), output.quiet()));
+            if (!isSaved) {
                 output.report("this search stopped early, so " + file
                         + " still contains the smaller case from an earlier" + " search");
             }
             return ExitCode.of(Verdict.PASS, interruption.isRequested());
         }
-    }
-
-    private void write(Path file, String scenario, ShrinkSummary summary) throws FolderException {
-        if (out != null) {
-            OutputFile.write(file, OutputKind.CASE, scenario);
-            return;
-        }
-        try (Draft draft = Draft.begin(file.resolveSibling(""), OutputKind.CASE)) {
-            draft.write(RunFolder.SHRUNK, scenario);
-            draft.write(RunFolder.SHRINKING, summary.json());
-            draft.commit();
-        }
-    }
-
-    /** Returns whether a search that was cut short would replace a smaller case of the same failure. */
-    private static boolean holdsSmallerCase(Path file, ShrinkResult shrunk) {
-        if (shrunk.atFixedPoint() || !Files.isRegularFile(file)) {
-            return false;
-        }
-        try {
-            SavedCase earlier = SavedCase.read(file.toString(), TextFile.read(file));
-            return earlier.subject() != null
-                    && Shrinker.size(earlier.subject(), earlier.seed(), shrunk.signature())
-                            .filter(size -> size.decisions() < shrunk.after().decisions())
-                            .isPresent();
-        } catch (InvalidCaseException | IOException unreadable) {
-            return false;
-        }
-    }
-
-    private int reportPassed(RunArgument argument) {
-        report("nothing to shrink: " + argument.subject().scenario().name() + " with seed "
-                + argument.seed().brief() + " does not fail");
-        return ExitCode.INCONCLUSIVE;
     }
 
     private Path target(RunArgument argument) {

@@ -11,7 +11,6 @@ import dev.orrery.scenarios.cli.options.SweepEngineOptions;
 import dev.orrery.scenarios.cli.output.PctGuarantee;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.cli.output.SweepOutput;
-import dev.orrery.scenarios.corpus.Corpus;
 import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.NotDeterministicException;
@@ -21,16 +20,13 @@ import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.Overrides;
-import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.run.PctEstimates;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.scenarios.seeds.SeedRange;
-import dev.orrery.scenarios.shrink.Shrinker;
 import dev.orrery.scenarios.source.ScenarioArgument;
 import dev.orrery.scenarios.source.ScenarioText;
 import dev.orrery.scenarios.sweep.FailureFolders;
-import dev.orrery.scenarios.sweep.Group;
 import dev.orrery.scenarios.sweep.JUnitReport;
 import dev.orrery.scenarios.sweep.Part;
 import dev.orrery.scenarios.sweep.Summary;
@@ -38,11 +34,9 @@ import dev.orrery.scenarios.sweep.SummaryJson.Pace;
 import dev.orrery.scenarios.sweep.Sweep;
 import dev.orrery.scenarios.sweep.SweepFolder;
 import dev.orrery.scenarios.sweep.SweepPlan;
-import dev.orrery.scenarios.version.Version;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.schedule.Schedule;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
@@ -196,10 +190,11 @@ final class SweepCommand extends Subcommand {
         // Events are counted in the run of the first seed of the whole sweep, so that all parts use the same number.
         ScenarioArgument argument =
                 scheduler.apply(named, subject -> PctEstimates.events(subject, new Seed(seeds.first())));
-        SweepPlan plan = plan(argument);
+        SweepPlan plan =
+                SweepPlan.of(argument.folder(), argument.subject(), seeds).part(shard.part(), shard.of());
         SweepFolder folder = SweepFolder.of(out, plan);
         folder.check();
-        Part state = startingState(folder, plan);
+        Part state = resume ? folder.resume(plan) : Part.begin(plan);
         SweepOutput output = new SweepOutput(outputOptions.of(json));
         output.begin(argument.subject(), plan);
         if (!resume && folder.earlier() > 0 && folder.earlier() < plan.range().count()) {
@@ -241,10 +236,9 @@ final class SweepCommand extends Subcommand {
         }
         writeJUnit(summary, reproduction, pace);
         if (summary.ending() != Ending.INTERRUPTED) {
+            FailureFolders failures = new FailureFolders(argument, out, interruption.progress());
             try {
-                for (Path run : new FailureFolders(argument, out, interruption.progress()).write(summary)) {
-                    output.printPath("run", run);
-                }
+                failures.write(summary).forEach(run -> output.printPath("run", run));
             } catch (NotDeterministicException different) {
                 output.notDeterministic(different);
                 return ExitCode.NOT_DETERMINISTIC;
@@ -252,45 +246,17 @@ final class SweepCommand extends Subcommand {
             Path cases = corpus != null || !hunt
                     ? corpus
                     : out.resolve(argument.folder()).resolve("cases");
-            saveFailures(cases, argument.subject(), summary, output, interruption);
+            if (cases != null) {
+                failures.saveCases(summary, cases, file -> output.printPath("case", file), output::printNote);
+            }
         }
         return ExitCode.of(summary);
     }
 
-    private static void saveFailures(
-            @Nullable Path folder, Subject subject, Summary summary, SweepOutput output, Interruption interruption)
-            throws FolderException {
-        if (folder != null) {
-            Corpus cases = new Corpus(folder);
-            try {
-                for (Group failure : summary.failures()) {
-                    if (interruption.isRequested() || failure.signature().isCrash()) {
-                        continue;
-                    }
-                    if (cases.contains(failure.signature())) {
-                        output.printNote(
-                                "no case was saved for " + failure.signature().check() + ", because " + folder
-                                        + " has one that fails in the same way");
-                    } else {
-                        cases.save(
-                                        subject,
-                                        new Seed(failure.shortest()),
-                                        Shrinker.DEFAULT_MAX_RUNS,
-                                        interruption.progress())
-                                .ifPresent(file -> output.printPath("case", file));
-                    }
-                }
-            } catch (IOException failed) {
-                throw FolderException.of("save a failure in", folder, failed);
-            }
-        }
-    }
-
     private Part sweep(Subject subject, SweepFolder folder, Part state, SweepOutput output, Interruption interruption)
             throws FolderException {
-        ProgressDisplay display = output.progress();
-        Progress progress = display.ofSteps("seeds", state.done());
-        try {
+        try (ProgressDisplay display = output.progress()) {
+            Progress progress = display.ofSteps("seeds", state.done());
             return Sweep.resume(
                     subject, state, new Sweep.Limits(jobs.count(), failFast, timeLimit), new Sweep.Listener() {
                         @Override
@@ -313,8 +279,6 @@ final class SweepCommand extends Subcommand {
                             folder.save(done, part);
                         }
                     });
-        } finally {
-            display.end();
         }
     }
 
@@ -337,32 +301,6 @@ final class SweepCommand extends Subcommand {
             throw new UsageException("missing required parameter: SCENARIO");
         }
         return scenario;
-    }
-
-    private SweepPlan plan(ScenarioArgument argument) {
-        Subject subject = argument.subject();
-        return new SweepPlan(
-                argument.folder(),
-                subject.overrides().arguments(),
-                subject.sha256(),
-                Version.current().stamp(),
-                subject.scenario().expectedFailure().orElse(RunOutcome.PASS),
-                subject.scenario().goals(),
-                seeds,
-                shard.part(),
-                shard.of());
-    }
-
-    /** Returns the state from which the sweep starts: that of an earlier command if it is resumed. */
-    private Part startingState(SweepFolder folder, SweepPlan plan) throws FolderException {
-        if (!resume) {
-            return Part.begin(plan);
-        }
-        try {
-            return folder.read(plan);
-        } catch (IllegalArgumentException other) {
-            throw new UsageException("cannot resume from " + folder.part() + ": " + other.getMessage(), other);
-        }
     }
 
     private void writeJUnit(Summary summary, Function<Seed, Reproduction> reproduction, Pace pace)

@@ -1,17 +1,16 @@
 package dev.orrery.scenarios.cli;
 
-import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.cli.options.OutputOptions;
 import dev.orrery.scenarios.cli.output.SweepOutput;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.source.InputFile;
 import dev.orrery.scenarios.sweep.Merge;
 import dev.orrery.scenarios.sweep.Merge.MergeException;
 import dev.orrery.scenarios.sweep.Part;
 import dev.orrery.scenarios.sweep.PartFile;
 import dev.orrery.scenarios.sweep.Summary;
 import dev.orrery.scenarios.sweep.SweepFolder;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,9 +86,7 @@ final class SweepMergeCommand extends Subcommand {
 
     private Part read(Path file) throws FolderException {
         try {
-            return PartFile.read(TextFile.read(file));
-        } catch (IOException failed) {
-            throw FolderException.of("read", file, failed);
+            return PartFile.read(InputFile.read(file));
         } catch (IllegalArgumentException noPart) {
             throw new UsageException("cannot merge " + file + ": " + noPart.getMessage(), noPart);
         }

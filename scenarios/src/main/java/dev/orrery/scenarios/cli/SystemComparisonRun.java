@@ -87,20 +87,13 @@ record SystemComparisonRun(
         String reproduce =
                 argument.reproductions(run.base(), options).apply(seed).anywhere();
         String name = argument.folder() + "-on-" + String.join("-and-", systems);
-        try (RunFolder folder = RunFolder.begin(run.base(), name, seed)) {
-            folder.write(RunFolder.REPORT, page -> page.append(comparison.page(reproduce)));
-            folder.finish();
-        }
+        Path page = comparison.write(run.base(), name, reproduce);
         CommandOutput output = run.output();
         if (output.json()) {
             output.printDocument(comparison.json());
         } else {
             output.print(comparison.table());
-            output.printField(
-                    "report",
-                    RunFolder.path(run.base(), name, seed)
-                            .resolve(RunFolder.REPORT)
-                            .toString());
+            output.printField("report", page.toString());
         }
     }
 }

@@ -2,7 +2,6 @@ package dev.orrery.scenarios.cli;
 
 import dev.orrery.scenarios.cli.options.OverrideOption;
 import dev.orrery.scenarios.cli.output.Terminal;
-import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.InputNotes;
 import dev.orrery.scenarios.language.Overrides;
@@ -10,13 +9,12 @@ import dev.orrery.scenarios.language.Problem;
 import dev.orrery.scenarios.language.ProblemReport;
 import dev.orrery.scenarios.language.SourceText;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.source.ProblemsJson;
 import dev.orrery.scenarios.source.ScenarioText;
 import java.io.PrintWriter;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -77,7 +75,7 @@ final class ValidateCommand extends Subcommand {
         }
         PrintWriter out = out();
         if (json) {
-            out.print(JsonText.of(problems.stream().map(ValidateCommand::json).toList()));
+            out.print(ProblemsJson.of(problems));
         } else {
             good.forEach(out::println);
             Terminal.printFitted(new ProblemReport(sources, problems).text(), out);
@@ -94,16 +92,5 @@ final class ValidateCommand extends Subcommand {
         Overrides values = override.values(text.text());
         override.warnOfUnusedFiles();
         return text.reading(values);
-    }
-
-    private static Map<String, Object> json(Problem problem) {
-        Map<String, Object> object = new LinkedHashMap<>();
-        object.put("file", problem.file());
-        object.put("line", problem.line());
-        object.put("column", problem.column());
-        object.put("code", problem.code().id());
-        object.put("message", problem.message());
-        object.put("suggestion", problem.suggestion());
-        return object;
     }
 }

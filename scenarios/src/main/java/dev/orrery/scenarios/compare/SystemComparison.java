@@ -9,11 +9,14 @@ import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.time.Durations;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -56,12 +59,21 @@ public record SystemComparison(Scenario scenario, Seed seed, List<SystemResult> 
                 messages == null ? "-" : String.format(Locale.ROOT, "%.2f", messages));
     }
 
+    /** Writes the HTML report to a run directory with the given name, and returns its path. */
+    public Path write(Path base, String name, String reproduce) throws FolderException {
+        try (RunFolder folder = RunFolder.begin(base, name, seed)) {
+            folder.write(RunFolder.REPORT, out -> out.append(page(reproduce)));
+            folder.finish();
+            return folder.path().resolve(RunFolder.REPORT);
+        }
+    }
+
     /**
      * Returns a page with the table, and with throughput and latency of all systems in one chart each.
      *
      * @param reproduce the command that repeats the comparison
      */
-    public String page(String reproduce) {
+    private String page(String reproduce) {
         String systems = results.stream().map(SystemResult::system).collect(Collectors.joining(" and "));
         return new StudyPage(
                         scenario.name() + " on " + systems,

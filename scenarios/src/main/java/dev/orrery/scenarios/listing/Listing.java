@@ -5,6 +5,8 @@ import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.StudySpec;
+import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.history.HistoryChecker;
 import dev.orrery.scenarios.history.format.HistoryFormat;
 import dev.orrery.scenarios.language.form.Key;
@@ -13,22 +15,22 @@ import dev.orrery.scenarios.language.keys.DriverKeys;
 import dev.orrery.scenarios.language.keys.FaultKeys;
 import dev.orrery.scenarios.language.keys.PlannedOperationKeys;
 import dev.orrery.scenarios.language.keys.Profile;
-import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.library.Library;
+import dev.orrery.scenarios.source.ScenarioText;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.workload.WorkloadProvider;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The kinds of items that {@code orrery list} shows. */
 public enum Listing {
@@ -152,43 +154,70 @@ public enum Listing {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    private static Map<String, Object> scenario(String name, String topic) {
-        try (InputStream in = Library.open(name)) {
-            Scenario scenario = ScenarioReader.read(name, in).scenario();
-            if (scenario == null) {
-                throw new IllegalStateException(
-                        "the bundled scenario " + name + " has errors: orrery validate " + name);
-            }
-            return item(
-                    name,
-                    scenario.description(),
-                    "system",
-                    scenario.system().provider().name(),
-                    "expect",
-                    scenario.expectedFailure().orElse("pass"),
-                    "topic",
-                    topic);
-        } catch (IOException broken) {
-            throw new UncheckedIOException("cannot read the bundled scenario " + name, broken);
+    /** Returns the kind that a word names. */
+    public static Optional<Listing> named(String word) {
+        if (word.equals("metrics")) {
+            return Optional.of(Listing.MEASURES);
         }
+        return Arrays.stream(Listing.values())
+                .filter(kind -> kind.toString().equals(word))
+                .findFirst();
+    }
+
+    /** Returns the items that mention all words. */
+    public List<Map<String, Object>> search(List<String> words) {
+        return all().stream().filter(item -> mentions(item, words)).toList();
+    }
+
+    private static boolean mentions(Map<String, Object> item, List<String> words) {
+        String text = (item.get("name") + " " + item.get("description") + " " + item.getOrDefault("topic", ""))
+                .toLowerCase(Locale.ROOT);
+        return words.stream()
+                .allMatch(word -> text.contains(ReleasedNames.CHECKS.current(word.toLowerCase(Locale.ROOT))));
+    }
+
+    /** Returns items as a JSON document. */
+    public static String json(List<Map<String, Object>> items) {
+        return JsonText.of(withReleasedNames(items));
+    }
+
+    /** Returns a JSON value in which each check and topic has its released name. */
+    private static @Nullable Object withReleasedNames(@Nullable Object value) {
+        if (value instanceof Map<?, ?> item) {
+            Map<Object, @Nullable Object> released = new LinkedHashMap<>();
+            item.forEach((key, inner) -> released.put(key, withReleasedNames(inner)));
+            return released;
+        }
+        if (value instanceof List<?> items) {
+            return items.stream().map(Listing::withReleasedNames).toList();
+        }
+        return value instanceof String name
+                ? ReleasedNames.TOPICS.released(ReleasedNames.CHECKS.released(name))
+                : value;
+    }
+
+    private static Map<String, Object> scenario(String name, String topic) {
+        Scenario scenario = Objects.requireNonNull(ScenarioText.bundled(name).scenario());
+        return item(
+                name,
+                scenario.description(),
+                "system",
+                scenario.system().provider().name(),
+                "expect",
+                scenario.expectedFailure().orElse("pass"),
+                "topic",
+                topic);
     }
 
     private static Map<String, Object> study(String name) {
-        try (InputStream in = Library.open(name)) {
-            StudySpec study = ScenarioReader.read(name, in).study();
-            if (study == null) {
-                throw new IllegalStateException("the bundled study " + name + " has errors: orrery validate " + name);
-            }
-            return item(
-                    name,
-                    study.description(),
-                    "study",
-                    study.provider().name(),
-                    "options",
-                    options(study.provider().options()));
-        } catch (IOException broken) {
-            throw new UncheckedIOException("cannot read the bundled study " + name, broken);
-        }
+        StudySpec study = Objects.requireNonNull(ScenarioText.bundled(name).study());
+        return item(
+                name,
+                study.description(),
+                "study",
+                study.provider().name(),
+                "options",
+                options(study.provider().options()));
     }
 
     private static Map<String, Object> system(SystemProvider system) {

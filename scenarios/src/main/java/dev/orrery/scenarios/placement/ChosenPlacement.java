@@ -1,11 +1,16 @@
 package dev.orrery.scenarios.placement;
 
 import dev.orrery.algorithms.hashing.Algorithm;
+import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.algorithms.hashing.PlacementSettings;
+import dev.orrery.algorithms.hashing.ReplicatedPlacement;
 import dev.orrery.reports.nodes.NodeGroup;
+import dev.orrery.scenarios.invocation.UsageException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,5 +46,24 @@ public record ChosenPlacement(
     public ChosenPlacement {
         notes = List.copyOf(notes);
         warnings = List.copyOf(warnings);
+    }
+
+    /** Rejects a number of nodes per key that this placement cannot provide. */
+    public void checkReplicas(int replicas) {
+        int max = placement.members().size();
+        if (replicas < 1 || replicas > max) {
+            throw new UsageException("--replicas must be from 1 to " + max + ", the number of nodes, not " + replicas);
+        }
+        if (replicas > 1 && !(placement instanceof ReplicatedPlacement)) {
+            throw new UsageException(algorithm + " supports only one node per key; for replicas, use " + replicating());
+        }
+    }
+
+    private static String replicating() {
+        Members example = Members.named("a");
+        return Arrays.stream(Algorithm.values())
+                .filter(algorithm -> algorithm.place(example) instanceof ReplicatedPlacement)
+                .map(Algorithm::toString)
+                .collect(Collectors.joining(", "));
     }
 }

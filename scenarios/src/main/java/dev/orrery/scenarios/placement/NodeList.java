@@ -46,8 +46,7 @@ public final class NodeList {
      * @param upstream the value of {@code --upstream}
      * @param preferred the upstream to select if the file has it and the option is absent
      */
-    public static NodeGroup read(
-            String text, @Nullable Algorithm algorithm, @Nullable String upstream, String preferred)
+    static NodeGroup read(String text, @Nullable Algorithm algorithm, @Nullable String upstream, String preferred)
             throws FolderException, UnreadableFileException {
         if (!text.startsWith(FILE)) {
             return looksLikeFile(text)
@@ -66,7 +65,7 @@ public final class NodeList {
     }
 
     /** Returns the name of the file, or else the name of the option, to start a message with. */
-    public static String origin(String option, String text) {
+    static String origin(String option, String text) {
         return text.startsWith(FILE) ? text.substring(1) : option;
     }
 

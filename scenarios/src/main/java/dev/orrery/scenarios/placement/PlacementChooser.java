@@ -7,6 +7,9 @@ import dev.orrery.algorithms.hashing.PlacementSettings;
 import dev.orrery.algorithms.hashing.RedisSlots;
 import dev.orrery.reports.nodes.BalancerSettings;
 import dev.orrery.reports.nodes.NodeGroup;
+import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.input.UnreadableFileException;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.UnknownWord;
 import dev.orrery.sim.history.ControlCharacters;
 import java.util.ArrayList;
@@ -43,13 +46,14 @@ public final class PlacementChooser {
     private boolean assumed;
 
     /** The placement of one group of nodes. It has settings if the algorithm is a configurable load balancer. */
-    public record Choice(
+    private record Choice(
             Algorithm algorithm,
             String description,
             Placement placement,
             @Nullable BalancerSettings settings,
             @Nullable String keyField) {}
 
+    /** Creates a chooser from the values of the options. An option that was omitted is null. */
     public PlacementChooser(
             @Nullable Algorithm requested,
             @Nullable String method,
@@ -78,8 +82,31 @@ public final class PlacementChooser {
         return values.get(names.indexOf(word));
     }
 
+    /**
+     * Reads the nodes before and after a change, and places them.
+     *
+     * @param strict whether ambiguous input is an error instead of a warning
+     */
+    public ChosenPlacement choose(String nodes, @Nullable String then, @Nullable String upstream, boolean strict)
+            throws FolderException, UnreadableFileException {
+        NodeGroup group = NodeList.read(nodes, requested, upstream, "");
+        if (upstream != null && group.name().isEmpty()) {
+            throw new UsageException("--upstream needs a configuration file with named upstreams, backends or pools");
+        }
+        Choice first = first(NodeList.origin("--nodes", nodes), group);
+        Placement changed = null;
+        if (then != null) {
+            NodeGroup next = NodeList.read(then, first.algorithm(), null, group.name());
+            changed = next(first, group, NodeList.origin("--then", then), next);
+        }
+        if (strict && !ambiguities.isEmpty()) {
+            throw new UsageException(ambiguities.get(0));
+        }
+        return result(first, group, changed);
+    }
+
     /** Places the nodes of {@code --nodes}. */
-    public Choice first(String origin, NodeGroup group) {
+    private Choice first(String origin, NodeGroup group) {
 
         Choice choice = choose(group, algorithm(group, Algorithm.RING), null);
         report(origin, group, choice, !simulatesOwnPolicy(group));
@@ -89,7 +116,7 @@ public final class PlacementChooser {
     }
 
     /** Places the nodes of {@code --then}: by their own configuration if they have one, and otherwise as a change to the first. */
-    public Placement next(Choice first, NodeGroup firstGroup, String origin, NodeGroup group) {
+    private Placement next(Choice first, NodeGroup firstGroup, String origin, NodeGroup group) {
         Algorithm algorithm = algorithm(group, first.algorithm());
         boolean same = algorithm == first.algorithm();
         if (same && algorithm != group.product()) {
@@ -127,11 +154,7 @@ public final class PlacementChooser {
         return renamed;
     }
 
-    public List<String> ambiguities() {
-        return ambiguities;
-    }
-
-    public ChosenPlacement result(Choice first, NodeGroup group, @Nullable Placement then) {
+    private ChosenPlacement result(Choice first, NodeGroup group, @Nullable Placement then) {
         BalancerSettings settings = first.settings();
         return new ChosenPlacement(
                 first.algorithm(),

@@ -16,7 +16,7 @@ import java.util.Locale;
  */
 public record HistorySize(long operations, long neededBytes) {
     /** The unknown size of standard input. */
-    public static final HistorySize UNKNOWN = new HistorySize(0, 0);
+    static final HistorySize UNKNOWN = new HistorySize(0, 0);
 
     private static final int SAMPLE_BYTES = 1 << 16;
 
@@ -27,7 +27,7 @@ public record HistorySize(long operations, long neededBytes) {
     private static final double GIGA = 1 << 30;
 
     /** Returns the size of a file. In a format without invocations, a line counts as an operation. */
-    public static HistorySize of(Path file) throws IOException {
+    static HistorySize of(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
             // A sample from a pipe would be missing from the history.
             return UNKNOWN;
@@ -50,7 +50,7 @@ public record HistorySize(long operations, long neededBytes) {
     }
 
     /** Returns whether this much memory is certainly too little. */
-    public boolean exceeds(long heapBytes) {
+    boolean exceeds(long heapBytes) {
         return neededBytes > heapBytes;
     }
 

@@ -12,6 +12,7 @@ import dev.orrery.scenarios.language.ProblemReport;
 import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.run.Subject;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -46,6 +47,19 @@ public final class ScenarioText {
             return new ScenarioText(word, TextFile.bytes(in, YamlReader.MAX_BYTES), ScenarioSource.directory(word));
         } catch (IOException failed) {
             throw new UsageException("cannot read " + word + ": " + failed.getMessage(), failed);
+        }
+    }
+
+    /** Parses a bundled scenario or study, even if a file has the same name. */
+    public static ScenarioReader.Reading bundled(String name) {
+        try (InputStream in = Library.open(name)) {
+            ScenarioReader.Reading reading = ScenarioReader.read(name, in);
+            if (!reading.errors().isEmpty()) {
+                throw new IllegalStateException("the bundled file " + name + " has errors: orrery validate " + name);
+            }
+            return reading;
+        } catch (IOException broken) {
+            throw new UncheckedIOException("cannot read the bundled file " + name, broken);
         }
     }
 

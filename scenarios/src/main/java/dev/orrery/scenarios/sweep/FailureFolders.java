@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.sweep;
 
 import dev.orrery.reports.Report;
+import dev.orrery.scenarios.corpus.Corpus;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.folder.RunFolder;
@@ -9,13 +10,16 @@ import dev.orrery.scenarios.folder.TracedRun;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.RunOptions;
+import dev.orrery.scenarios.shrink.Shrinker;
 import dev.orrery.scenarios.source.ScenarioArgument;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Writes folders for the failures of a sweep: a few runs of each of the most frequent signatures are repeated, this time with
@@ -76,6 +80,33 @@ public record FailureFolders(ScenarioArgument argument, Path base, Progress prog
             return run.ifItFails();
         } catch (NotDeterministicException different) {
             throw new NotDeterministicException("seed " + seed.brief() + ": " + different.getMessage());
+        }
+    }
+
+    /**
+     * Shrinks the shortest run of each failure, and saves it as a case unless the directory has a case that fails in the same way.
+     *
+     * @param saved receives each new file
+     * @param notes receives a sentence for each failure that already has a case
+     */
+    public void saveCases(Summary summary, Path directory, Consumer<Path> saved, Consumer<String> notes)
+            throws FolderException {
+        Corpus cases = new Corpus(directory);
+        try {
+            for (Group failure : summary.failures()) {
+                if (progress.isCancelled() || failure.signature().isCrash()) {
+                    continue;
+                }
+                if (cases.contains(failure.signature())) {
+                    notes.accept("no case was saved for " + failure.signature().check() + ", because " + directory
+                            + " has one that fails in the same way");
+                } else {
+                    cases.save(argument.subject(), new Seed(failure.shortest()), Shrinker.DEFAULT_MAX_RUNS, progress)
+                            .ifPresent(saved);
+                }
+            }
+        } catch (IOException failed) {
+            throw FolderException.of("save a failure in", directory, failed);
         }
     }
 }

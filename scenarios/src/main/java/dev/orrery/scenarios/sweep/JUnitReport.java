@@ -3,7 +3,6 @@ package dev.orrery.scenarios.sweep;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.seeds.Ending;
-import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.random.Seed;
 import java.util.List;
 import java.util.function.Function;
@@ -102,8 +101,7 @@ public final class JUnitReport {
     private static String remarks(Summary summary) {
         StringBuilder remarks = new StringBuilder();
         if (summary.shown() > 0) {
-            remarks.append("expected failure: " + summary.expect() + " failed in " + summary.shown() + " of "
-                    + Counted.of(summary.seeds(), "seed") + "\n");
+            remarks.append("expected failure: " + summary.expectedFailures() + "\n");
         }
         summary.notExercised()
                 .forEach((check, reason) -> remarks.append(check + " was not exercised in any seed: " + reason + "\n"));

@@ -137,6 +137,11 @@ public final class Summary {
         return tally().sums().shown();
     }
 
+    /** Describes how often the expected failure occurred. */
+    public String expectedFailures() {
+        return expect() + " failed in " + Counted.grouped(shown()) + " of " + Counted.of(seeds(), "seed");
+    }
+
     private long failedOtherwise() {
         return failed() - shown();
     }

@@ -1,11 +1,11 @@
 package dev.orrery.scenarios.sweep;
 
-import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputFile;
 import dev.orrery.scenarios.folder.OutputKind;
-import java.io.IOException;
+import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.source.InputFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -79,7 +79,7 @@ public final class SweepFolder {
         if (Files.notExists(part())) {
             return Part.begin(plan);
         }
-        Part part = PartFile.read(text());
+        Part part = PartFile.read(InputFile.read(part()));
         String difference = Merge.difference(part.plan(), plan);
         if (!difference.isEmpty()) {
             throw new IllegalArgumentException("it belongs to another sweep: " + difference);
@@ -87,11 +87,12 @@ public final class SweepFolder {
         return part;
     }
 
-    private String text() throws FolderException {
+    /** Reads the state as {@link #read} does, and reports the state of another sweep as a usage error. */
+    public Part resume(SweepPlan plan) throws FolderException {
         try {
-            return TextFile.read(part());
-        } catch (IOException failed) {
-            throw FolderException.of("read", part(), failed);
+            return read(plan);
+        } catch (IllegalArgumentException other) {
+            throw new UsageException("cannot resume from " + part() + ": " + other.getMessage(), other);
         }
     }
 

@@ -1,6 +1,9 @@
 package dev.orrery.scenarios.sweep;
 
+import dev.orrery.scenarios.result.RunOutcome;
+import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.SeedRange;
+import dev.orrery.scenarios.version.Version;
 import java.util.List;
 
 /**
@@ -31,6 +34,20 @@ public record SweepPlan(
     public SweepPlan {
         overrides = List.copyOf(overrides);
         goals = List.copyOf(goals);
+    }
+
+    /** Returns the plan for a whole sweep with this version. Its files go to the directory with the given name. */
+    public static SweepPlan of(String name, Subject subject, SeedRange seeds) {
+        return new SweepPlan(
+                name,
+                subject.overrides().arguments(),
+                subject.sha256(),
+                Version.current().stamp(),
+                subject.scenario().expectedFailure().orElse(RunOutcome.PASS),
+                subject.scenario().goals(),
+                seeds,
+                1,
+                1);
     }
 
     /** Returns the seeds of this part. */

@@ -3,6 +3,8 @@ package dev.orrery.scenarios.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.scenarios.gallery.Gallery;
+import dev.orrery.scenarios.gallery.GalleryItem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,12 +50,12 @@ final class GalleryTest {
     @Tag("reports")
     void picturesAreUpToDate(GalleryItem picture, @TempDir Path runs) throws IOException {
         String kept = new JsonMapper()
-                .readTree(Files.readString(FOLDER.resolve(GalleryCommand.INDEX)))
+                .readTree(Files.readString(FOLDER.resolve(Gallery.INDEX)))
                 .get(picture.name())
                 .asString();
         assertEquals(
                 kept,
-                GalleryCommand.identity(GalleryCommand.run(picture, runs)),
+                Gallery.identity(new Gallery(GalleryCommand::execute).run(picture, runs)),
                 "the pictures are out of date; to regenerate them: scenarios/orrery gallery --out scenarios/gallery");
     }
 }

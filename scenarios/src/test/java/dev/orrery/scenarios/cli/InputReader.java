@@ -3,13 +3,13 @@ package dev.orrery.scenarios.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.orrery.reports.text.TextFile;
-import dev.orrery.scenarios.cli.options.HistoryArgument;
 import dev.orrery.scenarios.cli.options.OverrideOption;
 import dev.orrery.scenarios.keys.KeyFields;
 import dev.orrery.scenarios.keys.KeyFileException;
 import dev.orrery.scenarios.keys.KeyReader;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.placement.NodeList;
+import dev.orrery.scenarios.source.HistorySource;
 import dev.orrery.scenarios.source.InvalidScenarioException;
 import dev.orrery.scenarios.source.ScenarioText;
 import dev.orrery.sim.history.History;
@@ -95,7 +95,7 @@ enum InputReader {
 
     private static String writtenValues(Path file) throws Exception {
         History history =
-                HistoryArgument.of(List.of(file.toString()), null).read().history();
+                new HistorySource(List.of(file.toString()), null).read().history();
         List<String> written = new ArrayList<>();
         for (int i = 0; i < history.size(); i++) {
             written.add(String.valueOf(history.get(i).input()));

@@ -75,7 +75,7 @@ final class NotExercisedTest {
         execute("run");
         assertContains(
                 Files.readString(folder.resolve("writes/0x1/report.html")),
-                "1 check passes (2 more not exercised)",
+                "Passed 1 check (2 more not exercised)",
                 "no read completed",
                 "no client held a lock");
     }

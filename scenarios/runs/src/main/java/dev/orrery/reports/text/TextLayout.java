@@ -36,6 +36,13 @@ public final class TextLayout {
         return INDENT + padded(name, FIELD_COLUMN - 1) + " " + value;
     }
 
+    /** Adds a field with several values, each on its own line. */
+    public static void addField(List<String> lines, String name, List<String> values) {
+        for (int i = 0; i < values.size(); i++) {
+            lines.add(field(i == 0 ? name : "", values.get(i)));
+        }
+    }
+
     /** Returns the lines of a named value that is wrapped at a width. */
     public static List<String> field(String name, String value, int width) {
         return entry(INDENT, FIELD_COLUMN, name, value, width);

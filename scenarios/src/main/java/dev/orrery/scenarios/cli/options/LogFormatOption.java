@@ -1,9 +1,8 @@
 package dev.orrery.scenarios.cli.options;
 
-import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.log.LogOptions;
-import java.io.IOException;
+import dev.orrery.scenarios.source.InputFile;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -27,11 +26,7 @@ public final class LogFormatOption {
         if (format == null || !format.startsWith("@")) {
             return LogOptions.DETECT.withFormat(format);
         }
-        Path file = Path.of(format.substring(1));
-        try {
-            return LogOptions.DETECT.withFormat(TextFile.read(file).strip());
-        } catch (IOException failed) {
-            throw FolderException.of("read", file, failed);
-        }
+        return LogOptions.DETECT.withFormat(
+                InputFile.read(Path.of(format.substring(1))).strip());
     }
 }

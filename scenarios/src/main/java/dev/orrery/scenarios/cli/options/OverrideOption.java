@@ -1,32 +1,18 @@
 package dev.orrery.scenarios.cli.options;
 
-import dev.orrery.reports.text.TextFile;
-import dev.orrery.scenarios.config.ConfigurationException;
+import dev.orrery.scenarios.config.ConfigurationFiles;
 import dev.orrery.scenarios.config.ProductConfiguration;
-import dev.orrery.scenarios.config.Source;
-import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.Overrides;
-import dev.orrery.scenarios.language.YamlNode.Mapping;
-import dev.orrery.scenarios.language.YamlNode.Scalar;
-import dev.orrery.scenarios.language.YamlReader;
-import dev.orrery.scenarios.language.keys.Profile;
 import dev.orrery.scenarios.source.RunArgument;
 import dev.orrery.scenarios.source.ScenarioArgument;
 import dev.orrery.scenarios.source.ScenarioSource;
 import dev.orrery.scenarios.source.ScenarioText;
 import dev.orrery.sim.random.Seed;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -35,7 +21,6 @@ import picocli.CommandLine.Spec;
 
 /** The option that sets values of a scenario. */
 public final class OverrideOption {
-    private static final String LIKE = "system.like=";
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
@@ -68,16 +53,7 @@ public final class OverrideOption {
         if (configurations.isEmpty()) {
             return set;
         }
-        try {
-            List<Source> sources =
-                    configurations.stream().map(OverrideOption::source).toList();
-            configuration = product(scenario, set)
-                    .map(product -> ProductConfiguration.read(product, sources))
-                    .orElse(ProductConfiguration.NONE);
-        } catch (ConfigurationException invalid) {
-            throw new UsageException(invalid);
-        }
-        rejectNamedSystem(scenario, set);
+        configuration = ConfigurationFiles.read(configurations, scenario, set);
         configuration.notes().forEach(spec.commandLine().getErr()::println);
         warn(configuration.warnings());
         Set<String> all = new LinkedHashSet<>(configuration.values());
@@ -99,21 +75,6 @@ public final class OverrideOption {
     /** Prints all warnings about the files. Call this next to the verdict if the earlier warnings are far above it. */
     public void repeatWarnings() {
         warn(configuration.allWarnings());
-    }
-
-    /** Rejects files that chose a product if the scenario already has a system by name. */
-    private void rejectNamedSystem(String scenario, Overrides set) {
-        String chosen = configuration.values().stream()
-                .filter(value -> value.startsWith(LIKE))
-                .map(value -> value.substring(LIKE.length()))
-                .findFirst()
-                .orElse("");
-        if (root(scenario, set).map(root -> root.find("system")).orElse(null) instanceof Mapping system
-                && system.find("name") instanceof Scalar name
-                && !chosen.isEmpty()) {
-            throw new UsageException("--config: the settings are for " + chosen + ", but the scenario's system.name is "
-                    + name.text() + "; replace system.name with `like: " + chosen + "`, or specify another file");
-        }
     }
 
     private void warn(List<String> warnings) {
@@ -140,32 +101,6 @@ public final class OverrideOption {
                     + Path.of(word, RunFolder.SCENARIO) + " and --seed N instead");
         }
         return RunArgument.read(word, seed);
-    }
-
-    private static Source source(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            return Source.of(file.toString(), TextFile.bytes(in, YamlReader.MAX_BYTES));
-        } catch (IOException unreadable) {
-            throw new UsageException(
-                    FolderException.of("read", file, unreadable).getMessage(), unreadable);
-        }
-    }
-
-    /** Returns the value of {@code system.like}, or "" if it is omitted; empty if the scenario is invalid, which its reader reports. */
-    private static Optional<String> product(String scenario, Overrides set) {
-        return root(scenario, set)
-                .flatMap(root ->
-                        root.find("system") instanceof Mapping system && system.find("like") instanceof Scalar like
-                                ? Profile.system(like.text()).map(known -> like.text())
-                                : Optional.of(""));
-    }
-
-    private static Optional<Mapping> root(String scenario, Overrides set) {
-        try (InputStream in = new ByteArrayInputStream(scenario.getBytes(StandardCharsets.UTF_8))) {
-            return YamlReader.read("", in, set).root() instanceof Mapping root ? Optional.of(root) : Optional.empty();
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
     }
 
     static Overrides values(List<String> arguments) {

@@ -1,13 +1,10 @@
 package dev.orrery.scenarios.cli.options;
 
 import dev.orrery.algorithms.hashing.Algorithm;
-import dev.orrery.algorithms.hashing.Placement;
-import dev.orrery.reports.nodes.NodeGroup;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.placement.ChosenPlacement;
-import dev.orrery.scenarios.placement.NodeList;
 import dev.orrery.scenarios.placement.PlacementChooser;
 import dev.orrery.sim.history.ControlCharacters;
 import java.util.List;
@@ -119,20 +116,7 @@ public final class PlacementOptions {
                 algorithm == null ? null : PlacementChooser.oneOf("algorithm", algorithm, List.of(Algorithm.values()));
         PlacementChooser chooser =
                 new PlacementChooser(requested, method, hash, hashTag, order, size, client, simulates);
-        NodeGroup group = NodeList.read(nodes, requested, upstream, "");
-        if (upstream != null && group.name().isEmpty()) {
-            throw new UsageException("--upstream needs a configuration file with named upstreams, backends or pools");
-        }
-        PlacementChooser.Choice first = chooser.first(NodeList.origin("--nodes", nodes), group);
-        Placement changed = null;
-        if (then != null) {
-            NodeGroup next = NodeList.read(then, first.algorithm(), null, group.name());
-            changed = chooser.next(first, group, NodeList.origin("--then", then), next);
-        }
-        if (strict && !chooser.ambiguities().isEmpty()) {
-            throw new UsageException(chooser.ambiguities().get(0));
-        }
-        return chooser.result(first, group, changed);
+        return chooser.choose(nodes, then, upstream, strict);
     }
 
     /**

@@ -87,7 +87,7 @@ public record AssessmentSummary(Assessment assessment, Function<Finding, String>
         assessment.mitigations().forEach(mitigation -> addMitigation(lines, mitigation, text));
         if (!assessment.rejected().isEmpty()) {
             lines.add("");
-            addField(
+            TextLayout.addField(
                     lines,
                     "not advised",
                     assessment.rejected().entrySet().stream()
@@ -105,7 +105,7 @@ public record AssessmentSummary(Assessment assessment, Function<Finding, String>
                 .filter(mode -> mode.evidence() == evidence)
                 .forEach(mode -> byReason.computeIfAbsent(mode.reason(), first -> new ArrayList<>())
                         .add(mode.name()));
-        addField(
+        TextLayout.addField(
                 lines,
                 label,
                 byReason.entrySet().stream()
@@ -113,19 +113,13 @@ public record AssessmentSummary(Assessment assessment, Function<Finding, String>
                         .toList());
     }
 
-    private static void addField(List<String> lines, String label, List<String> values) {
-        for (int i = 0; i < values.size(); i++) {
-            lines.add(TextLayout.field(i == 0 ? label : "", values.get(i)));
-        }
-    }
-
     private void addMitigation(List<String> lines, Mitigation mitigation, AssessmentText text) {
         lines.add("");
         lines.add(TextLayout.field(
                 "mitigation", symbols.strong(mitigation.remedy().words())));
-        addField(lines, "  better", sentences(mitigation.effects(true), text));
+        TextLayout.addField(lines, "  better", sentences(mitigation.effects(true), text));
         List<String> costs = sentences(mitigation.effects(false), text);
-        addField(lines, "  worse", costs.isEmpty() ? List.of(text.noCost()) : costs);
+        TextLayout.addField(lines, "  worse", costs.isEmpty() ? List.of(text.noCost()) : costs);
         if (!mitigation.remedy().setting().isEmpty()) {
             lines.add(TextLayout.field("  to try it", mitigation.remedy().options()));
         }
@@ -145,12 +139,7 @@ public record AssessmentSummary(Assessment assessment, Function<Finding, String>
 
     /** Returns the verdict with its conclusion. */
     public String verdict() {
-        String verdict = switch (assessment.verdict()) {
-            case PASS -> symbols.success("PASSED");
-            case FAIL -> symbols.failure("FAILED");
-            case INCONCLUSIVE -> symbols.uncertain("INCONCLUSIVE");
-        };
-        return (assessment.isInterrupted() ? symbols.uncertain("INTERRUPTED") : verdict) + "  "
+        return symbols.verdict(assessment.verdict(), assessment.isInterrupted()) + "  "
                 + new AssessmentText(assessment).conclusion();
     }
 }

@@ -38,7 +38,7 @@ public record BalanceSummary(BalanceReport report, CommandOutput output) {
             lines.add(symbols.uncertain("INCONCLUSIVE") + "  "
                     + report.origin().doubts().get(0));
         } else if (!verdicts.isEmpty()) {
-            lines.add((report.verdict() == Verdict.PASS ? symbols.success("PASSED") : symbols.failure("FAILED")) + "  "
+            lines.add(symbols.verdict(report.verdict()) + "  "
                     + verdicts.stream()
                             .filter(each -> report.verdict(each) == Verdict.PASS)
                             .count() + " of "
@@ -54,14 +54,14 @@ public record BalanceSummary(BalanceReport report, CommandOutput output) {
 
     private List<String> heading(String subject) {
         List<String> lines = new ArrayList<>(List.of("balance  " + subject));
-        field(lines, "input", report.origin().notes());
-        field(lines, "assumed", report.assumptions());
+        TextLayout.addField(lines, "input", report.origin().notes());
+        TextLayout.addField(lines, "assumed", report.assumptions());
         return lines;
     }
 
     private List<String> details(SimulationReport simulation) {
         List<String> lines = heading(simulation.subject());
-        simulation.basis().forEach((name, texts) -> field(lines, name, texts));
+        simulation.basis().forEach((name, texts) -> TextLayout.addField(lines, name, texts));
         lines.add("");
         lines.addAll(TextLayout.table(
                 simulation.table().columns(), simulation.table().rows(), 3));
@@ -83,7 +83,7 @@ public record BalanceSummary(BalanceReport report, CommandOutput output) {
         lines.addAll(
                 TextLayout.table(report.balance().columns(), report.balance().rows(), 1));
         lines.add("");
-        report.findings().forEach((name, texts) -> field(lines, name, texts));
+        report.findings().forEach((name, texts) -> TextLayout.addField(lines, name, texts));
         lines.add("");
         Table algorithms = report.algorithms();
         if (!algorithms.rows().isEmpty()) {
@@ -97,11 +97,5 @@ public record BalanceSummary(BalanceReport report, CommandOutput output) {
             lines.add("");
         }
         return lines;
-    }
-
-    private static void field(List<String> lines, String name, List<String> texts) {
-        for (int i = 0; i < texts.size(); i++) {
-            lines.add(TextLayout.field(i == 0 ? name : "", texts.get(i)));
-        }
     }
 }

@@ -2,18 +2,14 @@ package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
-import dev.orrery.scenarios.Measure;
+import dev.orrery.reports.wording.RunCaveats;
+import dev.orrery.reports.wording.RunWording;
 import dev.orrery.scenarios.result.CheckVerdict;
-import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.RunResult.Threshold;
 import dev.orrery.scenarios.result.Verdict;
-import dev.orrery.scenarios.result.ZoneFigures;
-import dev.orrery.sim.request.RequestCounts;
-import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The lines of a run's summary for its checks and thresholds. */
@@ -35,12 +31,26 @@ final class CheckSummary {
         return summary.lines;
     }
 
+    /** Returns the lines of one check. The place is shown only for a failure. */
+    static List<String> lines(CheckVerdict check, String name, String place, StatusSymbols symbols) {
+        List<String> lines = new ArrayList<>();
+        switch (check.verdict()) {
+            case PASS -> lines.add(INDENT + symbols.unviolated(name, check.message(), check.notExercised()));
+            case INCONCLUSIVE -> lines.add(INDENT + symbols.unknown() + " " + name + "  " + check.message());
+            case FAIL -> {
+                lines.add((INDENT + symbols.fail() + " " + name + "  " + place).stripTrailing());
+                check.message().lines().forEach(line -> lines.add(INDENT.repeat(3) + line));
+            }
+        }
+        return lines;
+    }
+
     /** Adds the checks and thresholds, starting with the failures. */
     private void addVerdicts(Predicate<String> isListed) {
         List<CheckVerdict> others = result.checks().stream()
                 .filter(check -> check.verdict() == Verdict.PASS
                         && !isListed.test(check.name())
-                        && !onlyMeasures(check)
+                        && !RunCaveats.onlyMeasures(check)
                         && !check.name().equals(result.outcome().expect()))
                 .toList();
         List<CheckVerdict> folded = others.size() > 1 ? others : List.of();
@@ -68,31 +78,12 @@ final class CheckSummary {
 
     private void addChecks(List<CheckVerdict> checks, int width) {
         for (CheckVerdict check : checks) {
-            String name = TextLayout.padded(check.name(), width);
-            switch (check.verdict()) {
-                case PASS -> lines.add(INDENT + symbols.unviolated(name, check.message(), check.notExercised()));
-                case INCONCLUSIVE -> lines.add(INDENT + symbols.unknown() + " " + name + "  " + check.message());
-                case FAIL -> {
-                    lines.add((INDENT + symbols.fail() + " " + name + "  " + place(check)).stripTrailing());
-                    check.message().lines().forEach(line -> lines.add(INDENT.repeat(3) + line));
-                }
-            }
+            lines.addAll(lines(check, TextLayout.padded(check.name(), width), RunWording.place(check), symbols));
         }
     }
 
     private static int longestName(List<CheckVerdict> checks) {
         return checks.stream().mapToInt(check -> check.name().length()).max().orElse(0);
-    }
-
-    private static String place(CheckVerdict check) {
-        String at = check.at() == null ? "" : "at " + Durations.format(check.at());
-        String event = check.step() == null ? "" : "step " + check.step();
-        if (!at.isEmpty() || !event.isEmpty()) {
-            return at.isEmpty() || event.isEmpty() ? at + event : at + ", " + event;
-        }
-        return check.operations().isEmpty()
-                ? ""
-                : "operation " + check.operations().get(0);
     }
 
     private void addThresholds(List<Threshold> thresholds) {
@@ -102,42 +93,10 @@ final class CheckSummary {
                 continue;
             }
             lines.add(INDENT + symbols.of(threshold.verdict()) + " " + threshold.name() + "  "
-                    + Durations.brief(threshold.value(), threshold.limit()) + ", limit " + threshold.limit());
+                    + RunWording.measured(threshold));
             if (threshold.verdict() == Verdict.PASS) {
-                caveat(threshold).ifPresent(caveat -> lines.add(INDENT.repeat(3) + caveat));
+                RunCaveats.ofThreshold(result, threshold).ifPresent(caveat -> lines.add(INDENT.repeat(3) + caveat));
             }
         }
-    }
-
-    /** Returns what a threshold that was met does not cover in this run. */
-    private Optional<String> caveat(Threshold threshold) {
-        String name = threshold.name();
-        if (name.equals(Measure.UNAVAILABLE.word()) && hasLongerPartialOutage(threshold)) {
-            return Optional.of(
-                    "this limit covers only total outages; some zones, keys or operations were unavailable for longer");
-        }
-        RequestCounts counts = result.requests().counts();
-        boolean toleratesUnknown = name.equals(Measure.FAILED.word())
-                || Measure.named(name).filter(Measure::isLatency).isPresent();
-        return toleratesUnknown && 100 * counts.unknown() > counts.decided()
-                ? Optional.of("unknown outcomes can meet this limit; use 'answered' to limit them")
-                : Optional.empty();
-    }
-
-    private boolean hasLongerPartialOutage(Threshold threshold) {
-        long total = result.outages().stream()
-                .filter(Outage::isTotal)
-                .mapToLong(Outage::length)
-                .max()
-                .orElse(0);
-        return result.outages().stream()
-                        .anyMatch(outage -> outage.length() > Math.max(total, Durations.parse(threshold.value())))
-                || result.zones().stream()
-                        .anyMatch(zone -> zone.longestOutage() >= total + ZoneFigures.MIN_OUTAGE_NANOS);
-    }
-
-    /** Returns whether a check counted violations instead of failing, because the system's options allow them. */
-    static boolean onlyMeasures(CheckVerdict check) {
-        return check.message().startsWith("not guaranteed");
     }
 }

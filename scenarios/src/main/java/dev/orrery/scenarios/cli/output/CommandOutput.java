@@ -2,6 +2,7 @@ package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.text.TextLayout;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -37,6 +38,13 @@ public record CommandOutput(
     /** Prints a value of the result, aligned with other fields. */
     public void printField(String name, String value) {
         print(List.of(TextLayout.field(name, value)));
+    }
+
+    /** Prints the path of something that was written, unless the output is only the verdict. */
+    public void printPath(String name, Path path) {
+        if (isDetailed()) {
+            printField(name, path.toString());
+        }
     }
 
     /** Prints a line that is not part of the result. */

@@ -7,32 +7,16 @@ import dev.orrery.scenarios.diff.ComparedRun.Latency;
 import dev.orrery.scenarios.diff.RunDifference;
 import dev.orrery.scenarios.diff.RunDifference.EventDifference;
 import dev.orrery.scenarios.diff.RunDifference.Pair;
-import dev.orrery.scenarios.document.Codec;
-import dev.orrery.scenarios.document.JsonText;
-import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The differences between two runs, a and b, as text and as JSON. */
-public final class DifferenceSummary {
-    private static final Codec<Latency> LATENCY = Codec.object(keys ->
-            new Latency(keys.key("p50", Latency::p50, Codec.NUMBER), keys.key("p99", Latency::p99, Codec.NUMBER)));
+/** The differences between two runs, a and b, as text, with notes about where the compared events came from. */
+public record DifferenceSummary(RunDifference difference, List<String> notes) {
 
     private static final String MISSING = "(none)";
-
-    private final RunDifference difference;
-    private final List<String> notes;
-
-    /** Creates the summary of a comparison, with notes about where the compared events came from. */
-    public DifferenceSummary(RunDifference difference, List<String> notes) {
-        this.difference = difference;
-        this.notes = List.copyOf(notes);
-    }
 
     /** Returns the lines for people; if quiet, only the verdict and the notes. */
     public List<String> lines(StatusSymbols symbols, boolean quiet) {
@@ -119,60 +103,5 @@ public final class DifferenceSummary {
 
     private static String latency(Latency latency) {
         return "p50 " + Durations.brief(latency.p50()) + "  p99 " + Durations.brief(latency.p99());
-    }
-
-    /** Returns the differences as a JSON document. */
-    public String json() {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("format", "orrery-difference");
-        json.put("v", 1);
-        json.put("same", difference.same());
-        json.put("otherTimes", difference.later());
-        json.put("otherContents", difference.changed());
-        json.put("onlyA", difference.onlyFirst());
-        json.put("onlyB", difference.onlySecond());
-        EventDifference first = difference.first();
-        json.put("first", first == null ? null : json(first));
-        EventDifference message = difference.firstMessage();
-        json.put("firstMessage", message == null ? null : json(message));
-        Map<String, Object> nodes = new LinkedHashMap<>();
-        difference.byNode().forEach((node, event) -> nodes.put(node, json(event)));
-        json.put("nodes", nodes);
-        json.put("checks", json(difference.checks(), text -> text));
-        json.put("faults", json(difference.faults(), text -> text));
-        json.put("latency", json(difference.latency(), LATENCY::json));
-        json.put("notes", notes);
-        return JsonText.line(json);
-    }
-
-    private static Map<String, Object> json(EventDifference event) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("a", json(event.first()));
-        json.put("b", json(event.second()));
-        return json;
-    }
-
-    private static @Nullable Map<String, Object> json(@Nullable ComparedEvent event) {
-        if (event == null) {
-            return null;
-        }
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("t", event.at());
-        json.put("what", event.identity());
-        json.put("content", event.content());
-        json.put("step", event.step());
-        return json;
-    }
-
-    private static <T> List<Object> json(List<Pair<T>> pairs, Function<T, Object> form) {
-        List<Object> all = new ArrayList<>();
-        for (Pair<T> pair : pairs) {
-            Map<String, Object> json = new LinkedHashMap<>();
-            json.put("name", ReleasedNames.CHECKS.released(pair.name()));
-            json.put("a", pair.first() == null ? null : form.apply(pair.first()));
-            json.put("b", pair.second() == null ? null : form.apply(pair.second()));
-            all.add(json);
-        }
-        return all;
     }
 }

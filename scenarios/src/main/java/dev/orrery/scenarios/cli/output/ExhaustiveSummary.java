@@ -3,24 +3,16 @@ package dev.orrery.scenarios.cli.output;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.document.JsonText;
-import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.explore.PathTrace;
-import dev.orrery.scenarios.result.RunOutcome;
+import dev.orrery.scenarios.explore.ScenarioSearch;
 import dev.orrery.scenarios.result.Verdict;
-import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.explore.Bounds;
 import dev.orrery.sim.explore.Counterexample;
 import dev.orrery.sim.explore.Exploration;
-import dev.orrery.sim.explore.Exploration.Ending;
-import dev.orrery.sim.explore.Step;
-import dev.orrery.sim.random.Seed;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,25 +23,19 @@ public final class ExhaustiveSummary {
     private static final String INDENT = TextLayout.INDENT;
     private static final double NANOS_PER_SECOND = 1e9;
 
-    private final Subject subject;
+    private final ScenarioSearch search;
     private final Scenario scenario;
     private final Bounds bounds;
     private final Exploration found;
-    private final long nanos;
     private final StatusSymbols symbols;
     private final List<String> lines = new ArrayList<>();
 
-    /**
-     * Creates the summary of a search.
-     *
-     * @param nanos the duration of the search on this machine
-     */
-    public ExhaustiveSummary(Subject subject, Bounds bounds, Exploration found, long nanos, StatusSymbols symbols) {
-        this.subject = subject;
-        this.scenario = subject.scenario();
-        this.bounds = bounds;
-        this.found = found;
-        this.nanos = nanos;
+    /** Creates the summary of a search. */
+    public ExhaustiveSummary(ScenarioSearch search, StatusSymbols symbols) {
+        this.search = search;
+        this.scenario = search.subject().scenario();
+        this.bounds = search.bounds();
+        this.found = search.found();
         this.symbols = symbols;
     }
 
@@ -121,7 +107,7 @@ public final class ExhaustiveSummary {
     }
 
     private void addStates() {
-        double seconds = Math.max(1, nanos) / NANOS_PER_SECOND;
+        double seconds = Math.max(1, search.nanos()) / NANOS_PER_SECOND;
         add(
                 "states",
                 Format.count(found.states()) + ", with " + Format.count(found.steps(), "step")
@@ -131,7 +117,7 @@ public final class ExhaustiveSummary {
                         + (found.symmetries() == 1 ? "" : ", under " + found.symmetries() + " symmetries"));
         lines.add(INDENT
                 + symbols.faint(Format.count(Math.round(found.states() / seconds)) + " states/s in "
-                        + Format.wallTime(nanos) + "; probability that a state was missed: below "
+                        + Format.wallTime(search.nanos()) + "; probability that a state was missed: below "
                         + String.format(Locale.ROOT, "%.1e", found.omission())));
     }
 
@@ -139,21 +125,10 @@ public final class ExhaustiveSummary {
         lines.add(TextLayout.field(name, text));
     }
 
-    /** Returns {@code PASS} if the result is the one that the scenario expects. */
-    public Verdict verdict() {
-        Counterexample counterexample = found.counterexample();
-        String expect = scenario.expectedFailure().orElse(RunOutcome.PASS);
-        boolean isComplete = found.ending() == Ending.EXHAUSTED || found.ending() == Ending.DEPTH;
-        boolean isExpected = counterexample == null
-                ? expect.equals(RunOutcome.PASS) && isComplete
-                : counterexample.invariant().equals(expect);
-        return isExpected ? Verdict.PASS : found.ending() == Ending.FULL ? Verdict.INCONCLUSIVE : Verdict.FAIL;
-    }
-
     /** Returns the last line: the verdict. */
     public String verdictLine() {
         Counterexample counterexample = found.counterexample();
-        boolean passed = verdict() == Verdict.PASS;
+        boolean passed = search.verdict() == Verdict.PASS;
         if (counterexample != null) {
             return passed
                     ? symbols.expectedFailure(counterexample.invariant() + " failed")
@@ -181,66 +156,5 @@ public final class ExhaustiveSummary {
                                 + scenario.expectedFailure().orElse("") + " was expected to fail, but passed: "
                                 + extent;
         };
-    }
-
-    /**
-     * Returns the result as a JSON document.
-     *
-     * @param reproduce the command that repeats the search
-     */
-    public String json(Seed seed, String reproduce) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("format", "orrery-exploration");
-        json.put("v", 1);
-        json.put("scenario", scenario.name());
-        json.put("scenarioSha256", subject.sha256());
-        json.put("seed", seed.toString());
-        json.put("ending", found.ending().name().toLowerCase(Locale.ROOT));
-        json.put("states", found.states());
-        json.put("steps", found.steps());
-        json.put("depth", found.depth());
-        json.put("complete", found.complete());
-        json.put("nodeStates", found.nodeStates());
-        json.put("messages", found.messages());
-        json.put("symmetries", found.symmetries());
-        json.put("beyond", found.beyond());
-        json.put("omission", found.omission());
-        json.put("wallNanos", nanos);
-        json.put("bounds", json(bounds));
-        json.put("watched", released(found.pathInvariants()));
-        json.put("notExercised", released(found.notExercised()));
-        json.put("glanced", released(found.stateInvariants()));
-        Counterexample counterexample = found.counterexample();
-        if (counterexample != null) {
-            json.put("counterexample", json(counterexample));
-        }
-        json.put("reproduce", reproduce);
-        return JsonText.of(json);
-    }
-
-    private static List<String> released(List<String> checks) {
-        return checks.stream().map(ReleasedNames.CHECKS::released).toList();
-    }
-
-    private static Map<String, Object> json(Bounds bounds) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        if (bounds.depth() < Integer.MAX_VALUE) {
-            json.put("depth", bounds.depth());
-        }
-        json.put("crashes", bounds.crashes());
-        json.put("timers", bounds.timers());
-        json.put("drops", bounds.drops());
-        json.put("duplicates", bounds.duplicates());
-        json.put("states", bounds.maxStates());
-        json.put("highest", bounds.states());
-        return json;
-    }
-
-    private static Map<String, Object> json(Counterexample counterexample) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("check", ReleasedNames.CHECKS.released(counterexample.invariant()));
-        json.put("message", counterexample.message());
-        json.put("way", counterexample.way().stream().map(Step::text).toList());
-        return json;
     }
 }

@@ -2,11 +2,8 @@ package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
-import dev.orrery.scenarios.document.JsonText;
-import dev.orrery.scenarios.document.ReleasedNames;
+import dev.orrery.reports.wording.RunWording;
 import dev.orrery.scenarios.explain.Ablation;
-import dev.orrery.scenarios.explain.CausalPast;
-import dev.orrery.scenarios.explain.CausalPast.Event;
 import dev.orrery.scenarios.explain.Explanation;
 import dev.orrery.scenarios.explain.FailureProbability;
 import dev.orrery.scenarios.explain.FailureProbability.Point;
@@ -24,15 +21,12 @@ import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.history.Keyword;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.time.Durations;
-import dev.orrery.sim.trace.TraceStep;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The explanation of a failed run, as text and as JSON. */
+/** The explanation of a failed run, as text. */
 public final class ExplanationSummary {
     private static final String INDENT = TextLayout.INDENT;
     private static final int BAR_LENGTH = 30;
@@ -47,366 +41,254 @@ public final class ExplanationSummary {
 
     private final Explanation explanation;
     private final RunResult result;
+    private final StatusSymbols symbols;
+    private final int width;
+    private final boolean verbose;
+    private final List<String> lines = new ArrayList<>();
 
-    /** Creates the summary of an explanation. */
-    public ExplanationSummary(Explanation explanation) {
+    /** Creates the summary of an explanation, with long texts wrapped at a width. */
+    public ExplanationSummary(Explanation explanation, StatusSymbols symbols, int width, boolean verbose) {
         this.explanation = explanation;
         this.result = explanation.result();
+        this.verbose = verbose;
+        this.symbols = symbols;
+        this.width = width;
     }
 
-    /** Returns the lines for people, with long texts wrapped at a width. */
-    public List<String> lines(StatusSymbols symbols, int width, boolean verbose) {
-        return new Text(symbols, width, verbose).lines();
-    }
-
-    private final class Text {
-        private final StatusSymbols symbols;
-        private final int width;
-        private final boolean verbose;
-        private final List<String> lines = new ArrayList<>();
-
-        Text(StatusSymbols symbols, int width, boolean verbose) {
-            this.verbose = verbose;
-            this.symbols = symbols;
-            this.width = width;
-        }
-
-        List<String> lines() {
-            addFailure();
-            SlowOperations slow = explanation.slow();
-            if (slow != null) {
-                addSlow(slow);
-            }
-            Ablation ablation = explanation.ablation();
-            if (ablation != null) {
-                addFaults(ablation);
-            }
-            Timeline timeline = explanation.timeline();
-            if (timeline != null && (verbose || explanation.log().isEmpty())) {
-                addSteps(timeline);
-            }
-            if (!explanation.log().isEmpty()) {
-                addHeading(verbose ? "Log" : "Log (-v also shows the messages)");
-                explanation.log().forEach(line -> lines.add(INDENT + line));
-            }
-            FailureProbability probability = explanation.probability();
-            if (probability != null) {
-                addProbability(probability);
-            }
-            if (explanation.verdict() != null
-                    && result.extent().events() > MANY_EVENTS
-                    && explanation.runs() > 0
-                    && !result.source().scenario().endsWith("-shrunk")) {
-                lines.add("");
-                lines.add("This run has " + Format.count(result.extent().events())
-                        + " events. A smaller run is easier to understand: run orrery shrink, then orrery explain"
-                        + " again.");
-            }
-            lines.add("");
-            lines.add(symbols.faint(
-                    explanation.runs() == 0
-                            ? "a counterexample from an exhaustive search, which has no planned faults or random"
-                                    + " choices"
-                            : "based on " + Format.count(explanation.runs(), "run")));
-            if (!explanation.skipped().isEmpty()) {
-                lines.add("skipped for lack of time: " + String.join(", ", explanation.skipped())
-                        + ". Raise --budget to see them.");
-            }
-            return lines;
-        }
-
-        private void addFailure() {
-            CheckVerdict verdict = explanation.verdict();
-            lines.add(symbols.strong(result.source().scenario()) + "  seed "
-                    + result.source().seed().brief());
-            String when = verdict == null || verdict.at() == null ? "" : "  at " + Durations.brief(verdict.at());
-            String event = verdict == null || verdict.step() == null ? "" : ", step " + verdict.step();
-            // An outage is explained for a run that passed too.
-            boolean hasFailed = result.outcome().verdict() == Verdict.FAIL;
-            String symbol = hasFailed ? symbols.fail() : symbols.unknown();
-            lines.add(INDENT + symbol + " " + explanation.signature().check() + when + event);
-            String message = verdict == null
-                    ? measured()
-                    : verbose || verdict.explanation() == null ? verdict.message() : verdict.brief();
-            (verdict == null ? TextLayout.wrapAll(message, width - 6) : message)
-                    .lines()
-                    .forEach(line -> lines.add(INDENT.repeat(3) + line));
-            TextLayout.wrapAll(verbose || verdict == null ? explanation.meaning() : "", width - 6)
-                    .lines()
-                    .forEach(line -> lines.add(INDENT.repeat(3) + symbols.faint(line)));
-        }
-
-        /** Returns the value of a missed threshold, or the duration of the outage. */
-        private String measured() {
-            SlowOperations slow = explanation.slow();
-            Outage outage = slow == null ? null : slow.outage();
-            String unavailable = outage == null
-                    ? ""
-                    : "no operation succeeded for " + Durations.brief(outage.length()) + " starting at "
-                            + Durations.brief(outage.from())
-                            + (outage.isTotal() ? "" : " (" + outage.scope() + ")")
-                            + (outage.reason().isEmpty() ? "" : ":\n" + outage.reason())
-                            + (outage.end().isEmpty() ? "" : "\nended " + outage.end());
-            return result.thresholds().stream()
-                    .filter(threshold ->
-                            threshold.name().equals(explanation.signature().check()))
-                    .findFirst()
-                    .map(threshold -> Durations.brief(threshold.value(), threshold.limit()) + ", limit "
-                            + threshold.limit() + "\n" + unavailable)
-                    .orElse(unavailable);
-        }
-
-        private void addSlow(SlowOperations slow) {
-            addHeading(
-                    explanation.signature().check().equals(Refusals.NAME)
-                            ? "Rejected operations"
-                            : "Waiting operations");
-            for (Waiting waiting : slow.operations()) {
-                Operation operation = waiting.operation();
-                String key = operation.key() == null ? "" : " on key " + operation.key();
-                lines.add(INDENT + symbols.strong(operation.client() + ": " + operation.f() + key) + ", "
-                        + Durations.brief(waiting.nanos()) + queued(operation) + ", " + outcome(operation));
-                int shown = 0;
-                for (Request request : waiting.requests()) {
-                    if (++shown == waiting.requests().size() && waiting.leftOut() > 0) {
-                        lines.add(INDENT.repeat(3)
-                                + symbols.faint("… " + Format.count(waiting.leftOut(), "more request")));
-                    }
-                    lines.add(INDENT
-                            + String.format(
-                                    Locale.ROOT,
-                                    "%9s  to %s: %s",
-                                    Durations.brief(request.at()),
-                                    request.server(),
-                                    MessageFormatter.plain(request.result())));
-                }
-            }
-            addHeading("Meanwhile");
-            NodeGrouping.group(slow.events())
-                    .forEach(event -> lines.add(INDENT
-                            + String.format(
-                                    Locale.ROOT,
-                                    "%9s  %s",
-                                    Durations.brief(event.at()),
-                                    TextLayout.headline(MessageFormatter.plain(event.text())))));
-        }
-
-        /** Returns the time in which the client was busy with earlier operations, if it is long. */
-        private static String queued(Operation operation) {
-            long queued = operation.invokedAt() - operation.intendedAt();
-            return queued < MIN_QUEUED_NANOS ? "" : " (" + Durations.brief(queued) + " behind earlier operations)";
-        }
-
-        private static String outcome(Operation operation) {
-            return switch (operation.outcome()) {
-                case OK ->
-                    operation.output() instanceof Keyword code ? "then rejected: " + code.name() : "then completed";
-                case FAIL -> "then failed: " + operation.error();
-                case INFO -> "then abandoned: " + operation.error();
-                case OPEN -> "no response";
-            };
-        }
-
-        private void addSteps(Timeline timeline) {
-            boolean isAll = verbose || timeline.key().size() == timeline.all().size();
-            addHeading(isAll ? "Steps" : "Key steps (-v shows all)");
-            timeline.lines(verbose).forEach(line -> lines.add(INDENT + MessageFormatter.plain(line)));
-            SuspectLines suspects = timeline.suspects();
-            if (suspects != null) {
-                addHeading("Suspect lines (hints from similar runs)");
-                suspects.lines().forEach(line -> lines.add(INDENT + line));
-            }
-        }
-
-        private void addFaults(Ablation ablation) {
-            addHeading(ablation.deliveries().isEmpty() ? "Necessary faults" : "Necessary faults and deliveries");
-            if (!ablation.deliveries().isEmpty()) {
-                lines.add(INDENT
-                        + ablation.deliveries().stream().map(Object::toString).collect(Collectors.joining("; ")));
-            } else if (ablation.faults().isEmpty()) {
-                lines.add(INDENT + "none: no fault was injected");
-            }
-            for (int fault = 0; fault < ablation.faults().size(); fault++) {
-                Ablation.Single single = ablation.faults().get(fault);
-                String verdict = single.necessary()
-                        ? symbols.failure("necessary")
-                        : isInPair(single.id(), ablation)
-                                ? symbols.uncertain("interchangeable")
-                                : symbols.faint("unnecessary");
-                lines.add(INDENT + single.id() + INDENT + verdict + INDENT + describe(fault));
-            }
-            ablation.pairs()
-                    .forEach(pair -> lines.add(INDENT + pair.one() + " or " + pair.other()
-                            + " is necessary: the run passes only if both are removed"));
-            if (!ablation.pairsTried()) {
-                lines.add(INDENT + symbols.faint("there are too many faults to try all pairs"));
-            }
-        }
-
-        private static boolean isInPair(String id, Ablation ablation) {
-            return ablation.pairs().stream()
-                    .anyMatch(pair -> pair.one().equals(id) || pair.other().equals(id));
-        }
-
-        private String describe(int fault) {
-            List<Step> steps = result.plan().steps();
-            return fault < steps.size()
-                    ? Durations.brief(steps.get(fault).at()) + " "
-                            + steps.get(fault).kind() + ": " + steps.get(fault).what() + until(steps.get(fault))
-                    : "";
-        }
-
-        private static String until(Step fault) {
-            Long until = fault.until();
-            return until == null || until <= fault.at() ? "" : ", until " + Durations.brief(until);
-        }
-
-        private void addProbability(FailureProbability probability) {
-            addHeading("Failure probability (" + Format.count(probability.tries(), "rerun")
-                    + " with other random choices after a step)");
-            if (verbose) {
-                addBars(probability);
-            }
-            List<Point> points = probability.points();
-            List<String> jumps =
-                    new ArrayList<>(List.of(percent(points.get(0).failing(), probability) + " from the start"));
-            FailureProbability.Turn turn = probability.turn();
-            int shown = points.get(0).failing();
-            for (Point point : points) {
-                if ((point.failing() - shown) * 100 >= MIN_JUMP * probability.tries()
-                        || (turn != null && point.equals(turn.after()))) {
-                    shown = point.failing();
-                    jumps.add(percent(shown, probability) + " after step " + point.event());
-                }
-            }
-            lines.add(INDENT + String.join(", ", jumps) + (turn == null ? "" : ": " + turn.words()));
-        }
-
-        private void addBars(FailureProbability probability) {
-            lines.addAll(TextLayout.wrapAll(
-                            INDENT + "the percentage that fail (by " + Durations.brief(probability.horizon())
-                                    + ") of "
-                                    + Format.count(probability.tries(), "run")
-                                    + " with the same events up to each point, and different random choices after it:",
-                            width)
-                    .lines()
-                    .toList());
-            for (Point point : probability.points()) {
-                int length = point.failing() * BAR_LENGTH / probability.tries();
-                lines.add(String.format(
-                        Locale.ROOT,
-                        "    %8s  step %9s  %s %s",
-                        Durations.brief(point.at()),
-                        Format.count(point.event()),
-                        symbols.bar(length, BAR_LENGTH),
-                        percent(point.failing(), probability)));
-            }
-        }
-
-        private static String percent(int failing, FailureProbability probability) {
-            return failing * 100 / probability.tries() + "%";
-        }
-
-        private void addHeading(String heading) {
-            lines.add("");
-            lines.add(symbols.strong(heading));
-        }
-    }
-
-    /** Returns the explanation as a JSON document with a fixed order of keys. */
-    public String json() {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("format", "orrery-explanation");
-        json.put("v", 1);
-        json.put("scenario", result.source().scenario());
-        json.put("seed", result.source().seed().toString());
-        json.put("check", ReleasedNames.CHECKS.released(explanation.signature().check()));
-        json.put("signature", explanation.signature().shape());
-        json.put(
-                "message",
-                explanation.verdict() == null ? "" : explanation.verdict().message());
-        json.put("cone", json(explanation.past()));
+    /** Returns the lines for people. */
+    public List<String> lines() {
+        addFailure();
         SlowOperations slow = explanation.slow();
-        json.put("waited", slow == null ? List.of() : waited(slow));
-        Ablation ablation = explanation.ablation();
-        json.put("faults", ablation == null ? List.of() : faults(ablation));
-        json.put("pairs", ablation == null ? List.of() : pairs(ablation));
-        FailureProbability probability = explanation.probability();
-        json.put("likelihood", probability == null ? null : FailureProbability.CODEC.json(probability));
-        json.put("runs", explanation.runs());
-        json.put(
-                "deliveries",
-                ablation == null
-                        ? List.of()
-                        : ablation.deliveries().stream().map(Object::toString).toList());
-        Timeline timeline = explanation.timeline();
-        json.put(
-                "steps",
-                timeline == null
-                        ? List.of()
-                        : timeline.key().stream().map(ExplanationSummary::json).toList());
-        SuspectLines suspects = timeline == null ? null : timeline.suspects();
-        json.put("suspects", suspects == null ? null : SuspectLines.CODEC.json(suspects));
-        json.put("skipped", explanation.skipped());
-        json.put("log", explanation.log());
-        return JsonText.line(json);
-    }
-
-    private static List<Object> waited(SlowOperations slow) {
-        List<Object> operations = new ArrayList<>();
-        for (Waiting waiting : slow.operations()) {
-            Map<String, Object> json = new LinkedHashMap<>();
-            json.put("operation", waiting.operation().index());
-            json.put("client", waiting.operation().client());
-            json.put("nanos", waiting.nanos());
-            json.put(
-                    "requests",
-                    waiting.requests().stream()
-                            .map(request ->
-                                    Map.of("t", request.at(), "to", request.server(), "result", request.result()))
-                            .toList());
-            operations.add(json);
+        if (slow != null) {
+            addSlow(slow);
         }
-        return operations;
+        Ablation ablation = explanation.ablation();
+        if (ablation != null) {
+            addFaults(ablation);
+        }
+        Timeline timeline = explanation.timeline();
+        if (timeline != null && (verbose || explanation.log().isEmpty())) {
+            addSteps(timeline);
+        }
+        if (!explanation.log().isEmpty()) {
+            addHeading(verbose ? "Log" : "Log (-v also shows the messages)");
+            explanation.log().forEach(line -> lines.add(INDENT + line));
+        }
+        FailureProbability probability = explanation.probability();
+        if (probability != null) {
+            addProbability(probability);
+        }
+        if (explanation.verdict() != null
+                && result.extent().events() > MANY_EVENTS
+                && explanation.runs() > 0
+                && !result.source().scenario().endsWith("-shrunk")) {
+            lines.add("");
+            lines.add("This run has " + Format.count(result.extent().events())
+                    + " events. A smaller run is easier to understand: run orrery shrink, then orrery explain"
+                    + " again.");
+        }
+        lines.add("");
+        lines.add(symbols.faint(
+                explanation.runs() == 0
+                        ? "a counterexample from an exhaustive search, which has no planned faults or random"
+                                + " choices"
+                        : "based on " + Format.count(explanation.runs(), "run")));
+        if (!explanation.skipped().isEmpty()) {
+            lines.add("skipped for lack of time: " + String.join(", ", explanation.skipped())
+                    + ". Raise --budget to see them.");
+        }
+        return lines;
     }
 
-    private static Map<String, Object> json(TraceStep step) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("step", step.number());
-        json.put("t", step.at());
-        json.put("node", step.node());
-        json.put("trigger", step.trigger());
-        json.put("changes", step.changes().stream().map(TraceStep.Change::text).toList());
-        json.put("effects", step.effects());
-        return json;
+    private void addFailure() {
+        CheckVerdict verdict = explanation.verdict();
+        lines.add(symbols.strong(result.source().scenario()) + "  seed "
+                + result.source().seed().brief());
+        String when = verdict == null || verdict.at() == null ? "" : "  at " + Durations.brief(verdict.at());
+        String event = verdict == null || verdict.step() == null ? "" : ", step " + verdict.step();
+        // An outage is explained for a run that passed too.
+        boolean hasFailed = result.outcome().verdict() == Verdict.FAIL;
+        String symbol = hasFailed ? symbols.fail() : symbols.unknown();
+        lines.add(INDENT + symbol + " " + explanation.signature().check() + when + event);
+        String message = verdict == null
+                ? measured()
+                : verbose || verdict.explanation() == null ? verdict.message() : verdict.brief();
+        (verdict == null ? TextLayout.wrapAll(message, width - 6) : message)
+                .lines()
+                .forEach(line -> lines.add(INDENT.repeat(3) + line));
+        TextLayout.wrapAll(verbose || verdict == null ? explanation.meaning() : "", width - 6)
+                .lines()
+                .forEach(line -> lines.add(INDENT.repeat(3) + symbols.faint(line)));
     }
 
-    private static Map<String, Object> json(CausalPast past) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("influences", past.influences());
-        json.put("events", past.events());
-        json.put("nodes", past.nodes());
-        json.put("messages", past.messages());
-        json.put("landmarks", past.landmarks().stream().map(Event::toString).toList());
-        json.put("landmarksLeftOut", past.leftOut());
-        json.put("chain", past.chain().stream().map(Event::toString).toList());
-        return json;
+    /** Returns the value of a missed threshold, or the duration of the outage. */
+    private String measured() {
+        SlowOperations slow = explanation.slow();
+        Outage outage = slow == null ? null : slow.outage();
+        String unavailable = outage == null
+                ? ""
+                : "no operation succeeded for " + Durations.brief(outage.length()) + " starting at "
+                        + Durations.brief(outage.from())
+                        + (outage.isTotal() ? "" : " (" + outage.scope() + ")")
+                        + (outage.reason().isEmpty() ? "" : ":\n" + outage.reason())
+                        + (outage.end().isEmpty() ? "" : "\nended " + outage.end());
+        return result.thresholds().stream()
+                .filter(threshold ->
+                        threshold.name().equals(explanation.signature().check()))
+                .findFirst()
+                .map(threshold -> RunWording.measured(threshold) + "\n" + unavailable)
+                .orElse(unavailable);
     }
 
-    private static List<Object> faults(Ablation ablation) {
-        List<Object> faults = new ArrayList<>();
-        ablation.faults().forEach(single -> {
-            Map<String, Object> json = new LinkedHashMap<>();
-            json.put("id", single.id());
-            json.put("necessary", single.necessary());
-            faults.add(json);
-        });
-        return faults;
+    private void addSlow(SlowOperations slow) {
+        addHeading(
+                explanation.signature().check().equals(Refusals.NAME) ? "Rejected operations" : "Waiting operations");
+        for (Waiting waiting : slow.operations()) {
+            Operation operation = waiting.operation();
+            String key = operation.key() == null ? "" : " on key " + operation.key();
+            lines.add(INDENT + symbols.strong(operation.client() + ": " + operation.f() + key) + ", "
+                    + Durations.brief(waiting.nanos()) + queued(operation) + ", " + outcome(operation));
+            int shown = 0;
+            for (Request request : waiting.requests()) {
+                if (++shown == waiting.requests().size() && waiting.leftOut() > 0) {
+                    lines.add(INDENT.repeat(3) + symbols.faint("… " + Format.count(waiting.leftOut(), "more request")));
+                }
+                lines.add(INDENT
+                        + String.format(
+                                Locale.ROOT,
+                                "%9s  to %s: %s",
+                                Durations.brief(request.at()),
+                                request.server(),
+                                MessageFormatter.plain(request.result())));
+            }
+        }
+        addHeading("Meanwhile");
+        NodeGrouping.group(slow.events())
+                .forEach(event -> lines.add(INDENT
+                        + String.format(
+                                Locale.ROOT,
+                                "%9s  %s",
+                                Durations.brief(event.at()),
+                                TextLayout.headline(MessageFormatter.plain(event.text())))));
     }
 
-    private static List<Object> pairs(Ablation ablation) {
-        List<Object> pairs = new ArrayList<>();
-        ablation.pairs().forEach(pair -> pairs.add(List.of(pair.one(), pair.other())));
-        return pairs;
+    /** Returns the time in which the client was busy with earlier operations, if it is long. */
+    private static String queued(Operation operation) {
+        long queued = operation.invokedAt() - operation.intendedAt();
+        return queued < MIN_QUEUED_NANOS ? "" : " (" + Durations.brief(queued) + " behind earlier operations)";
+    }
+
+    private static String outcome(Operation operation) {
+        return switch (operation.outcome()) {
+            case OK -> operation.output() instanceof Keyword code ? "then rejected: " + code.name() : "then completed";
+            case FAIL -> "then failed: " + operation.error();
+            case INFO -> "then abandoned: " + operation.error();
+            case OPEN -> "no response";
+        };
+    }
+
+    private void addSteps(Timeline timeline) {
+        boolean isAll = verbose || timeline.key().size() == timeline.all().size();
+        addHeading(isAll ? "Steps" : "Key steps (-v shows all)");
+        timeline.lines(verbose).forEach(line -> lines.add(INDENT + MessageFormatter.plain(line)));
+        SuspectLines suspects = timeline.suspects();
+        if (suspects != null) {
+            addHeading("Suspect lines (hints from similar runs)");
+            suspects.lines().forEach(line -> lines.add(INDENT + line));
+        }
+    }
+
+    private void addFaults(Ablation ablation) {
+        addHeading(ablation.deliveries().isEmpty() ? "Necessary faults" : "Necessary faults and deliveries");
+        if (!ablation.deliveries().isEmpty()) {
+            lines.add(INDENT
+                    + ablation.deliveries().stream().map(Object::toString).collect(Collectors.joining("; ")));
+        } else if (ablation.faults().isEmpty()) {
+            lines.add(INDENT + "none: no fault was injected");
+        }
+        for (int fault = 0; fault < ablation.faults().size(); fault++) {
+            Ablation.Single single = ablation.faults().get(fault);
+            String verdict = single.necessary()
+                    ? symbols.failure("necessary")
+                    : isInPair(single.id(), ablation)
+                            ? symbols.uncertain("interchangeable")
+                            : symbols.faint("unnecessary");
+            lines.add(INDENT + single.id() + INDENT + verdict + INDENT + describe(fault));
+        }
+        ablation.pairs()
+                .forEach(pair -> lines.add(INDENT + pair.one() + " or " + pair.other()
+                        + " is necessary: the run passes only if both are removed"));
+        if (!ablation.pairsTried()) {
+            lines.add(INDENT + symbols.faint("there are too many faults to try all pairs"));
+        }
+    }
+
+    private static boolean isInPair(String id, Ablation ablation) {
+        return ablation.pairs().stream()
+                .anyMatch(pair -> pair.one().equals(id) || pair.other().equals(id));
+    }
+
+    private String describe(int fault) {
+        List<Step> steps = result.plan().steps();
+        return fault < steps.size()
+                ? Durations.brief(steps.get(fault).at()) + " "
+                        + steps.get(fault).kind() + ": " + steps.get(fault).what() + until(steps.get(fault))
+                : "";
+    }
+
+    private static String until(Step fault) {
+        Long until = fault.until();
+        return until == null || until <= fault.at() ? "" : ", until " + Durations.brief(until);
+    }
+
+    private void addProbability(FailureProbability probability) {
+        addHeading("Failure probability (" + Format.count(probability.tries(), "rerun")
+                + " with other random choices after a step)");
+        if (verbose) {
+            addBars(probability);
+        }
+        List<Point> points = probability.points();
+        List<String> jumps =
+                new ArrayList<>(List.of(percent(points.get(0).failing(), probability) + " from the start"));
+        FailureProbability.Turn turn = probability.turn();
+        int shown = points.get(0).failing();
+        for (Point point : points) {
+            if ((point.failing() - shown) * 100 >= MIN_JUMP * probability.tries()
+                    || (turn != null && point.equals(turn.after()))) {
+                shown = point.failing();
+                jumps.add(percent(shown, probability) + " after step " + point.event());
+            }
+        }
+        lines.add(INDENT + String.join(", ", jumps) + (turn == null ? "" : ": " + turn.words()));
+    }
+
+    private void addBars(FailureProbability probability) {
+        lines.addAll(TextLayout.wrapAll(
+                        INDENT + "the percentage that fail (by " + Durations.brief(probability.horizon())
+                                + ") of "
+                                + Format.count(probability.tries(), "run")
+                                + " with the same events up to each point, and different random choices after it:",
+                        width)
+                .lines()
+                .toList());
+        for (Point point : probability.points()) {
+            int length = point.failing() * BAR_LENGTH / probability.tries();
+            lines.add(String.format(
+                    Locale.ROOT,
+                    "    %8s  step %9s  %s %s",
+                    Durations.brief(point.at()),
+                    Format.count(point.event()),
+                    symbols.bar(length, BAR_LENGTH),
+                    percent(point.failing(), probability)));
+        }
+    }
+
+    private static String percent(int failing, FailureProbability probability) {
+        return failing * 100 / probability.tries() + "%";
+    }
+
+    private void addHeading(String heading) {
+        lines.add("");
+        lines.add(symbols.strong(heading));
     }
 }

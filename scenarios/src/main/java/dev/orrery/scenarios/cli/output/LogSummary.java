@@ -39,8 +39,6 @@ public final class LogSummary {
             output.print(List.of(TextLayout.INDENT + output.symbols().of(threshold.verdict()) + " " + threshold.name()
                     + " " + threshold.limit() + ": " + threshold.value()));
         }
-        if (output.isDetailed()) {
-            output.printField("report", page.toString());
-        }
+        output.printPath("report", page);
     }
 }

@@ -1,8 +1,10 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.series.BackendTable;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
+import dev.orrery.reports.wording.RunWording;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.result.AttemptFigures;
 import dev.orrery.scenarios.result.CapacityFigures;
@@ -17,7 +19,6 @@ import dev.orrery.scenarios.result.RunResult.Extent;
 import dev.orrery.scenarios.result.RunResult.Goal;
 import dev.orrery.scenarios.result.ZoneFigures;
 import dev.orrery.sim.exhibit.LoadBalance;
-import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
@@ -81,7 +82,8 @@ final class MetricSummary {
                 .limit(MAX_LISTED)
                 .sorted(Comparator.comparingLong(Outage::from))
                 .forEach(outage -> {
-                    addFigure("unavailable", describe(outage));
+                    addFigure(
+                            "unavailable", Durations.brief(outage.length()) + RunWording.circumstances(result, outage));
                     if (outage.equals(longest.get(0)) && !outage.reason().isEmpty()) {
                         addFigure("", outage.reason());
                     }
@@ -92,22 +94,6 @@ final class MetricSummary {
                     "and " + Format.count(longest.size() - MAX_LISTED, "more outage") + " of at most "
                             + Durations.brief(longest.get(MAX_LISTED).length()));
         }
-    }
-
-    private String describe(Outage outage) {
-        List<String> faults = result.plan().steps().stream()
-                .filter(step -> outage.faults().contains(step.id()))
-                .map(step -> step.id() + " " + step.kind())
-                .toList();
-        String during = faults.isEmpty()
-                ? ""
-                : ", during "
-                        + (faults.size() > MAX_LISTED
-                                ? Format.count(faults.size(), "fault")
-                                : String.join(", ", faults));
-        return Durations.brief(outage.length()) + " starting at " + Durations.brief(outage.from())
-                + (outage.isTotal() ? "" : " for " + outage.scope()) + during
-                + (outage.end().isEmpty() ? "" : "; ended " + outage.end());
     }
 
     private void addFigures() {
@@ -129,17 +115,12 @@ final class MetricSummary {
                 .filter(breakdown -> !breakdown.statistic().equals(LatencyBreakdown.MEAN) && breakdown.total() > 0)
                 .forEach(this::addParts);
         if (ZoneFigures.differ(result.zones())) {
-            addZones();
+            Table zones = RunWording.zones(result);
+            lines.addAll(TextLayout.table(zones.columns(), zones.rows(), 1));
         }
         AttemptFigures attempts = result.attempts();
         if (attempts.retryPercent() >= MIN_RETRY_PERCENT) {
-            int worst = attempts.worstWindow();
-            addFigure(
-                    "attempts",
-                    Format.count(attempts.operations() + attempts.retries()) + ", of which " + attempts.retryPercent()
-                            + "% were retries, peaking at " + attempts.retryPercent(worst) + "% around "
-                            + Durations.brief(worst * attempts.windowNanos()) + "; up to "
-                            + Format.count(attempts.most()) + " per operation");
+            addFigure("attempts", RunWording.attempts(attempts));
         }
         if (!result.goals().isEmpty()) {
             addFigure("goals", result.goals().stream().map(MetricSummary::goal).collect(Collectors.joining(", ")));
@@ -191,26 +172,6 @@ final class MetricSummary {
                             + Format.count(balance.changes().size(), "membership change")
                             + "; a balanced placement would move " + balance.minimumPercent() + "%");
         }
-    }
-
-    /** Adds a table of what the clients of each zone experienced. */
-    private void addZones() {
-        List<List<String>> rows = new ArrayList<>();
-        for (ZoneFigures zone : result.zones()) {
-            LatencyFigures latency = zone.requests().latency(LatencyFigures.ALL).orElse(null);
-            RequestCounts counts = zone.requests().counts();
-            rows.add(List.of(
-                    zone.zone(),
-                    Format.count(zone.clients()),
-                    latency == null ? "-" : Durations.brief(latency.p50()),
-                    latency == null ? "-" : Durations.brief(latency.p99()),
-                    Format.count(counts.ok()),
-                    Format.count(counts.failedOrLate()),
-                    Format.count(counts.unknown()),
-                    zone.longestOutage() == 0 ? "-" : Durations.brief(zone.longestOutage())));
-        }
-        List<String> heading = List.of("zone", "clients", "p50", "p99", "ok", "failed", "unknown", "unavailable");
-        lines.addAll(TextLayout.table(heading, rows, 1));
     }
 
     private void addCapacity() {

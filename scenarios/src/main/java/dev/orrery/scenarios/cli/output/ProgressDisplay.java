@@ -14,7 +14,7 @@ import java.util.function.LongFunction;
  * Shows the progress of a long job on standard error: on a terminal in one line, which is overwritten and erased at the end;
  * elsewhere in a line for each tenth of the job.
  */
-public final class ProgressDisplay {
+public final class ProgressDisplay implements AutoCloseable {
     private static final long INTERVAL_NANOS = 200_000_000L;
 
     /** A run that is over sooner shows no progress. */
@@ -198,5 +198,10 @@ public final class ProgressDisplay {
             err.flush();
             isLineShown = false;
         }
+    }
+
+    @Override
+    public void close() {
+        end();
     }
 }

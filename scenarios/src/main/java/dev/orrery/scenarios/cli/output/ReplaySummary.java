@@ -5,8 +5,8 @@ import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.replay.LineDifference;
 import dev.orrery.scenarios.replay.Replay;
+import dev.orrery.scenarios.rerun.RecordedRun;
 import dev.orrery.scenarios.result.RunResult.Extent;
-import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,51 +14,16 @@ import java.util.List;
 /** The result of repeating a recorded run, as text. */
 public final class ReplaySummary {
 
-    /** The comparison of a repeated run with the recorded one. */
-    public enum Outcome {
-        /** All recorded events are the same. */
-        IDENTICAL(Verdict.PASS),
-        /** All events are the same, but the recording has no end. */
-        TRUNCATED(Verdict.INCONCLUSIVE),
-        /** Some events are different. */
-        DIFFERENT(Verdict.FAIL);
-
-        private final Verdict verdict;
-
-        Outcome(Verdict verdict) {
-            this.verdict = verdict;
-        }
-
-        /** Returns the verdict for build servers. */
-        public Verdict verdict() {
-            return verdict;
-        }
-    }
-
     private ReplaySummary() {}
 
-    /** Returns the outcome in a word. */
-    public static Outcome outcome(Replay replay) {
-        return replay instanceof Replay.Different
-                ? Outcome.DIFFERENT
-                : replay instanceof Replay.Truncated ? Outcome.TRUNCATED : Outcome.IDENTICAL;
-    }
-
-    /**
-     * Returns the verdict, the first difference if there is one, and the notes.
-     *
-     * @param compared what was found to be identical
-     * @param skipped what was not compared, each with the reason
-     * @param notes possible reasons for a difference
-     */
-    public static List<String> lines(
-            Replay replay, List<String> compared, List<String> skipped, List<String> notes, StatusSymbols symbols) {
+    /** Returns the verdict, the first difference if there is one, and the notes. */
+    public static List<String> lines(RecordedRun run, Replay replay, StatusSymbols symbols) {
         List<String> lines = new ArrayList<>(lines(replay, symbols));
         if (replay instanceof Replay.Same) {
-            lines.add(TextLayout.field("compared", String.join(", ", compared)));
-            skipped.forEach(each -> lines.add(TextLayout.field("skipped", each)));
+            lines.add(TextLayout.field("compared", String.join(", ", run.compared())));
+            run.skipped().forEach(each -> lines.add(TextLayout.field("skipped", each)));
         }
-        notes.forEach(note -> lines.add(TextLayout.field("note", note)));
+        run.notes().forEach(note -> lines.add(TextLayout.field("note", note)));
         return lines;
     }
 

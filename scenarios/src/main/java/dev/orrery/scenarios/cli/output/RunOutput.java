@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.text.TextLayout;
+import dev.orrery.reports.wording.RunCaveats;
 import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.Reproduction;
@@ -72,7 +73,7 @@ public final class RunOutput {
                     .filter(notice -> output.verbose() || !notice.startsWith("thresholds"))
                     .forEach(notice -> output.printField("note", notice));
         }
-        output.print(RunSummary.warnings(subject.scenario(), result, output.symbols()));
+        output.print(output.symbols().warnings(RunCaveats.warnings(subject.scenario(), result)));
         output.print(List.of(RunSummary.verdict(result, output.symbols())));
         if (!result.outcome().expected()) {
             output.printField("reproduce", reproduction.typed());

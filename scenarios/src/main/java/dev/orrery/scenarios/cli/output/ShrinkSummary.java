@@ -2,9 +2,6 @@ package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
-import dev.orrery.scenarios.document.Codec;
-import dev.orrery.scenarios.document.JsonText;
-import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.shrink.RunSize;
@@ -13,12 +10,10 @@ import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.time.Durations;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
- * The result of shrinking a run, as text and as JSON.
+ * The result of shrinking a run, as text.
  *
  * @param scenario the name of the original scenario
  * @param file the file with the smallest case
@@ -96,49 +91,5 @@ public record ShrinkSummary(String scenario, ShrinkResult shrunk, Path file) {
 
     private static List<String> row(String name, String before, String after) {
         return List.of(name, before, after);
-    }
-
-    /** Returns the result as a JSON document. */
-    public String json() {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("format", "orrery-shrunk");
-        json.put("v", 1);
-        json.put("scenario", scenario);
-        json.put("seed", shrunk.seed().toString());
-        json.put("check", ReleasedNames.CHECKS.released(shrunk.signature().check()));
-        json.put("signature", shrunk.signature().shape());
-        json.put("before", json(shrunk.before()));
-        json.put("after", json(shrunk.after()));
-        json.put("runs", shrunk.runs());
-        json.put("atFixedPoint", shrunk.atFixedPoint());
-        List<Object> steps = new ArrayList<>();
-        shrunk.steps().forEach(step -> {
-            Map<String, Object> entry = new LinkedHashMap<>();
-            entry.put("dimension", step.dimension());
-            entry.put("runs", step.runs());
-            steps.add(entry);
-        });
-        json.put("steps", steps);
-        json.put("digest", Codec.hexadecimal(shrunk.run().result().extent().digest()));
-        json.put("file", file.toString());
-        json.put("yaml", shrunk.subject().text());
-        return JsonText.line(json);
-    }
-
-    private static Map<String, Object> json(RunSize size) {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("virtualNanos", size.durationNanos());
-        json.put("events", size.events());
-        json.put("servers", size.servers());
-        json.put("clients", size.clients());
-        json.put("operations", size.operations());
-        json.put("keys", size.keys());
-        json.put("faults", size.faults());
-        json.put("faultNanos", size.faultNanos());
-        json.put("messagesByChance", size.randomDeliveries());
-        json.put("messagesNamed", size.explicitDeliveries());
-        json.put("options", size.options());
-        json.put("decisions", size.decisions());
-        return json;
     }
 }

@@ -55,6 +55,20 @@ public final class StatusSymbols {
         };
     }
 
+    /** Returns the word that starts the last line of a result. */
+    public String verdict(Verdict verdict) {
+        return switch (verdict) {
+            case PASS -> success("PASSED");
+            case FAIL -> failure("FAILED");
+            case INCONCLUSIVE -> uncertain("INCONCLUSIVE");
+        };
+    }
+
+    /** Returns the word for a result that may be incomplete. */
+    public String verdict(Verdict verdict, boolean interrupted) {
+        return interrupted ? uncertain("INTERRUPTED") : verdict(verdict);
+    }
+
     /** Returns the symbol of a check that was not exercised. */
     public String notExercised() {
         return ascii ? "-   " : "-";

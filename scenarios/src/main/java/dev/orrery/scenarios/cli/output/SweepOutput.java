@@ -99,9 +99,7 @@ public final class SweepOutput {
 
     /** Prints the path of a file or folder that was written. */
     public void printPath(String name, Path path) {
-        if (output.isDetailed()) {
-            output.printField(name, path.toString());
-        }
+        output.printPath(name, path);
     }
 
     /** Prints a sentence about the files of the sweep. */

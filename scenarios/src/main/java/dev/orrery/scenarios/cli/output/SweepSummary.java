@@ -3,6 +3,7 @@ package dev.orrery.scenarios.cli.output;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.result.RequestFigures;
+import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.scenarios.sweep.FaultTable;
 import dev.orrery.scenarios.sweep.Group;
@@ -60,26 +61,20 @@ public final class SweepSummary {
         String ending = summary.ending().words().isEmpty()
                 ? ""
                 : "; " + summary.ending().words();
-        return switch (summary.verdict()) {
-            case PASS -> passed(summary, symbols) + ending;
-            case FAIL -> symbols.failure("FAILED") + INDENT + words + ending;
-            case INCONCLUSIVE -> symbols.uncertain("INCONCLUSIVE") + INDENT + words + ending;
-        };
+        return summary.verdict() == Verdict.PASS
+                ? passed(summary, symbols) + ending
+                : symbols.verdict(summary.verdict()) + INDENT + words + ending;
     }
 
     private static String passed(Summary summary, StatusSymbols symbols) {
         if (summary.expectsFailure()) {
-            return symbols.expectedFailure(summary.expect() + " failed in " + shown(summary));
+            return symbols.expectedFailure(summary.expectedFailures());
         }
         int untested = summary.notExercised().size();
         return symbols.success("PASSED")
                 + INDENT
                 + Format.count(summary.seeds(), "seed")
                 + (untested == 0 ? "" : " (" + Format.count(untested, "check") + " not exercised)");
-    }
-
-    private static String shown(Summary summary) {
-        return Format.count(summary.shown()) + " of " + Format.count(summary.seeds(), "seed");
     }
 
     private void addCounts() {
@@ -94,7 +89,7 @@ public final class SweepSummary {
                     Format.count(summary.seedsWithoutFaults(), "seed") + " passed without any fault during the test");
         }
         if (summary.expectsFailure()) {
-            addField("expected", summary.expect() + " failed in " + shown(summary));
+            addField("expected", summary.expectedFailures());
         }
         List<String> operations = summary.coverage().neverSucceeded();
         if (!operations.isEmpty()) {

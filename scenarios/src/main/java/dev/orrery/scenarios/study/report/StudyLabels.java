@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * The released labels of a bundled study. The terminal and the HTML report show the current headings and names. JSON and CSV files keep the
  * released labels, because scripts use them as keys.
  */
-public final class StudyLabels {
+final class StudyLabels {
     private static final String FILE = "study-labels.txt";
     private static final Pattern CELL = Pattern.compile("\"([^\"]*)\"|[^,\n]+");
     private static final Pattern LEADING_NUMBER = Pattern.compile("\\d[\\d,]*(?= )");
@@ -25,7 +25,7 @@ public final class StudyLabels {
     private final Map<String, String> released = new LinkedHashMap<>();
 
     /** Reads the labels of a study provider. A custom provider has none. */
-    public StudyLabels(String provider) {
+    StudyLabels(String provider) {
         try (InputStream file = Objects.requireNonNull(StudyLabels.class.getResourceAsStream(FILE))) {
             new String(file.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
@@ -38,7 +38,7 @@ public final class StudyLabels {
     }
 
     /** Returns the released label for a current label. Returns any other string unchanged. */
-    public String released(String label) {
+    String released(String label) {
         Matcher number = LEADING_NUMBER.matcher(label);
         String counted = number.lookingAt() ? released.get(ANY_NUMBER + label.substring(number.end())) : null;
         return counted == null
@@ -47,7 +47,7 @@ public final class StudyLabels {
     }
 
     /** Returns comma-separated values with the released labels. */
-    public String csv(String csv) {
+    String csv(String csv) {
         return CELL.matcher(csv).replaceAll(cell -> {
             String label = Objects.requireNonNullElse(cell.group(1), cell.group());
             String old = released(label);

@@ -1,9 +1,9 @@
-package dev.orrery.scenarios.cli.maelstrom;
+package dev.orrery.scenarios.maelstrom;
 
 import java.util.Locale;
 
 /** Maelstrom's workloads, with the lines for them in a scenario. */
-enum MaelstromWorkload {
+public enum MaelstromWorkload {
     ECHO("name: echo"),
     UNIQUE_IDS("name: unique-ids"),
     BROADCAST("name: broadcast, options: {quiet: %4$ds}"),
@@ -22,7 +22,8 @@ enum MaelstromWorkload {
         this.lines = lines;
     }
 
-    String text() {
+    /** Returns Maelstrom's name for the workload. */
+    public String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 

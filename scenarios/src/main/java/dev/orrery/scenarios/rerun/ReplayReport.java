@@ -1,4 +1,4 @@
-package dev.orrery.scenarios.cli.output;
+package dev.orrery.scenarios.rerun;
 
 import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.result.Verdict;
@@ -28,12 +28,24 @@ public final class ReplayReport {
                 new Item(name, verdict, outcome.name().toLowerCase(Locale.ROOT).replace('_', '-'), message));
     }
 
+    /** Returns the number of runs and cases with a verdict. */
+    public long count(Verdict verdict) {
+        return items.stream().filter(item -> item.verdict() == verdict).count();
+    }
+
+    /** Returns the verdict on all of them. */
+    public Verdict verdict() {
+        return count(Verdict.FAIL) > 0
+                ? Verdict.FAIL
+                : count(Verdict.INCONCLUSIVE) > 0 ? Verdict.INCONCLUSIVE : Verdict.PASS;
+    }
+
     /** Returns the report as a JSON document. */
-    public String json(Verdict verdict) {
+    public String json() {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("format", "orrery-replay");
         json.put("v", 1);
-        json.put("verdict", word(verdict));
+        json.put("verdict", verdict().word());
         json.put("replays", items.stream().map(ReplayReport::json).toList());
         return JsonText.line(json);
     }
@@ -41,14 +53,10 @@ public final class ReplayReport {
     private static Map<String, Object> json(Item item) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("name", item.name());
-        json.put("verdict", word(item.verdict()));
+        json.put("verdict", item.verdict().word());
         json.put("outcome", item.outcome());
         json.put("message", item.message());
         return json;
-    }
-
-    private static String word(Verdict verdict) {
-        return verdict.name().toLowerCase(Locale.ROOT);
     }
 
     /** Returns the report as JUnit XML with a test case for each run or case. */

@@ -1,8 +1,15 @@
-package dev.orrery.scenarios.cli.maelstrom;
+package dev.orrery.scenarios.cli.options;
 
+import dev.orrery.scenarios.invocation.Invocation;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.UnknownWord;
 import dev.orrery.scenarios.language.keys.Catalog;
+import dev.orrery.scenarios.maelstrom.MaelstromScenario;
+import dev.orrery.scenarios.maelstrom.MaelstromScenario.Cluster;
+import dev.orrery.scenarios.maelstrom.MaelstromScenario.Latencies;
+import dev.orrery.scenarios.maelstrom.MaelstromScenario.Load;
+import dev.orrery.scenarios.maelstrom.MaelstromScenario.Network;
+import dev.orrery.scenarios.maelstrom.MaelstromWorkload;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import java.io.IOException;
@@ -14,17 +21,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The options that describe a test: Maelstrom's, with its defaults, and the limits of measures. */
 public final class MaelstromOptions {
@@ -36,31 +40,6 @@ public final class MaelstromOptions {
 
     /** The word with which Maelstrom's command line begins. */
     private static final String TEST = "test";
-
-    /** The distributions of latencies. */
-    enum Latencies {
-        CONSTANT("%sms"),
-        UNIFORM("0ms..%2$sms"),
-        EXPONENTIAL("{distribution: exponential, mean: %sms}");
-
-        private final String form;
-
-        Latencies(String form) {
-            this.form = form;
-        }
-
-        /** Returns the distribution as a scenario has it. */
-        String text(BigDecimal meanMillis) {
-            return String.format(
-                    Locale.ROOT,
-                    form,
-                    meanMillis.toPlainString(),
-                    meanMillis.add(meanMillis).toPlainString());
-        }
-    }
-
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
             paramLabel = "[test] [-- ARGUMENT...]",
@@ -77,7 +56,7 @@ public final class MaelstromOptions {
     private String workload = "";
 
     @Option(names = "--bin", paramLabel = "FILE", required = true, description = "The program that each server runs.")
-    Path program = Path.of("");
+    private Path program = Path.of("");
 
     @Option(
             names = "--node-count",
@@ -97,14 +76,14 @@ public final class MaelstromOptions {
             paramLabel = "SECONDS",
             defaultValue = "60",
             description = "The duration of the workload, in virtual time. Default: ${DEFAULT-VALUE}.")
-    int timeLimit = 60;
+    private int timeLimit = 60;
 
     @Option(
             names = "--rate",
             paramLabel = "N",
             defaultValue = "5",
             description = "The number of requests per second, across all clients. Default: ${DEFAULT-VALUE}.")
-    BigDecimal rate = BigDecimal.valueOf(5);
+    private BigDecimal rate = BigDecimal.valueOf(5);
 
     @Option(
             names = "--concurrency",
@@ -118,28 +97,27 @@ public final class MaelstromOptions {
             paramLabel = "MS",
             defaultValue = "0",
             description = "The mean message latency in milliseconds. Default: ${DEFAULT-VALUE}.")
-    BigDecimal latency = BigDecimal.ZERO;
+    private BigDecimal latency = BigDecimal.ZERO;
 
     @Option(
             names = "--latency-dist",
             paramLabel = "NAME",
             defaultValue = "constant",
             description = "The latency distribution: constant, uniform or exponential. Default: ${DEFAULT-VALUE}.")
-    Latencies latencies = Latencies.CONSTANT;
+    private Latencies latencies = Latencies.CONSTANT;
 
     @Option(
             names = "--nemesis",
             paramLabel = "partition",
             description = "Partition the network periodically, in a different shape each time.")
-    @Nullable
-    String nemesis;
+    private @Nullable String nemesis;
 
     @Option(
             names = "--nemesis-interval",
             paramLabel = "SECONDS",
             defaultValue = "10",
             description = "The duration of each partition. Default: ${DEFAULT-VALUE}.")
-    BigDecimal nemesisInterval = BigDecimal.TEN;
+    private BigDecimal nemesisInterval = BigDecimal.TEN;
 
     @Option(
             names = "--topology",
@@ -147,7 +125,7 @@ public final class MaelstromOptions {
             defaultValue = "grid",
             description = "The topology that servers receive in the broadcast workload: grid, line, tree, tree2, tree3,"
                     + " tree4 or total. Default: ${DEFAULT-VALUE}.")
-    String topology = "grid";
+    private String topology = "grid";
 
     @Option(
             names = "--availability",
@@ -160,21 +138,21 @@ public final class MaelstromOptions {
             paramLabel = "NAME",
             defaultValue = "strict-serializable",
             description = "The isolation level of transactions. Default: ${DEFAULT-VALUE}.")
-    String isolation = "strict-serializable";
+    private String isolation = "strict-serializable";
 
     @Option(
             names = "--key-count",
             paramLabel = "N",
             defaultValue = "4",
             description = "The number of keys. Default: ${DEFAULT-VALUE}.")
-    int keys = 4;
+    private int keys = 4;
 
     @Option(
             names = "--max-txn-length",
             paramLabel = "N",
             defaultValue = "4",
             description = "The maximum number of steps in a transaction. Default: ${DEFAULT-VALUE}.")
-    int maxSteps = 4;
+    private int maxSteps = 4;
 
     @Option(
             names = "--max-writes-per-key",
@@ -182,7 +160,7 @@ public final class MaelstromOptions {
             defaultValue = "16",
             description =
                     "The number of writes after which clients switch to a new key. Default:" + " ${DEFAULT-VALUE}.")
-    int maxWrites = 16;
+    private int maxWrites = 16;
 
     @SuppressWarnings("UnusedVariable") // A line for Maelstrom must work.
     @Option(
@@ -203,9 +181,25 @@ public final class MaelstromOptions {
             paramLabel = "DIR",
             description = "A directory or file that a script may read, in addition to its own directory and installed"
                     + " software. Can be repeated.")
-    List<Path> readable = List.of();
+    private List<Path> readable = List.of();
 
-    MaelstromWorkload workload() {
+    /**
+     * Returns the scenario for these options.
+     *
+     * @throws UsageException if an option is invalid
+     */
+    public MaelstromScenario scenario() {
+        MaelstromWorkload kind = workload();
+        check();
+        return new MaelstromScenario(
+                kind,
+                new Cluster(servers(), system(), program, arguments(), readable),
+                new Load(clients(servers().size()), rate, timeLimit, keys, maxSteps, maxWrites, isolation),
+                new Network(topology, latency, latencies, nemesis == null ? null : nemesisInterval),
+                limits());
+    }
+
+    private MaelstromWorkload workload() {
         List<MaelstromWorkload> all = List.of(MaelstromWorkload.values());
         List<String> known = all.stream().map(MaelstromWorkload::text).toList();
         if (!known.contains(workload)) {
@@ -215,7 +209,7 @@ public final class MaelstromOptions {
     }
 
     /** Refuses values here, since an error in the scenario would point at a line that the user has not written. */
-    void check() {
+    private void check() {
         requirePositive("--time-limit", BigDecimal.valueOf(timeLimit));
         requirePositive("--rate", rate);
         requirePositive("--nemesis-interval", nemesisInterval);
@@ -249,12 +243,9 @@ public final class MaelstromOptions {
         arguments().stream()
                 .filter(argument -> argument.matches("[\u2013\u2014]-?[a-z].*"))
                 .forEach(
-                        argument -> spec.commandLine()
-                                .getErr()
-                                .println(
-                                        "warning: '" + argument
-                                                + "' starts with a typographic dash, so it is passed to your program; to use it as an option, type two hyphens"));
-        spec.commandLine().getErr().flush();
+                        argument -> Invocation.report(
+                                "warning: '" + argument
+                                        + "' starts with a typographic dash, so it is passed to your program; to use it as an option, type two hyphens"));
         if (!Files.isRegularFile(program)) {
             throw new UsageException("--bin specifies " + program + ", which "
                     + (Files.exists(program) ? "is not a file" : "does not exist"));
@@ -268,7 +259,7 @@ public final class MaelstromOptions {
     }
 
     /** Returns the name of the system that runs the program. */
-    String system() {
+    private String system() {
         return isScript() ? "script" : "wasm";
     }
 
@@ -278,12 +269,12 @@ public final class MaelstromOptions {
         }
     }
 
-    List<String> arguments() {
+    private List<String> arguments() {
         return words.isEmpty() || !words.get(0).equals(TEST) ? words : words.subList(1, words.size());
     }
 
     /** Returns the limits of each measure. */
-    Map<String, List<String>> limits() {
+    private Map<String, List<String>> limits() {
         Map<String, List<String>> limits = new LinkedHashMap<>();
         // Maelstrom requires a response to each echo.
         boolean isEcho = workload() == MaelstromWorkload.ECHO;
@@ -326,7 +317,7 @@ public final class MaelstromOptions {
         return rate.doubleValue() * timeLimit <= MAX_TRACED_REQUESTS;
     }
 
-    List<String> servers() {
+    private List<String> servers() {
         if (nodeCount != null) {
             return IntStream.range(0, nodeCount).mapToObj(i -> "n" + i).toList();
         }
@@ -337,7 +328,7 @@ public final class MaelstromOptions {
                 : nodes.stream().map(MaelstromScenario::quoted).toList();
     }
 
-    int clients(int servers) {
+    private int clients(int servers) {
         if (!concurrency.matches("[1-9][0-9]{0,4}n?")) {
             throw new UsageException(
                     "--concurrency must be a number greater than 0, such as 10 or 2n, not " + concurrency);

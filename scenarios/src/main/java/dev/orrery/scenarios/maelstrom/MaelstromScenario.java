@@ -1,4 +1,4 @@
-package dev.orrery.scenarios.cli.maelstrom;
+package dev.orrery.scenarios.maelstrom;
 
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.source.ScenarioArgument;
@@ -8,10 +8,14 @@ import java.math.RoundingMode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** The scenario for a command line of Maelstrom. */
-public final class MaelstromScenario {
+/** The scenario for a Maelstrom test, with the limits of each metric. */
+public record MaelstromScenario(
+        MaelstromWorkload kind, Cluster cluster, Load load, Network network, Map<String, List<String>> limits) {
     /** The time without faults and load before the last reads. Half as much follows for their answers. */
     private static final int QUIET_SECONDS = 10;
 
@@ -28,18 +32,41 @@ public final class MaelstromScenario {
     /** With fewer servers, each shape cuts off one server or none. */
     private static final int MIN_SERVERS_OF_ALL_SHAPES = 4;
 
-    private final MaelstromOptions options;
-    private final MaelstromWorkload kind;
+    /** The servers, whose names are YAML scalars, and the program that they run on a system such as {@code wasm}. */
+    public record Cluster(
+            List<String> servers, String system, Path program, List<String> arguments, List<Path> readable) {}
 
-    /**
-     * Creates the scenario.
-     *
-     * @throws UsageException if an option has a wrong value
-     */
-    public MaelstromScenario(MaelstromOptions options) {
-        this.options = options;
-        kind = options.workload();
-        options.check();
+    /** The requests, at a rate per second, and the isolation level that their transactions must have. */
+    public record Load(
+            int clients, BigDecimal rate, int seconds, int keys, int maxSteps, int maxWrites, String isolation) {}
+
+    /** The links between servers. Without a duration for partitions, there are none. */
+    public record Network(
+            String topology,
+            BigDecimal meanMillis,
+            Latencies latencies,
+            @Nullable BigDecimal partitionSeconds) {}
+
+    /** The distributions of latencies. */
+    public enum Latencies {
+        CONSTANT("%sms"),
+        UNIFORM("0ms..%2$sms"),
+        EXPONENTIAL("{distribution: exponential, mean: %sms}");
+
+        private final String form;
+
+        Latencies(String form) {
+            this.form = form;
+        }
+
+        /** Returns the distribution as a scenario has it. */
+        String text(BigDecimal meanMillis) {
+            return String.format(
+                    Locale.ROOT,
+                    form,
+                    meanMillis.toPlainString(),
+                    meanMillis.add(meanMillis).toPlainString());
+        }
     }
 
     /** Returns the name, such as {@code maelstrom-echo}. */
@@ -49,36 +76,39 @@ public final class MaelstromScenario {
 
     /** Returns the text of the scenario. */
     public String text() {
-        List<String> servers = options.servers();
+        List<String> servers = cluster.servers();
         List<String> lines = new ArrayList<>(List.of(
                 ScenarioArgument.GENERATED,
                 "name: " + name(),
                 "system:",
-                "  name: " + options.system(),
+                "  name: " + cluster.system(),
                 servers.stream()
                         .map(name -> "{name: " + name + ", zone: servers}")
                         .collect(Collectors.joining(", ", "  nodes: [", "]")),
                 "  options:",
-                "    program: " + quoted(options.program.toString())));
-        if (!options.arguments().isEmpty()) {
-            lines.add("    arguments: " + quoted(String.join(" ", options.arguments())));
+                "    program: " + quoted(cluster.program().toString())));
+        if (!cluster.arguments().isEmpty()) {
+            lines.add("    arguments: " + quoted(String.join(" ", cluster.arguments())));
         }
-        if (!options.readable.isEmpty()) {
+        if (!cluster.readable().isEmpty()) {
             lines.add("    readable: "
-                    + quoted(options.readable.stream().map(Path::toString).collect(Collectors.joining(":"))));
+                    + quoted(cluster.readable().stream().map(Path::toString).collect(Collectors.joining(":"))));
         }
         if (kind == MaelstromWorkload.BROADCAST) {
-            lines.add("    topology: " + quoted(options.topology.equals("tree") ? "tree2" : options.topology));
+            lines.add("    topology: " + quoted(network.topology().equals("tree") ? "tree2" : network.topology()));
         }
         if (kind == MaelstromWorkload.TXN_LIST_APPEND || kind == MaelstromWorkload.TXN_RW_REGISTER) {
-            lines.add("    isolation: " + quoted(options.isolation));
+            lines.add("    isolation: " + quoted(load.isolation()));
         }
-        long timeoutMillis =
-                kind == MaelstromWorkload.LIN_KV ? Math.max(1000, 10 * options.latency.longValue()) : TIMEOUT_MILLIS;
+        long timeoutMillis = kind == MaelstromWorkload.LIN_KV
+                ? Math.max(1000, 10 * network.meanMillis().longValue())
+                : TIMEOUT_MILLIS;
         // After the load, the last requests have time to complete.
         long restMillis = kind.endsWithRead() ? QUIET_SECONDS * 1500L : Math.max(timeoutMillis, TIMEOUT_MILLIS);
-        lines.add("duration: " + Durations.format((options.timeLimit * 1000L + restMillis) * 1_000_000));
-        String latency = options.latency.signum() == 0 ? LOCAL_LATENCY : options.latencies.text(options.latency);
+        lines.add("duration: " + Durations.format((load.seconds() * 1000L + restMillis) * 1_000_000));
+        String latency = network.meanMillis().signum() == 0
+                ? LOCAL_LATENCY
+                : network.latencies().text(network.meanMillis());
         lines.add("network:");
         lines.add("  latency: " + latency);
         lines.add("  distances:");
@@ -86,15 +116,14 @@ public final class MaelstromScenario {
         if (servers.size() > 1) {
             lines.add("    - {between: [servers, servers], latency: " + latency + "}");
         }
-        lines.add("workload: {" + kind.keys(options.keys, options.maxSteps, options.maxWrites, QUIET_SECONDS) + ",");
-        lines.add("  clients: " + options.clients(servers.size()) + ", zone: clients, stages: [{rate: " + rate()
-                + ", for: " + options.timeLimit + "s}], arrival: stagger, timeout: "
+        lines.add("workload: {" + kind.keys(load.keys(), load.maxSteps(), load.maxWrites(), QUIET_SECONDS) + ",");
+        lines.add("  clients: " + load.clients() + ", zone: clients, stages: [{rate: " + rate()
+                + ", for: " + load.seconds() + "s}], arrival: stagger, timeout: "
                 + Durations.format(timeoutMillis * 1_000_000) + "}");
         addList(lines, "thresholds:", thresholds());
-        addList(
-                lines,
-                "faults:",
-                options.nemesis == null || servers.size() < 2 ? List.of() : partitions(servers.size()));
+        if (network.partitionSeconds() != null && servers.size() > 1) {
+            addList(lines, "faults:", partitions(servers.size(), network.partitionSeconds()));
+        }
         return String.join("\n", lines) + "\n";
     }
 
@@ -106,7 +135,7 @@ public final class MaelstromScenario {
     }
 
     private List<String> thresholds() {
-        return options.limits().entrySet().stream()
+        return limits.entrySet().stream()
                 .map(limit -> limit.getKey() + ": "
                         + limit.getValue().stream()
                                 .map(MaelstromScenario::quoted)
@@ -115,9 +144,9 @@ public final class MaelstromScenario {
     }
 
     /** Returns the partitions: the network is whole and cut in turn. A short run has one in its second half. */
-    private List<String> partitions(int servers) {
-        long end = options.timeLimit * 1000L;
-        long interval = Math.min(options.nemesisInterval.movePointRight(3).longValue(), end / 2);
+    private List<String> partitions(int servers, BigDecimal seconds) {
+        long end = load.seconds() * 1000L;
+        long interval = Math.min(seconds.movePointRight(3).longValue(), end / 2);
         if (interval * 2 * MAX_PARTITIONS < end) {
             throw new UsageException(
                     "--nemesis-interval gives more than " + MAX_PARTITIONS + " partitions; use a longer interval");
@@ -133,14 +162,14 @@ public final class MaelstromScenario {
 
     /** Returns the rate in a unit that makes it a whole number, if one does. */
     private String rate() {
-        BigDecimal whole = options.rate.stripTrailingZeros();
+        BigDecimal whole = load.rate().stripTrailingZeros();
         return whole.scale() <= 0
                 ? whole.toPlainString() + "/s"
                 : whole.multiply(BigDecimal.valueOf(SECONDS_OF_AN_HOUR)).setScale(0, RoundingMode.HALF_UP) + "/h";
     }
 
     /** Returns a text as a quoted scalar of YAML. */
-    static String quoted(String text) {
+    public static String quoted(String text) {
         return "'" + text.replace("'", "''") + "'";
     }
 }

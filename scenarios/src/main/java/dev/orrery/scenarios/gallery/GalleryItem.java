@@ -1,4 +1,4 @@
-package dev.orrery.scenarios.cli;
+package dev.orrery.scenarios.gallery;
 
 import java.util.List;
 
@@ -9,10 +9,10 @@ import java.util.List;
  * @param scenario the scenario or study to run
  * @param file the picture in the run's folder, without its extension; empty for a screenshot of the viewer
  */
-record GalleryItem(String name, String scenario, String seed, String file) {
+public record GalleryItem(String name, String scenario, String seed, String file) {
 
     /** All pictures; the first one is at the top of the README. */
-    static final List<GalleryItem> ALL = List.of(
+    public static final List<GalleryItem> ALL = List.of(
             new GalleryItem("viewer", "bugs/raft-vote-without-log-check-shrunk", "0x1", ""),
             new GalleryItem("timeline", "raft-leader-isolated", "0x2A", "charts/timeline"),
             new GalleryItem("latency", "raft-leader-isolated", "0x2A", "charts/latency"),

@@ -1,0 +1,98 @@
+package dev.orrery.reports.wording;
+
+import dev.orrery.scenarios.Measure;
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.Outage;
+import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.RunResult.Threshold;
+import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.result.ZoneFigures;
+import dev.orrery.sim.request.RequestCounts;
+import dev.orrery.sim.time.Durations;
+import dev.orrery.sim.workload.Load.Closed;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The reasons why a run that passed shows less than it seems to. */
+public final class RunCaveats {
+    /** The duration from which an outage at the end of a run gets a warning, whatever the timeout. */
+    private static final long MIN_FINAL_OUTAGE_NANOS = 1_000_000_000;
+
+    /** Matches the notice about exits, unless each program only finished once. */
+    private static final Pattern CRASH =
+            Pattern.compile(" exited at \\S+ with status [1-9]|; before that, it had exited");
+
+    private RunCaveats() {}
+
+    /** Returns warnings about what the run did not test. */
+    public static List<String> warnings(Scenario scenario, RunResult result) {
+        List<String> warnings = new ArrayList<>();
+        result.plan().warnings().forEach(warning -> warnings.add(warning.text()));
+        boolean countsRequests = scenario.thresholds().stream()
+                .anyMatch(threshold -> threshold.measure() == Measure.PERCENTILE
+                        || threshold.measure() == Measure.MEAN
+                        || threshold.measure().isShare());
+        if (countsRequests
+                && result.outcome().verdict() == Verdict.PASS
+                && !result.outages().isEmpty()
+                && scenario.workload().load() instanceof Closed) {
+            warnings.add(
+                    "with 'think', clients send nothing while they wait, so percentages and percentiles understate an outage:"
+                            + " use 'rate', or a threshold on 'unavailable'");
+        }
+        if (result.outcome().verdict() == Verdict.PASS) {
+            if (scenario.system().isNative()) {
+                result.notices().stream()
+                        .filter(notice -> CRASH.matcher(notice).find())
+                        .forEach(notice -> warnings.add("a program crashed after a fault: " + notice));
+            }
+            if (result.checks().stream().anyMatch(RunCaveats::onlyMeasures)) {
+                warnings.add(
+                        "these quorums allow stale reads: to fail on them, list read-your-writes and monotonic-reads under 'checks'");
+            }
+            if (result.outages().stream()
+                    .anyMatch(outage -> outage.isTotal()
+                            && outage.to() == scenario.duration()
+                            && outage.length() > Math.min(scenario.workload().timeout(), MIN_FINAL_OUTAGE_NANOS))) {
+                warnings.add(
+                        "the system did not recover, so no later request could show a violation: to require a recovery, add 'heal' or a threshold on 'unavailable'");
+            }
+        }
+        return warnings;
+    }
+
+    /** Returns what a threshold that was met does not cover in this run. */
+    public static Optional<String> ofThreshold(RunResult result, Threshold threshold) {
+        String name = threshold.name();
+        if (name.equals(Measure.UNAVAILABLE.word()) && hasLongerPartialOutage(result, threshold)) {
+            return Optional.of(
+                    "this limit covers only total outages; some zones, keys or operations were unavailable for longer");
+        }
+        RequestCounts counts = result.requests().counts();
+        boolean toleratesUnknown = name.equals(Measure.FAILED.word())
+                || Measure.named(name).filter(Measure::isLatency).isPresent();
+        return toleratesUnknown && 100 * counts.unknown() > counts.decided()
+                ? Optional.of("unknown outcomes can meet this limit; use 'answered' to limit them")
+                : Optional.empty();
+    }
+
+    private static boolean hasLongerPartialOutage(RunResult result, Threshold threshold) {
+        long total = result.outages().stream()
+                .filter(Outage::isTotal)
+                .mapToLong(Outage::length)
+                .max()
+                .orElse(0);
+        return result.outages().stream()
+                        .anyMatch(outage -> outage.length() > Math.max(total, Durations.parse(threshold.value())))
+                || result.zones().stream()
+                        .anyMatch(zone -> zone.longestOutage() >= total + ZoneFigures.MIN_OUTAGE_NANOS);
+    }
+
+    /** Returns whether a check counted violations instead of failing, because the system's options allow them. */
+    public static boolean onlyMeasures(CheckVerdict check) {
+        return check.message().startsWith("not guaranteed");
+    }
+}

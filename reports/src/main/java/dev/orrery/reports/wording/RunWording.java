@@ -1,0 +1,147 @@
+package dev.orrery.reports.wording;
+
+import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.corpus.CaseReplay;
+import dev.orrery.scenarios.result.AttemptFigures;
+import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.scenarios.result.OperationCounts;
+import dev.orrery.scenarios.result.Outage;
+import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.result.ZoneFigures;
+import dev.orrery.sim.exhibit.JobRuns;
+import dev.orrery.sim.request.RequestCounts;
+import dev.orrery.sim.time.Durations;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** The phrases for a run's result. */
+public final class RunWording {
+    /** The maximum number of faults that are listed for an outage. */
+    private static final int MAX_FAULTS = 3;
+
+    private RunWording() {}
+
+    /** Returns the words that follow "passed", such as {@code 12 checks (3 more not exercised)}. */
+    public static String passedChecks(RunResult result) {
+        int untested = result.notExercised().size();
+        int passed = result.checks().size() - untested;
+        return passed == 0
+                ? "but no check was exercised"
+                : Format.count(passed, "check") + (untested == 0 ? "" : " (" + untested + " more not exercised)");
+    }
+
+    /** Returns an addition to the verdict, so that a run with an outage does not look like one without. */
+    public static String longestOutage(RunResult result) {
+        if (result.lock() instanceof JobRuns job && job.missed() > 0) {
+            return ", " + Format.count(job.missed(), "missed period");
+        }
+        Optional<Outage> longest = result.outages().stream().max(Comparator.comparingLong(Outage::length));
+        String words = longest.map(outage -> ", unavailable for up to " + Durations.brief(outage.length())
+                        + (outage.isTotal() ? "" : " (" + outage.scope() + ")"))
+                .orElse("");
+        long nanos = longest.map(Outage::length).orElse(0L);
+        return result.zones().stream()
+                .max(Comparator.comparingLong(ZoneFigures::longestOutage))
+                .filter(zone -> zone.longestOutage() >= nanos + ZoneFigures.MIN_OUTAGE_NANOS)
+                .map(zone -> (words.isEmpty() ? ", unavailable" : words + ",") + " in zone " + zone.zone()
+                        + " for up to " + Durations.brief(zone.longestOutage()))
+                .orElse(words.isEmpty() ? result.requests().backlogCaveat() : words);
+    }
+
+    /** Returns where a check failed, such as {@code at 12.25ms, step 4812}; empty if that is unknown. */
+    public static String place(CheckVerdict check) {
+        String at = check.at() == null ? "" : "at " + Durations.format(check.at());
+        String event = check.step() == null ? "" : "step " + check.step();
+        if (!at.isEmpty() || !event.isEmpty()) {
+            return at.isEmpty() || event.isEmpty() ? at + event : at + ", " + event;
+        }
+        return check.operations().isEmpty()
+                ? ""
+                : "operation " + check.operations().get(0);
+    }
+
+    /** Returns a threshold's value and its limit. */
+    public static String measured(RunResult.Threshold threshold) {
+        return Durations.brief(threshold.value(), threshold.limit()) + ", limit " + threshold.limit();
+    }
+
+    /** Returns the reason why the thresholds have no values. */
+    public static String skippedThresholds(RunResult result) {
+        boolean stoppedAtViolation = result.outcome().verdict() == Verdict.FAIL
+                && !result.outcome().interrupted()
+                && !result.source().keepGoing();
+        return "not evaluated, because the run "
+                + (stoppedAtViolation ? "stopped at a violation (see --keep-going)" : "ended early");
+    }
+
+    /** Returns the words that follow an outage's duration: its start, its scope, the active faults and its end. */
+    public static String circumstances(RunResult result, Outage outage) {
+        List<String> faults = result.plan().steps().stream()
+                .filter(step -> outage.faults().contains(step.id()))
+                .map(step -> step.id() + " " + step.kind())
+                .toList();
+        String during = faults.isEmpty()
+                ? ""
+                : ", during "
+                        + (faults.size() > MAX_FAULTS
+                                ? Format.count(faults.size(), "fault")
+                                : String.join(", ", faults));
+        return " starting at " + Durations.brief(outage.from())
+                + (outage.isTotal() ? "" : " for " + outage.scope()) + during
+                + (outage.end().isEmpty() ? "" : "; ended " + outage.end());
+    }
+
+    /** Returns the number of attempts, and how many were retries. */
+    public static String attempts(AttemptFigures attempts) {
+        int worst = attempts.worstWindow();
+        return Format.count(attempts.operations() + attempts.retries()) + ", of which " + attempts.retryPercent()
+                + "% were retries, peaking at " + attempts.retryPercent(worst) + "% around "
+                + Durations.brief(worst * attempts.windowNanos()) + "; up to "
+                + Format.count(attempts.most()) + " per operation";
+    }
+
+    /** Returns the numbers of successful, failed and unknown operations. The last two are omitted if they are 0. */
+    public static String outcomes(OperationCounts counts, String separator) {
+        long unknown = counts.info() + counts.open();
+        return Format.count(counts.ok()) + " ok"
+                + (counts.fail() > 0 ? separator + Format.count(counts.fail()) + " failed" : "")
+                + (unknown > 0 ? separator + Format.count(unknown) + " unknown" : "");
+    }
+
+    /** Returns the state of a saved case in which a check failed. */
+    public static String savedCase(CaseReplay.Outcome outcome, String check) {
+        return switch (outcome) {
+            case STILL_FAILS -> "still fails " + check + ", with the same digest";
+            case STILL_FAILS_WITH_OTHER_EVENTS -> "still fails " + check + ", but some events are different";
+            case STILL_FAILS_IN_A_SIMILAR_RUN -> "still fails " + check + " in a similar run";
+            case FAILS_DIFFERENTLY -> "still fails";
+            case FIXED -> "no longer fails " + check;
+            case NO_LONGER_APPLIES -> "no longer applies";
+        };
+    }
+
+    /** Returns a table of what the clients of each zone experienced. */
+    public static Table zones(RunResult result) {
+        List<List<String>> rows = new ArrayList<>();
+        for (ZoneFigures zone : result.zones()) {
+            LatencyFigures latency = zone.requests().latency(LatencyFigures.ALL).orElse(null);
+            RequestCounts counts = zone.requests().counts();
+            rows.add(List.of(
+                    zone.zone(),
+                    Format.count(zone.clients()),
+                    latency == null ? "-" : Durations.brief(latency.p50()),
+                    latency == null ? "-" : Durations.brief(latency.p99()),
+                    Format.count(counts.ok()),
+                    Format.count(counts.failedOrLate()),
+                    Format.count(counts.unknown()),
+                    zone.longestOutage() == 0 ? "-" : Durations.brief(zone.longestOutage())));
+        }
+        List<String> heading = List.of("zone", "clients", "p50", "p99", "ok", "failed", "unknown", "unavailable");
+        return new Table("zones", "By client zone", heading, rows);
+    }
+}

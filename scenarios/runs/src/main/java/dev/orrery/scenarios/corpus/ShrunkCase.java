@@ -1,0 +1,106 @@
+package dev.orrery.scenarios.corpus;
+
+import dev.orrery.reports.text.TextFile;
+import dev.orrery.scenarios.document.Codec;
+import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.scenarios.document.ReleasedNames;
+import dev.orrery.scenarios.folder.Draft;
+import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.OutputFile;
+import dev.orrery.scenarios.folder.OutputKind;
+import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.shrink.RunSize;
+import dev.orrery.scenarios.shrink.ShrinkResult;
+import dev.orrery.scenarios.shrink.Shrinker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The result of shrinking a run of the named scenario, with the file in which to save it. */
+public record ShrunkCase(String scenario, ShrinkResult shrunk, Path file) {
+    /**
+     * Saves the case, unless the file has a smaller one.
+     *
+     * @param inRun whether the file is in a run directory, which also gets the {@link #json} document
+     * @return whether the case was saved
+     */
+    public boolean save(boolean inRun) throws FolderException {
+        if (holdsSmallerCase()) {
+            return false;
+        }
+        if (inRun) {
+            try (Draft draft = Draft.begin(file.resolveSibling(""), OutputKind.CASE)) {
+                draft.write(RunFolder.SHRUNK, SavedCase.text(shrunk));
+                draft.write(RunFolder.SHRINKING, json());
+                draft.commit();
+            }
+        } else {
+            OutputFile.write(file, OutputKind.CASE, SavedCase.text(shrunk, file));
+        }
+        return true;
+    }
+
+    /** Returns whether a search that was cut short would replace a smaller case of the same failure. */
+    private boolean holdsSmallerCase() {
+        if (shrunk.atFixedPoint() || !Files.isRegularFile(file)) {
+            return false;
+        }
+        try {
+            SavedCase earlier = SavedCase.read(file.toString(), TextFile.read(file));
+            return earlier.subject() != null
+                    && Shrinker.size(earlier.subject(), earlier.seed(), shrunk.signature())
+                            .filter(size -> size.decisions() < shrunk.after().decisions())
+                            .isPresent();
+        } catch (InvalidCaseException | IOException unreadable) {
+            return false;
+        }
+    }
+
+    /** Returns the result as a JSON document. */
+    public String json() {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("format", "orrery-shrunk");
+        json.put("v", 1);
+        json.put("scenario", scenario);
+        json.put("seed", shrunk.seed().toString());
+        json.put("check", ReleasedNames.CHECKS.released(shrunk.signature().check()));
+        json.put("signature", shrunk.signature().shape());
+        json.put("before", json(shrunk.before()));
+        json.put("after", json(shrunk.after()));
+        json.put("runs", shrunk.runs());
+        json.put("atFixedPoint", shrunk.atFixedPoint());
+        List<Object> steps = new ArrayList<>();
+        shrunk.steps().forEach(step -> {
+            Map<String, Object> entry = new LinkedHashMap<>();
+            entry.put("dimension", step.dimension());
+            entry.put("runs", step.runs());
+            steps.add(entry);
+        });
+        json.put("steps", steps);
+        json.put("digest", Codec.hexadecimal(shrunk.run().result().extent().digest()));
+        json.put("file", file.toString());
+        json.put("yaml", shrunk.subject().text());
+        return JsonText.line(json);
+    }
+
+    private static Map<String, Object> json(RunSize size) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("virtualNanos", size.durationNanos());
+        json.put("events", size.events());
+        json.put("servers", size.servers());
+        json.put("clients", size.clients());
+        json.put("operations", size.operations());
+        json.put("keys", size.keys());
+        json.put("faults", size.faults());
+        json.put("faultNanos", size.faultNanos());
+        json.put("messagesByChance", size.randomDeliveries());
+        json.put("messagesNamed", size.explicitDeliveries());
+        json.put("options", size.options());
+        json.put("decisions", size.decisions());
+        return json;
+    }
+}

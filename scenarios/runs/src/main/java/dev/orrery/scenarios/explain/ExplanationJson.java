@@ -1,0 +1,115 @@
+package dev.orrery.scenarios.explain;
+
+import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.scenarios.document.ReleasedNames;
+import dev.orrery.scenarios.explain.CausalPast.Event;
+import dev.orrery.scenarios.explain.SlowOperations.Waiting;
+import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.sim.trace.TraceStep;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The JSON form of an explanation. */
+public final class ExplanationJson {
+    private ExplanationJson() {}
+
+    /** Returns the explanation as a JSON document with a fixed order of keys. */
+    public static String of(Explanation explanation) {
+        RunResult result = explanation.result();
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("format", "orrery-explanation");
+        json.put("v", 1);
+        json.put("scenario", result.source().scenario());
+        json.put("seed", result.source().seed().toString());
+        json.put("check", ReleasedNames.CHECKS.released(explanation.signature().check()));
+        json.put("signature", explanation.signature().shape());
+        json.put(
+                "message",
+                explanation.verdict() == null ? "" : explanation.verdict().message());
+        json.put("cone", json(explanation.past()));
+        SlowOperations slow = explanation.slow();
+        json.put("waited", slow == null ? List.of() : waited(slow));
+        Ablation ablation = explanation.ablation();
+        json.put("faults", ablation == null ? List.of() : faults(ablation));
+        json.put("pairs", ablation == null ? List.of() : pairs(ablation));
+        FailureProbability probability = explanation.probability();
+        json.put("likelihood", probability == null ? null : FailureProbability.CODEC.json(probability));
+        json.put("runs", explanation.runs());
+        json.put(
+                "deliveries",
+                ablation == null
+                        ? List.of()
+                        : ablation.deliveries().stream().map(Object::toString).toList());
+        Timeline timeline = explanation.timeline();
+        json.put(
+                "steps",
+                timeline == null
+                        ? List.of()
+                        : timeline.key().stream().map(ExplanationJson::json).toList());
+        SuspectLines suspects = timeline == null ? null : timeline.suspects();
+        json.put("suspects", suspects == null ? null : SuspectLines.CODEC.json(suspects));
+        json.put("skipped", explanation.skipped());
+        json.put("log", explanation.log());
+        return JsonText.line(json);
+    }
+
+    private static List<Object> waited(SlowOperations slow) {
+        List<Object> operations = new ArrayList<>();
+        for (Waiting waiting : slow.operations()) {
+            Map<String, Object> json = new LinkedHashMap<>();
+            json.put("operation", waiting.operation().index());
+            json.put("client", waiting.operation().client());
+            json.put("nanos", waiting.nanos());
+            json.put(
+                    "requests",
+                    waiting.requests().stream()
+                            .map(request ->
+                                    Map.of("t", request.at(), "to", request.server(), "result", request.result()))
+                            .toList());
+            operations.add(json);
+        }
+        return operations;
+    }
+
+    private static Map<String, Object> json(TraceStep step) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("step", step.number());
+        json.put("t", step.at());
+        json.put("node", step.node());
+        json.put("trigger", step.trigger());
+        json.put("changes", step.changes().stream().map(TraceStep.Change::text).toList());
+        json.put("effects", step.effects());
+        return json;
+    }
+
+    private static Map<String, Object> json(CausalPast past) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("influences", past.influences());
+        json.put("events", past.events());
+        json.put("nodes", past.nodes());
+        json.put("messages", past.messages());
+        json.put("landmarks", past.landmarks().stream().map(Event::toString).toList());
+        json.put("landmarksLeftOut", past.leftOut());
+        json.put("chain", past.chain().stream().map(Event::toString).toList());
+        return json;
+    }
+
+    private static List<Object> faults(Ablation ablation) {
+        List<Object> faults = new ArrayList<>();
+        ablation.faults().forEach(single -> {
+            Map<String, Object> json = new LinkedHashMap<>();
+            json.put("id", single.id());
+            json.put("necessary", single.necessary());
+            faults.add(json);
+        });
+        return faults;
+    }
+
+    private static List<Object> pairs(Ablation ablation) {
+        List<Object> pairs = new ArrayList<>();
+        ablation.pairs().forEach(pair -> pairs.add(List.of(pair.one(), pair.other())));
+        return pairs;
+    }
+}

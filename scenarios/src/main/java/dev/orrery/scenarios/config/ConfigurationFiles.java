@@ -1,0 +1,86 @@
+package dev.orrery.scenarios.config;
+
+import dev.orrery.reports.text.TextFile;
+import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.language.YamlNode.Mapping;
+import dev.orrery.scenarios.language.YamlNode.Scalar;
+import dev.orrery.scenarios.language.YamlReader;
+import dev.orrery.scenarios.language.keys.Profile;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The configuration files that a user applies to a scenario. */
+public final class ConfigurationFiles {
+
+    private static final String LIKE = "system.like=";
+
+    private ConfigurationFiles() {}
+
+    /**
+     * Reads the files for the product of a scenario in which some values are set.
+     *
+     * @throws UsageException if a file cannot be read, or does not fit the scenario
+     */
+    public static ProductConfiguration read(List<Path> files, String scenario, Overrides set) {
+        List<Source> sources = files.stream().map(ConfigurationFiles::source).toList();
+        try {
+            ProductConfiguration configuration = product(scenario, set)
+                    .map(product -> ProductConfiguration.read(product, sources))
+                    .orElse(ProductConfiguration.NONE);
+            rejectNamedSystem(configuration, scenario, set);
+            return configuration;
+        } catch (ConfigurationException invalid) {
+            throw new UsageException(invalid);
+        }
+    }
+
+    /** Rejects files that chose a product if the scenario already has a system by name. */
+    private static void rejectNamedSystem(ProductConfiguration configuration, String scenario, Overrides set) {
+        String chosen = configuration.values().stream()
+                .filter(value -> value.startsWith(LIKE))
+                .map(value -> value.substring(LIKE.length()))
+                .findFirst()
+                .orElse("");
+        if (root(scenario, set).map(root -> root.find("system")).orElse(null) instanceof Mapping system
+                && system.find("name") instanceof Scalar name
+                && !chosen.isEmpty()) {
+            throw new UsageException("--config: the settings are for " + chosen + ", but the scenario's system.name is "
+                    + name.text() + "; replace system.name with `like: " + chosen + "`, or specify another file");
+        }
+    }
+
+    private static Source source(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return Source.of(file.toString(), TextFile.bytes(in, YamlReader.MAX_BYTES));
+        } catch (IOException unreadable) {
+            throw new UsageException(
+                    FolderException.of("read", file, unreadable).getMessage(), unreadable);
+        }
+    }
+
+    /** Returns the value of {@code system.like}, or "" if it is omitted; empty if the scenario is invalid, which its reader reports. */
+    private static Optional<String> product(String scenario, Overrides set) {
+        return root(scenario, set)
+                .flatMap(root ->
+                        root.find("system") instanceof Mapping system && system.find("like") instanceof Scalar like
+                                ? Profile.system(like.text()).map(known -> like.text())
+                                : Optional.of(""));
+    }
+
+    private static Optional<Mapping> root(String scenario, Overrides set) {
+        try (InputStream in = new ByteArrayInputStream(scenario.getBytes(StandardCharsets.UTF_8))) {
+            return YamlReader.read("", in, set).root() instanceof Mapping root ? Optional.of(root) : Optional.empty();
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package dev.orrery.scenarios.placement;
+
+import dev.orrery.algorithms.hashing.Placement;
+import dev.orrery.reports.balance.BackendFilter;
+import dev.orrery.reports.balance.BalanceAnalysis;
+import dev.orrery.reports.balance.BalanceInput;
+import dev.orrery.reports.balance.BalanceReport;
+import dev.orrery.reports.balance.PolicyComparison;
+import dev.orrery.reports.balance.ReplayWindow;
+import dev.orrery.reports.balance.SimulationInput;
+import dev.orrery.reports.balance.SimulationReport;
+import dev.orrery.reports.balance.Threshold;
+import dev.orrery.reports.balance.TrafficReader;
+import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.input.UnreadableFileException;
+import dev.orrery.scenarios.keys.KeyCounts;
+import dev.orrery.scenarios.keys.KeyFields;
+import dev.orrery.scenarios.keys.KeyFileException;
+import dev.orrery.scenarios.log.LogOptions;
+import dev.orrery.sim.Progress;
+import dev.orrery.sim.history.ControlCharacters;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request for a load-balance report. Invalid input causes an {@link IllegalArgumentException}.
+ *
+ * @param simulated the simulation to run; null for none
+ */
+public record BalanceRequest(
+        ChosenPlacement chosen,
+        int replicas,
+        boolean acrossZones,
+        List<Threshold> limits,
+        @Nullable SimulationInput simulated) {
+    /** Smaller inputs are done before a progress bar would help. */
+    private static final int MIN_KEYS_FOR_PROGRESS = 200_000;
+
+    private static final int MAX_MALFORMED_PERCENT = 10;
+
+    /** Rejects what cannot be reported, before any key is read. */
+    public BalanceRequest {
+        if (chosen.assumed() && !limits.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "these nodes are not configured to hash, so a threshold cannot be checked;"
+                            + " to check what hashing would do, add --algorithm " + chosen.algorithm());
+        }
+        checkSize(chosen.placement());
+        checkSize(chosen.then());
+    }
+
+    private static void checkSize(@Nullable Placement placement) {
+        if (placement != null && placement.members().size() > BalanceInput.MAX_NODES) {
+            throw new IllegalArgumentException("a report supports at most " + Format.count(BalanceInput.MAX_NODES)
+                    + " nodes, not " + Format.count(placement.members().size()) + "; orrery place has no such limit");
+        }
+    }
+
+    /**
+     * Reads the requests that went to the nodes, or all requests if none did.
+     *
+     * @param watcher wraps the stream of a file with the given size in bytes, to show progress
+     */
+    public TrafficReader.Traffic read(
+            KeyFile keys, KeyFields fields, LogOptions log, BiFunction<InputStream, Long, InputStream> watcher)
+            throws FolderException, UnreadableFileException {
+        return read(keys, fields, log, watcher, /* anyBackend= */ false);
+    }
+
+    private TrafficReader.Traffic read(
+            KeyFile keys,
+            KeyFields fields,
+            LogOptions log,
+            BiFunction<InputStream, Long, InputStream> watcher,
+            boolean anyBackend)
+            throws FolderException, UnreadableFileException {
+        ReplayWindow window = simulated == null ? null : simulated.window();
+        Path path = keys.path();
+        boolean predicts = chosen.isConfigured()
+                && !chosen.assumed()
+                && !chosen.group().rules().boundsLoad();
+        BackendFilter filter = new BackendFilter(chosen.group(), predicts ? chosen.placement() : null, anyBackend);
+        TrafficReader reader = new TrafficReader(chosen.group(), fields, log, filter, window);
+        try (InputStream file = keys.open()) {
+            long size = path == null ? 0 : Files.size(path);
+            return reader.read(watcher.apply(file, size));
+        } catch (KeyFileException invalid) {
+            if (!filter.rejectedAll()) {
+                throw keys.invalid(invalid);
+            }
+            if (path == null || !Files.isRegularFile(path)) {
+                throw new IllegalArgumentException(
+                        "no request in the log went to " + chosen.group().title()
+                                + ": choose another with --backend, or save the log to a file to use all its requests",
+                        invalid);
+            }
+            return read(keys, fields, log, watcher, /* anyBackend= */ true);
+        } catch (IOException failed) {
+            throw keys.unreadable(failed);
+        }
+    }
+
+    /**
+     * Analyses the traffic from the named file.
+     *
+     * @param ranks whether all algorithms are ranked
+     * @param activities returns the progress for an activity, such as {@code placing keys}
+     */
+    public BalanceReport report(
+            String name,
+            TrafficReader.Traffic traffic,
+            boolean ranks,
+            String command,
+            Function<String, Progress> activities) {
+        if (!limits.isEmpty() && 100 * traffic.malformedFraction() > MAX_MALFORMED_PERCENT) {
+            throw new IllegalArgumentException("a threshold cannot be checked, because over " + MAX_MALFORMED_PERCENT
+                    + "% of the requests in " + name
+                    + " are unreadable; run without --threshold to see the first such line, and check --log-format");
+        }
+        KeyCounts keys = traffic.keys();
+        BalanceInput input = new BalanceInput(
+                keys,
+                chosen.group(),
+                chosen.algorithm(),
+                chosen.description(),
+                chosen.placement(),
+                chosen.then(),
+                chosen.hashedPart(),
+                chosen.assumed(),
+                replicas,
+                acrossZones);
+        Progress progress = keys.size() < MIN_KEYS_FOR_PROGRESS ? Progress.NONE : activities.apply("placing keys");
+        BalanceAnalysis analysis = new BalanceAnalysis(input, ranks, progress);
+        SimulationReport simulation = simulated == null
+                ? null
+                : new SimulationReport(new PolicyComparison(input, simulated, activities.apply("simulating")));
+        return new BalanceReport(analysis, limits, origin(name, command, traffic, simulation), simulation);
+    }
+
+    private BalanceReport.Origin origin(
+            String name, String command, TrafficReader.Traffic traffic, @Nullable SimulationReport simulation) {
+        List<String> notes = new ArrayList<>(chosen.notes());
+        traffic.notes().forEach(note -> notes.add(name + ": " + ControlCharacters.escape(note)));
+        List<String> warnings = new ArrayList<>(chosen.warnings());
+        traffic.warnings().forEach(warning -> warnings.add(name + ": " + ControlCharacters.escape(warning)));
+        if (simulation != null) {
+            warnings.addAll(simulation.warnings());
+        }
+        return new BalanceReport.Origin(
+                command,
+                notes,
+                warnings,
+                traffic.doubts().stream().map(ControlCharacters::escape).toList());
+    }
+}

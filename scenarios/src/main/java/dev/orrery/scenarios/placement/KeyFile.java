@@ -1,0 +1,45 @@
+package dev.orrery.scenarios.placement;
+
+import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.input.UnreadableFileException;
+import dev.orrery.scenarios.keys.KeyFileException;
+import dev.orrery.scenarios.source.ScenarioSource;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** A file of keys or requests, by the name that the user typed. Null and {@code -} mean standard input. */
+public record KeyFile(@Nullable String file) {
+
+    /** Returns the key file, or null for standard input. */
+    public @Nullable Path path() {
+        return file == null || file.equals(ScenarioSource.STANDARD_INPUT) ? null : Path.of(file);
+    }
+
+    /** Returns the name of the key file for messages. */
+    public String name() {
+        return path() == null ? "standard input" : String.valueOf(file);
+    }
+
+    /** Opens the file. */
+    public InputStream open() throws IOException {
+        Path path = path();
+        return path == null ? System.in : Files.newInputStream(path);
+    }
+
+    /** Returns the error for a key file that cannot be read. */
+    public FolderException unreadable(IOException cause) {
+        return FolderException.of("read", Path.of(name()), cause);
+    }
+
+    /** Returns the error for an invalid key file, with the option that resolves an ambiguity. */
+    public UnreadableFileException invalid(KeyFileException cause) {
+        String fix = cause.needsField()
+                ? "\n  Choose the key with --field NAME or --field NUMBER, or use whole lines with --field line."
+                : "";
+        return new UnreadableFileException(
+                name(), "", (int) Math.min(Integer.MAX_VALUE, cause.line()), 1, cause.getMessage() + fix);
+    }
+}

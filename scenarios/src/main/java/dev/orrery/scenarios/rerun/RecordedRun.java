@@ -1,0 +1,143 @@
+package dev.orrery.scenarios.rerun;
+
+import dev.orrery.reports.run.RunFolderException;
+import dev.orrery.reports.text.TextFile;
+import dev.orrery.scenarios.folder.MountChecksums;
+import dev.orrery.scenarios.folder.ProgramHash;
+import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.folder.StoredComparison;
+import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.replay.Replay;
+import dev.orrery.scenarios.replay.TraceFile;
+import dev.orrery.scenarios.replay.UnreadableRunException;
+import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.source.ScenarioText;
+import dev.orrery.scenarios.version.Version;
+import dev.orrery.sim.Progress;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** A run directory or a trace, which is replayed and compared with everything that it stored. */
+public final class RecordedRun {
+
+    /** The comparison of a repeated run with the recorded one. */
+    public enum Outcome {
+        /** All recorded events are the same. */
+        IDENTICAL(Verdict.PASS),
+        /** All events are the same, but the recording has no end. */
+        TRUNCATED(Verdict.INCONCLUSIVE),
+        /** Some events are different. */
+        DIFFERENT(Verdict.FAIL);
+
+        private final Verdict verdict;
+
+        Outcome(Verdict verdict) {
+            this.verdict = verdict;
+        }
+
+        /** Returns the verdict for build servers. */
+        public Verdict verdict() {
+            return verdict;
+        }
+    }
+
+    private final Path run;
+    private final List<String> notes = new ArrayList<>();
+    private final List<String> compared = new ArrayList<>(List.of("digest"));
+    private final List<String> skipped = new ArrayList<>();
+
+    /** Creates a recording that has not been read. */
+    public RecordedRun(Path run) {
+        this.run = run;
+    }
+
+    /** Replays the run. If the progress is cancelled, the result has no meaning. */
+    public Replay replay(Progress progress) throws IOException, UnreadableRunException, RunFolderException {
+        Replay replay = Files.isRegularFile(trace()) ? replayTrace(progress) : replayResult(progress);
+        if (!progress.isCancelled() && replay instanceof Replay.Same same && Files.isDirectory(run)) {
+            StoredComparison files = StoredComparison.of(run, same.run());
+            compared.addAll(files.compared());
+            skipped.addAll(files.skipped());
+            return Objects.requireNonNullElse(files.difference(), replay);
+        }
+        return replay;
+    }
+
+    /** Returns what the replay compared. */
+    public List<String> compared() {
+        return compared;
+    }
+
+    /** Returns what the replay did not compare, each with the reason. */
+    public List<String> skipped() {
+        return skipped;
+    }
+
+    /** Returns possible reasons for a difference, other than a run that is not deterministic. */
+    public List<String> notes() {
+        return notes;
+    }
+
+    /** Returns the outcome in a word. */
+    public static Outcome outcome(Replay replay) {
+        return replay instanceof Replay.Different
+                ? Outcome.DIFFERENT
+                : replay instanceof Replay.Truncated ? Outcome.TRUNCATED : Outcome.IDENTICAL;
+    }
+
+    private Path trace() {
+        return Files.isDirectory(run) ? run.resolve(RunFolder.TRACE) : run;
+    }
+
+    private Replay replayTrace(Progress progress) throws IOException, UnreadableRunException {
+        TraceFile file = TraceFile.read(trace());
+        Subject subject = ScenarioText.parseStored(file.path() + " (scenario)", file.source());
+        TraceFile.End end = file.end();
+        if (end != null && !end.intact()) {
+            notes.add("the trace was changed after the run: its hash does not match");
+        }
+        compared.add(String.valueOf(file.path().getFileName()));
+        compareOrigin(file.orrery(), file.sha256(), subject);
+        return withChangedMounts(Replay.of(file, subject, progress), subject);
+    }
+
+    private Replay replayResult(Progress progress) throws IOException, RunFolderException {
+        Path result = run.resolve(RunFolder.RESULT);
+        Path scenario = run.resolve(RunFolder.SCENARIO);
+        if (!Files.isRegularFile(result) || !Files.isRegularFile(scenario)) {
+            throw new UsageException(
+                    Files.exists(run)
+                            ? run + " is not a complete run: it has neither a trace nor a result with its scenario"
+                            : run + " does not exist");
+        }
+        RunResult recorded = SavedRun.result(run);
+        Subject subject = ScenarioText.parseStored(scenario.toString(), TextFile.read(scenario));
+        skipped.add("message contents: the run has no trace, which `run --trace` records");
+        compareOrigin(recorded.source().version(), recorded.source().sha256(), subject);
+        return withChangedMounts(Replay.of(recorded, subject, progress), subject);
+    }
+
+    private Replay withChangedMounts(Replay replay, Subject subject) throws IOException {
+        MountChecksums.change(trace().resolveSibling("."), subject.scenario(), replay instanceof Replay.Different)
+                .ifPresent(notes::add);
+        return replay;
+    }
+
+    private void compareOrigin(String writtenBy, String sha256, Subject subject) throws IOException {
+        String version = Version.current().stamp();
+        if (!writtenBy.equals(version)) {
+            notes.add("the run was recorded by orrery " + writtenBy + "; this is " + version);
+        }
+        if (!sha256.equals(subject.sha256())) {
+            notes.add("the scenario was changed after the run: its hash does not match");
+        }
+        ProgramHash.change(trace().resolveSibling("."), subject.scenario()).ifPresent(notes::add);
+    }
+}

@@ -1,0 +1,215 @@
+package dev.orrery.scenarios.source;
+
+import dev.orrery.reports.text.TextFile;
+import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.history.HistoryFile;
+import dev.orrery.scenarios.history.format.HistoryFormat;
+import dev.orrery.scenarios.input.NotTextException;
+import dev.orrery.scenarios.input.TextDecoder;
+import dev.orrery.scenarios.input.UnreadableFileException;
+import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.language.UnknownWord;
+import dev.orrery.scenarios.log.LogDetector;
+import dev.orrery.sim.history.file.HistoryText;
+import dev.orrery.sim.history.file.UnreadableHistoryException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The files of a history: one file, a file per client, a run directory, a store, or standard input. */
+public final class HistorySource {
+    private static final String IN_A_RUN = "history.edn";
+
+    private final List<String> words;
+    private final @Nullable String format;
+    private HistorySize size = HistorySize.UNKNOWN;
+    private @Nullable InputStream piped;
+    private String advice = "";
+
+    /**
+     * Creates a source that has not been read.
+     *
+     * @param format the name of the format; null to detect it
+     */
+    public HistorySource(List<String> words, @Nullable String format) {
+        this.words = List.copyOf(words);
+        this.format = format;
+    }
+
+    /** Returns whether a directory is a test or a store of Jepsen or Maelstrom, rather than a run or a directory of runs. */
+    public static boolean isStore(Path directory) {
+        Path test = latest(directory);
+        return Files.exists(test.resolve(IN_A_RUN)) && Files.notExists(test.resolve(RunFolder.RESULT));
+    }
+
+    /** Returns the size of the history, as far as it is known before it was read. */
+    public HistorySize size() {
+        return size;
+    }
+
+    /** Returns the first argument as it was typed. */
+    public String word() {
+        return words.get(0);
+    }
+
+    /** Returns the number of files. */
+    public int count() {
+        return words.size();
+    }
+
+    /** Returns the name of the history in the output. */
+    public String name() {
+        return words.stream().map(ScenarioSource::name).collect(Collectors.joining(", "));
+    }
+
+    /**
+     * Reads the history.
+     *
+     * @throws UsageException if it does not exist, or the format is unknown
+     * @throws FolderException if the file cannot be read
+     * @throws UnreadableFileException if the text is not a history
+     */
+    public HistoryFile read() throws FolderException, UnreadableFileException {
+        return read(UnaryOperator.identity());
+    }
+
+    /**
+     * Reads the history as {@link #read()} does, but {@linkplain HistoryText#forLatencies for its latencies}.
+     *
+     * @param first the content of the first file if it is already open
+     */
+    public HistoryFile readLatencies(String timeUnit, @Nullable InputStream first)
+            throws FolderException, UnreadableFileException {
+        piped = first;
+        advice = ". If this is a request log, " + LogDetector.FORMAT_ADVICE;
+        return read(text -> text.forLatencies(timeUnit));
+    }
+
+    private HistoryFile read(UnaryOperator<HistoryText> purpose) throws FolderException, UnreadableFileException {
+        Optional<HistoryFormat> named = Optional.ofNullable(format).map(this::format);
+        HistoryText text = text();
+        try {
+            return HistoryFile.read(purpose.apply(text), named)
+                    .orElseThrow(() -> new UnreadableFileException(
+                            name(),
+                            text.text(),
+                            1,
+                            1,
+                            "unrecognized format"
+                                    + (advice.isEmpty()
+                                            ? "; the supported formats are "
+                                            : advice + ". The formats of histories are ")
+                                    + String.join(", ", HistoryFormat.names())
+                                    + (name().contains(".csv")
+                                            ? ". A CSV file must start with its header, so remove any lines above it"
+                                            : "")));
+        } catch (UnreadableHistoryException wrong) {
+            HistoryText.File file = text.files().get(wrong.file());
+            throw new UnreadableFileException(
+                    file.name(),
+                    text.text().substring(file.begin()),
+                    wrong.line(),
+                    wrong.column(),
+                    text.text().contains("invoke") ? wrong.what() : withAdvice(wrong.what()));
+        }
+    }
+
+    /** Adds the advice for request logs. It comes first if the file is not even a list of events. */
+    private String withAdvice(String problem) {
+        return advice.isEmpty() || !problem.contains(":type")
+                ? problem + advice
+                : "found no requests with a time and a duration" + advice + ". If it is a history, " + problem;
+    }
+
+    /** Returns whether the argument is a file with a history, not a run or a scenario. */
+    public boolean isHistory() throws FolderException {
+        try {
+            return Files.isRegularFile(Path.of(word()))
+                    && HistoryFile.read(text(), Optional.empty())
+                            .filter(file -> file.history().size() > 0)
+                            .isPresent();
+        } catch (UnreadableHistoryException | UnreadableFileException | InvalidPathException other) {
+            return false;
+        }
+    }
+
+    private HistoryFormat format(String name) {
+        return HistoryFormat.named(name)
+                .orElseThrow(
+                        () -> new UsageException(UnknownWord.message("unknown format", name, HistoryFormat.names())));
+    }
+
+    /** Reads all files; each begins on a line of its own. */
+    private HistoryText text() throws FolderException, UnreadableFileException {
+        StringBuilder all = new StringBuilder();
+        List<HistoryText.File> files = new ArrayList<>();
+        for (String word : words) {
+            files.add(new HistoryText.File(ScenarioSource.name(word), all.length()));
+            String text = text(word);
+            if (words.size() == 1) {
+                return new HistoryText(text, files);
+            }
+            all.append(text).append('\n');
+        }
+        return new HistoryText(all.toString(), files);
+    }
+
+    private String text(String word) throws FolderException, UnreadableFileException {
+        Path path = Path.of(word);
+        String name = ScenarioSource.name(word);
+        try (InputStream in = open(word, path)) {
+            byte[] bytes = TextFile.bytes(in);
+            if (HistoryFile.isJepsenStore(bytes)) {
+                throw new UnreadableFileException(
+                        name,
+                        "",
+                        1,
+                        1,
+                        "this is a binary Jepsen test store; check the " + IN_A_RUN + " in the same directory");
+            }
+            return TextDecoder.decode(bytes);
+        } catch (NotTextException invalid) {
+            throw new UnreadableFileException(name, "", invalid.line(), invalid.column(), invalid.problem());
+        } catch (IOException failed) {
+            throw FolderException.of("read", path, failed);
+        }
+    }
+
+    /** Returns the folder of the latest test in a store of Maelstrom or Jepsen; any other folder itself. */
+    private static Path latest(Path folder) {
+        Path latest = folder.resolve("latest");
+        return Files.notExists(folder.resolve(IN_A_RUN)) && Files.isDirectory(latest) ? latest : folder;
+    }
+
+    private InputStream open(String word, Path path) throws IOException {
+        if (piped != null && word.equals(word())) {
+            return piped;
+        }
+        if (word.equals(ScenarioSource.STANDARD_INPUT)) {
+            return System.in;
+        }
+        Path file = Files.isDirectory(path) ? latest(path).resolve(IN_A_RUN) : path;
+        if (!Files.exists(file)) {
+
+            throw new UsageException(
+                    file.equals(path)
+                            ? "the file " + path + " does not exist"
+                            : path + " is not a run directory: it has no " + IN_A_RUN);
+        }
+        size = HistorySize.of(file);
+        long heap = Runtime.getRuntime().maxMemory();
+        if (size.exceeds(heap)) {
+            throw new UsageException(size.tooLargeFor(heap));
+        }
+        return Files.newInputStream(file);
+    }
+}
