@@ -98,7 +98,7 @@ final class ReportTest {
         String page = page();
 
         assertContains(page, "Passed 4 checks, unavailable for up to 10.1s.");
-        assertContains(page, " starting at 10\u202Fs, during f1; it ended 7ms after n4 became leader.");
+        assertContains(page, " starting at 10s, during f1 partition; ended 7ms after n4 became leader.");
     }
 
     @Test
@@ -109,7 +109,7 @@ final class ReportTest {
         String page = page();
 
         assertContains(
-                page, "<p class=\"because\">n2 and n4 both called themselves leader for 9.11s, starting at 15.9s.</p>");
+                page, "<p class=\"because\">With two leaders, n2 and n4 overlapped for 9.11s, starting at 15.9s.</p>");
         assertContains(page, "two nodes are leader at the same time");
     }
 
@@ -123,7 +123,7 @@ final class ReportTest {
         assertContains(page, "<p class=\"because\">n3 and n4 both lead term 3</p>");
         assertContains(page, ">orrery shrink raft-leader-isolated --seed 0x2A</pre>");
         assertContains(page, ">orrery explain raft-leader-isolated --seed 0x2A</pre>");
-        assertContains(page, "15.250\u202Fs, event 4,812");
+        assertContains(page, "at 15.25s, event 4,812");
         assertContains(page, "✗ election-safety violated at 15.250\u202Fs");
     }
 

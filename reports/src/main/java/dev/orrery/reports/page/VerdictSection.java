@@ -60,7 +60,9 @@ final class VerdictSection {
         faultWarnings(page, result.plan().warnings());
         unsuccessful(page, run);
         outages(page, result, hasViewer);
-        result.atOnce().forEach(notice -> because(page, notice + "."));
+        result.atOnce().stream()
+                .map(RunWording::overlap)
+                .forEach(each -> because(page, "With " + each.getKey() + ", " + each.getValue() + "."));
         if (!result.capacity().remark().isEmpty()) {
             because(page, "Load: " + result.capacity().remark() + ".");
         }

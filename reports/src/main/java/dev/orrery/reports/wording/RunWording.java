@@ -17,6 +17,7 @@ import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The phrases for a run's result. */
@@ -94,6 +95,13 @@ public final class RunWording {
         return " starting at " + Durations.brief(outage.from())
                 + (outage.isTotal() ? "" : " for " + outage.scope()) + during
                 + (outage.end().isEmpty() ? "" : "; ended " + outage.end());
+    }
+
+    /** Returns the label and the description for a notice about nodes that had an exclusive role at the same time. */
+    public static Map.Entry<String, String> overlap(String notice) {
+        return Map.entry(
+                notice.contains("holder") ? "two holders" : "two leaders",
+                notice.replaceFirst("(both|all) called themselves \\w+", "overlapped"));
     }
 
     /** Returns the number of attempts, and how many were retries. */

@@ -209,13 +209,10 @@ final class ScenarioTestExtension implements TestTemplateInvocationContextProvid
             if (similar != null) {
                 throw new SimilarFailure(state, similar);
             } else if (replay.outcome() != CaseReplay.Outcome.FIXED) {
-                throw noLongerApplies(replay.reason());
+                throw new TestAbortedException(
+                        "the case no longer applies, so it cannot show a fix:  " + replay.reason());
             }
             System.out.println(file.getFileName() + " " + state);
-        }
-
-        private TestAbortedException noLongerApplies(String reason) {
-            return new TestAbortedException("the case no longer applies, so it cannot show a fix:  " + reason);
         }
     }
 }

@@ -47,7 +47,7 @@ public record AssessmentPlan(Product product, Timing timing, List<FailureMode> m
         try {
             return Situation.changed(model, RealProduct.values(product.name(), model))
                     .orElseThrow();
-        } catch (RealProduct.UnsupportedException unsupported) {
+        } catch (UsageException unsupported) {
             throw new UsageException("--real: " + unsupported.getMessage(), unsupported);
         }
     }

@@ -57,11 +57,8 @@ public record AssessmentReport(
     private String page() {
         AssessmentText text = new AssessmentText(assessment);
         List<Table> tables = new ArrayList<>();
-        List<Finding> run = assessment.all().stream()
-                .filter(finding -> !finding.samples().isEmpty())
-                .toList();
-        add(
-                tables,
+        List<Finding> run = findingsWithRuns();
+        tables.add(new Table(
                 "situations",
                 "Client impact by failure mode",
                 with(AssessmentText.COLUMNS, "guarantees"),
@@ -71,9 +68,8 @@ public record AssessmentReport(
                                 finding.isInconclusive()
                                         ? "unknown"
                                         : finding.failures().isEmpty() ? "held" : "violated"))
-                        .toList());
-        add(
-                tables,
+                        .toList()));
+        tables.add(new Table(
                 "skipped",
                 "Failure modes without a result",
                 List.of("failure mode", "evidence", "reason"),
@@ -81,10 +77,10 @@ public record AssessmentReport(
                         .map(Finding::mode)
                         .filter(mode -> mode.subject() == null)
                         .map(mode -> List.of(mode.name(), mode.evidence().words(), mode.reason()))
-                        .toList());
-        add(tables, "helps", "Mitigations", List.of("setting", "effect", "failure mode", "change"), mitigations(text));
-        add(
-                tables,
+                        .toList()));
+        tables.add(new Table(
+                "helps", "Mitigations", List.of("setting", "effect", "failure mode", "change"), mitigations(text)));
+        tables.add(new Table(
                 "broken",
                 "Violated guarantees",
                 List.of("failure mode", "seeds", "example", "reproduce"),
@@ -95,18 +91,12 @@ public record AssessmentReport(
                                         + breach.samples().size(),
                                 String.join(". ", reasons(breach)),
                                 reproduction.apply(breach)))
-                        .toList());
+                        .toList()));
+        tables.removeIf(table -> table.rows().isEmpty());
         String conclusion = (assessment.isInterrupted() ? "interrupted: " : "") + text.conclusion();
         String lead =
                 conclusion.substring(0, 1).toUpperCase(Locale.ROOT) + conclusion.substring(1) + ". " + text.limits();
         return new StudyPage(cluster.name(), lead, reproduce, settings(), tables, plots(run)).html();
-    }
-
-    private static void add(
-            List<Table> tables, String name, String title, List<String> columns, List<List<String>> rows) {
-        if (!rows.isEmpty()) {
-            tables.add(new Table(name, title, columns, rows));
-        }
     }
 
     private static List<String> with(List<String> row, String last) {
@@ -215,17 +205,12 @@ public record AssessmentReport(
         json.put("format", "orrery-assessment");
         json.put("v", 1);
         json.put("scenario", cluster.name());
-        json.put("verdict", assessment.verdict().name().toLowerCase(Locale.ROOT));
+        json.put("verdict", assessment.verdict().word());
         json.put("interrupted", assessment.isInterrupted());
         json.put("limits", text.limits());
         json.put("notes", notes);
         json.put("faultNanos", assessment.timing().fault());
-        json.put(
-                "situations",
-                assessment.all().stream()
-                        .filter(finding -> !finding.samples().isEmpty())
-                        .map(this::situation)
-                        .toList());
+        json.put("situations", findingsWithRuns().stream().map(this::situation).toList());
         json.put(
                 "skipped",
                 assessment.modes().stream()
@@ -301,5 +286,11 @@ public record AssessmentReport(
                     });
         }
         return all;
+    }
+
+    private List<Finding> findingsWithRuns() {
+        return assessment.all().stream()
+                .filter(finding -> !finding.samples().isEmpty())
+                .toList();
     }
 }

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.assess;
 
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.Problem;
 import dev.orrery.scenarios.language.keys.Catalog;
@@ -24,15 +25,6 @@ public final class RealProduct {
     /** The time after which Linux writes unsynced data to disk, which is all that {@code appendfsync no} relies on. */
     private static final long WRITE_BACK_SECONDS = 30;
 
-    /** Thrown if a cluster has no equivalent on real servers. The message is a clause for the user. */
-    public static final class UnsupportedException extends Exception {
-        private static final long serialVersionUID = 1;
-
-        UnsupportedException(String reason) {
-            super(reason);
-        }
-    }
-
     private final String product;
 
     /** The model's options that have not been translated yet. */
@@ -48,9 +40,9 @@ public final class RealProduct {
      *
      * @param product the profile that the scenario's file names. The cluster's text no longer has it after a value was set
      * @param cluster a cluster whose faults do not target the role {@code copy}, which the real Redis calls {@code replica}
-     * @throws UnsupportedException if the real servers do not support the product, an option or the workload
+     * @throws UsageException if the real servers do not support the product, an option or the workload
      */
-    public static List<String> values(String product, Subject cluster) throws UnsupportedException {
+    public static List<String> values(String product, Subject cluster) {
         Scenario model = cluster.scenario();
         RealProduct real = new RealProduct(product, model);
         String system = switch (product) {
@@ -58,8 +50,7 @@ public final class RealProduct {
                 "real-redis, options: {" + real.redis(model.system().nodes().size());
             case ETCD -> "real-etcd, options: {" + real.etcd();
             default ->
-                throw new UnsupportedException(
-                        "only 'like: " + REDIS + "' and 'like: " + ETCD + "' can run on real servers");
+                throw new UsageException("only 'like: " + REDIS + "' and 'like: " + ETCD + "' can run on real servers");
         };
         real.requireDefaults();
         List<String> values = new ArrayList<>();
@@ -73,7 +64,7 @@ public final class RealProduct {
                         model.name(), cluster.text(), new Overrides(values), Catalog.onClassPath())
                 .errors();
         if (!errors.isEmpty()) {
-            throw new UnsupportedException("the real servers cannot run this scenario: "
+            throw new UsageException("the real servers cannot run this scenario: "
                     + errors.get(0).message());
         }
         return values;
@@ -88,7 +79,7 @@ public final class RealProduct {
                 .collect(Collectors.joining(", ", "[", "]"));
     }
 
-    private String redis(int servers) throws UnsupportedException {
+    private String redis(int servers) {
         String confirm = take("confirm");
         int replicas = switch (confirm) {
             case "alone" -> 0;
@@ -112,7 +103,7 @@ public final class RealProduct {
                 + downAfter;
     }
 
-    private String storage() throws UnsupportedException {
+    private String storage() {
         String storage = take("storage");
         boolean isDurable = Boolean.parseBoolean(take("durable"));
         long seconds = takeIn(SECOND, "save-every");
@@ -128,7 +119,7 @@ public final class RealProduct {
         return "appendonly yes\\nappendfsync " + (isDurable ? "always" : seconds == 1 ? "everysec" : "no");
     }
 
-    private String etcd() throws UnsupportedException {
+    private String etcd() {
         DurationRange election = DurationRange.parse(take("election-timeout"));
         if (election.max() != election.min() && election.max() != 2 * election.min()) {
             throw unsupported("election-timeout", election.toString(), "use a range from T to 2T, such as 1s..2s");
@@ -142,7 +133,7 @@ public final class RealProduct {
     }
 
     /** Requires the profile's values for all options that have no translation. */
-    private void requireDefaults() throws UnsupportedException {
+    private void requireDefaults() {
         String plain = "{name: plain, system: {like: " + product + "}, workload: {name: register}}";
         Map<String, String> usual = Objects.requireNonNull(
                         ScenarioReader.read(product, plain).scenario())
@@ -158,16 +149,16 @@ public final class RealProduct {
         }
     }
 
-    private String take(String option) throws UnsupportedException {
+    private String take(String option) {
         String value = options.remove(option);
         if (value == null) {
-            throw new UnsupportedException("the system is not like " + product);
+            throw new UsageException("the system is not like " + product);
         }
         return value;
     }
 
     /** Returns a duration, or the start of a range, as a multiple of the product's unit. */
-    private long takeIn(long unitNanos, String option) throws UnsupportedException {
+    private long takeIn(long unitNanos, String option) {
         String value = take(option);
         long nanos = DurationRange.parse(value).min();
         if (nanos % unitNanos != 0) {
@@ -176,8 +167,8 @@ public final class RealProduct {
         return nanos / unitNanos;
     }
 
-    private UnsupportedException unsupported(String option, String value, String fix) {
-        return new UnsupportedException(
+    private UsageException unsupported(String option, String value, String fix) {
+        return new UsageException(
                 "the real servers of " + product + " have no equivalent of '" + option + ": " + value + "': " + fix);
     }
 }

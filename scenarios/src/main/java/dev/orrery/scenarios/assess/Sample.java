@@ -114,10 +114,7 @@ public record Sample(
 
     private static boolean isDurable(RunResult result) {
         return violations(result).keySet().stream().noneMatch(Sample::isLoss)
-                && result.checks().stream()
-                        .anyMatch(check -> DURABILITY.contains(check.name())
-                                && check.verdict() == Verdict.PASS
-                                && check.notExercised() == null);
+                && result.checks().stream().anyMatch(check -> DURABILITY.contains(check.name()) && check.isPassed());
     }
 
     private static Map<String, String> violations(RunResult result) {

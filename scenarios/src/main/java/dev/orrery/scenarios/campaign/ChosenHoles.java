@@ -1,13 +1,9 @@
 package dev.orrery.scenarios.campaign;
 
+import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.coverage.Holes.Hole;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /** The reasons for which campaigns do not try everything. The file {@code chosen-holes.txt} has a line for each reason. */
 public final class ChosenHoles {
@@ -64,15 +60,11 @@ public final class ChosenHoles {
     }
 
     private static List<Line> read() {
-        try (InputStream file = Objects.requireNonNull(ChosenHoles.class.getResourceAsStream("chosen-holes.txt"))) {
-            return new String(file.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .map(line -> line.split(" *\\| *", -1))
-                    .map(cells -> new Line(listed(cells[0]), cells[1], listed(cells[2]), cells[3]))
-                    .toList();
-        } catch (IOException broken) {
-            throw new UncheckedIOException(broken);
-        }
+        return TextFile.resource(ChosenHoles.class, "chosen-holes.txt")
+                .lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(line -> line.split(" *\\| *", -1))
+                .map(cells -> new Line(listed(cells[0]), cells[1], listed(cells[2]), cells[3]))
+                .toList();
     }
 }

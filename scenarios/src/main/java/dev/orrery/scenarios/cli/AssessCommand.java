@@ -5,7 +5,6 @@ import dev.orrery.scenarios.assess.AssessmentPlan;
 import dev.orrery.scenarios.assess.AssessmentReport;
 import dev.orrery.scenarios.assess.Assessor;
 import dev.orrery.scenarios.assess.Finding;
-import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.JobsOption;
 import dev.orrery.scenarios.cli.options.OpenOption;
 import dev.orrery.scenarios.cli.options.OutputOptions;
@@ -79,7 +78,6 @@ final class AssessCommand extends Subcommand {
     @Option(
             names = "--seeds",
             paramLabel = "SEEDS",
-            converter = Converters.ToSeedRange.class,
             description = "The number of runs per failure mode, or a range of seeds. Default: 12, or 3 with --real.")
     private @Nullable SeedRange chosenSeeds;
 
@@ -95,7 +93,6 @@ final class AssessCommand extends Subcommand {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            defaultValue = "runs",
             description = "The output directory for the HTML report. Default: ${DEFAULT-VALUE}.")
     private Path out = Path.of("runs");
 
@@ -121,10 +118,8 @@ final class AssessCommand extends Subcommand {
                 file, overrides, argument, override.configuration().voids().keySet(), real);
         Draft.check(directory(argument), OutputKind.SUMMARY, AssessmentReport.FILE, RunFolder.REPORT);
         CommandOutput output = outputOptions.of(json);
-        if (output.isDetailed()) {
-            output.print(List.of(AssessmentSummary.heading(
-                    argument.subject(), real ? "real servers" : plan.product().name(), seeds(), output.symbols())));
-        }
+        output.printDetail(AssessmentSummary.heading(
+                argument.subject(), real ? "real servers" : plan.product().name(), seeds(), output.symbols()));
         try (Interruption interruption = Interruption.watch()) {
             Assessment assessment = new Assessor(seeds(), jobs.count(), (what, runs) -> {
                         try (ProgressDisplay display = output.progress()) {
@@ -167,7 +162,8 @@ final class AssessCommand extends Subcommand {
             }
             output.print(List.of(summary.verdict()));
         }
-        override.repeatWarnings();
+        // The first warnings are far above the verdict by now.
+        override.warn(override.configuration().allWarnings());
         Path page = directory(argument).resolve(RunFolder.REPORT);
         if (assessment.isInterrupted() && Files.exists(page)) {
             output.report("this assessment was interrupted, so " + directory(argument)

@@ -100,9 +100,8 @@ final class BalanceCommand extends Subcommand {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            defaultValue = "runs/balance",
             description = "The directory for the report. Default: ${DEFAULT-VALUE}.")
-    private Path out = Path.of("");
+    private Path out = Path.of("runs/balance");
 
     @Option(names = "--json", description = "Print the report as JSON instead of text.")
     private boolean json;

@@ -32,6 +32,14 @@ import picocli.CommandLine.Option;
             " 1:the history violates the consistency level",
             " 2:the history does not exist or cannot be read, or no model supports its operations",
             " 3:inconclusive: no operation completed, or the budget was exhausted"
+        },
+        footer = {
+            "%nExamples:%n",
+            "  orrery check runs/latest",
+            "  orrery check etcd_002.log",
+            "  orrery check counters.edn --model counter --initial 100",
+            "  orrery check store/latest/history.edn --model list-append --level serializable",
+            "  lein run … | orrery check - --format jepsen-edn --json | jq .verdict"
         })
 final class CheckCommand extends Subcommand {
 
@@ -68,7 +76,6 @@ final class CheckCommand extends Subcommand {
     @Option(
             names = "--budget",
             paramLabel = "STEPS",
-            defaultValue = "" + DEFAULT_STEPS,
             description = "The maximum number of steps in the search for a legal order. Default: ${DEFAULT-VALUE}. The"
                     + " search also gives up when it would use too much of the JVM heap.")
     private long budget = DEFAULT_STEPS;

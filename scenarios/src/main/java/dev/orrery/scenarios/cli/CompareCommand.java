@@ -19,6 +19,7 @@ import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
+import dev.orrery.scenarios.log.LogOptions;
 import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.scenarios.source.ScenarioArgument;
 import dev.orrery.scenarios.source.ScenarioSource;
@@ -88,7 +89,6 @@ final class CompareCommand extends Subcommand {
             names = "--seeds",
             paramLabel = "SEEDS",
             defaultValue = "100",
-            converter = Converters.ToSeedRange.class,
             description = "The number of seeds, such as 200 for 0 to 199, or a range, such as 0x0..0xFF. Default:"
                     + " ${DEFAULT-VALUE}. More seeds reveal smaller differences.")
     private SeedRange seeds = SeedRange.parse("100");
@@ -109,7 +109,6 @@ final class CompareCommand extends Subcommand {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            defaultValue = "runs",
             description = "The output directory for the HTML report. Default: ${DEFAULT-VALUE}.")
     private Path out = Path.of("runs");
 
@@ -134,10 +133,11 @@ final class CompareCommand extends Subcommand {
     @Override
     int execute() throws FolderException, UnreadableFileException {
         CommandOutput output = outputOptions.of(json);
+        LogOptions logOptions = LogFile.options(logFormat, timeUnit, scenarios.size());
         LogComparisonRun logs =
-                new LogComparisonRun(spec, scenarios, LogFile.options(logFormat, timeUnit, scenarios.size()), output);
+                new LogComparisonRun(spec.commandLine().getParseResult(), scenarios, logOptions, output);
         if (logs.applies()) {
-            open.show(logs.run(out));
+            open.show(logs.run(out, typedCommand()));
             return ExitCode.OK;
         }
         return compareScenarios(output);
@@ -213,8 +213,7 @@ final class CompareCommand extends Subcommand {
         Map<String, String> names = new LinkedHashMap<>();
         Map<Variant, ScenarioArgument> variants = new LinkedHashMap<>();
         for (String word : scenarios) {
-            List<ScenarioArgument> ofScenario = options.variants(ScenarioText.read(word));
-            for (ScenarioArgument argument : ofScenario) {
+            for (ScenarioArgument argument : options.variants(ScenarioText.read(word))) {
                 String name = name(argument);
                 String content =
                         ScenarioWriter.write(argument.subject().scenario().withName("any"));

@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.cli;
 
-import dev.orrery.scenarios.replay.Replay;
+import dev.orrery.scenarios.rerun.RecordedRun;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.seeds.Ending;
@@ -57,10 +57,8 @@ final class ExitCode {
         return of(summary.verdict(), summary.ending() == Ending.INTERRUPTED);
     }
 
-    /** Returns the exit code of a repeated run. */
-    static int of(Replay replay) {
-        return replay instanceof Replay.Different
-                ? NOT_DETERMINISTIC
-                : replay instanceof Replay.Truncated ? INCONCLUSIVE : OK;
+    /** Returns the exit code of a replayed run. */
+    static int of(RecordedRun.Outcome outcome) {
+        return outcome == RecordedRun.Outcome.DIFFERENT ? NOT_DETERMINISTIC : of(outcome.verdict());
     }
 }

@@ -86,14 +86,12 @@ final class ExplainCommand extends Subcommand {
     @Option(
             names = "--seed",
             paramLabel = "N",
-            converter = Converters.ToSeed.class,
             description = "The seed of the run. Default: the seed in the run directory or the scenario.")
     private @Nullable Seed seed;
 
     @Option(
             names = "--points",
             paramLabel = "K",
-            defaultValue = "6",
             description = "The number of points in time at which the failure probability is measured. Default:"
                     + " ${DEFAULT-VALUE}, or for a real server, script or WebAssembly " + POINTS_OF_A_PROGRAM + ".")
     private int points = 6;
@@ -101,7 +99,6 @@ final class ExplainCommand extends Subcommand {
     @Option(
             names = "--tries",
             paramLabel = "N",
-            defaultValue = "20",
             description =
                     "The number of runs per point, each with a different seed. Default: ${DEFAULT-VALUE}, or for a"
                             + " real server, script or WebAssembly "

@@ -1,13 +1,11 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.export.Window;
-import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.HistoryArgument;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.export.ExportedRun;
 import dev.orrery.scenarios.export.RunFormat;
-import dev.orrery.scenarios.export.UnsupportedRunException;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.folder.OutputFile;
@@ -50,6 +48,14 @@ import picocli.CommandLine.Option;
             " 0:written",
             " 2:the run or history does not exist, the format cannot express it, or a file cannot be written",
             " 4:not deterministic: the replayed run differs"
+        },
+        footer = {
+            "%nExamples:%n",
+            "  orrery export runs/latest --to mermaid",
+            "  orrery export runs/latest --to perfetto -o trace.json",
+            "  orrery export runs/latest --to tla -o RaftTrace.tla",
+            "  orrery export runs/latest --to elle-json -o history.json",
+            "  orrery export etcd_002.log --to porcupine-json | gzip > etcd_002.json.gz"
         })
 final class ExportCommand extends Subcommand {
 
@@ -85,14 +91,12 @@ final class ExportCommand extends Subcommand {
     @Option(
             names = "--seed",
             paramLabel = "N",
-            converter = Converters.ToSeed.class,
             description = "For a run format: run a scenario with this seed and export it. No run directory is needed.")
     private @Nullable Seed seed;
 
     @Option(
             names = "--around",
             paramLabel = "PLACE",
-            converter = Converters.ToPlace.class,
             description =
                     "For a format that shows events: the last event to show, such as violation:1, step:803 or event:4812."
                             + " Default: the first violation, or else the end of the run.")
@@ -101,7 +105,7 @@ final class ExportCommand extends Subcommand {
     /** Writes the complete document. */
     @FunctionalInterface
     private interface Document {
-        void writeTo(Writer out) throws IOException, UnsupportedRunException, NotDeterministicException;
+        void writeTo(Writer out) throws IOException, NotDeterministicException;
     }
 
     @Override
@@ -113,15 +117,13 @@ final class ExportCommand extends Subcommand {
             }
             write(history());
             return ExitCode.OK;
-        } catch (UnsupportedRunException noForm) {
-            throw new UsageException(noForm);
         } catch (NotDeterministicException different) {
             report("error: " + different.getMessage());
             return ExitCode.NOT_DETERMINISTIC;
         }
     }
 
-    private int exportRun(RunFormat format) throws FolderException, UnsupportedRunException, NotDeterministicException {
+    private int exportRun(RunFormat format) throws FolderException, NotDeterministicException {
         if (key != null) {
             throw new UsageException("--key works only with history formats, but " + to + " is a run format");
         }
@@ -186,27 +188,20 @@ final class ExportCommand extends Subcommand {
     }
 
     /** Writes to standard output, or to a file that exists only when it is complete. */
-    private void write(Document document) throws FolderException, UnsupportedRunException, NotDeterministicException {
-        if (target.equals(ScenarioSource.STANDARD_INPUT)) {
-            writeTo(out(), document);
-            return;
-        }
-        Path path = Path.of(target);
-        // Not all formats have a header, so an existing file may be recognized only by comparing it with the finished
-        // export.
-        try (OutputFile file = OutputFile.begin(path, OutputKind.EXPORT)) {
-            writeTo(new BufferedWriter(new OutputStreamWriter(file.out(), StandardCharsets.UTF_8)), document);
-            file.commit();
-        } catch (IOException failed) {
-            throw FolderException.of("write", path, failed);
-        }
-    }
-
-    private void writeTo(Writer out, Document document)
-            throws FolderException, UnsupportedRunException, NotDeterministicException {
+    private void write(Document document) throws FolderException, NotDeterministicException {
         try {
-            document.writeTo(out);
-            out.flush();
+            if (target.equals(ScenarioSource.STANDARD_INPUT)) {
+                document.writeTo(out());
+                return;
+            }
+            // Not all formats have a header, so an existing file may be recognized only by comparing it with the
+            // finished export.
+            try (OutputFile file = OutputFile.begin(Path.of(target), OutputKind.EXPORT)) {
+                Writer text = new BufferedWriter(new OutputStreamWriter(file.out(), StandardCharsets.UTF_8));
+                document.writeTo(text);
+                text.flush();
+                file.commit();
+            }
         } catch (IOException failed) {
             throw FolderException.of("write", Path.of(target), failed);
         }

@@ -1,17 +1,13 @@
 package dev.orrery.scenarios.cli;
 
-import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.gallery.Gallery;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code orrery gallery}: regenerates the manual's screenshots and charts. */
 @Command(
@@ -22,30 +18,23 @@ import picocli.CommandLine.Spec;
             "Each image is generated from a bundled scenario, in a light and a dark version.",
             "The screenshot of the viewer requires Chromium or Chrome, and is skipped if neither is installed."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
-        sortOptions = false,
         footer = {"%nExample:%n", "  orrery gallery --out scenarios/gallery"})
-final class GalleryCommand implements Callable<Integer> {
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
+final class GalleryCommand extends Subcommand {
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            defaultValue = "gallery",
             description = "The output directory for the images. Default: ${DEFAULT-VALUE}.")
     private Path out = Path.of("gallery");
 
     @Override
-    public Integer call() throws FolderException {
-        new Gallery(GalleryCommand::execute).write(out, spec.commandLine().getOut()::println);
+    int execute() throws FolderException {
+        new Gallery(GalleryCommand::runQuietly).write(out, out()::println);
         return ExitCode.OK;
     }
 
     /** Runs a command without showing its output. */
-    static void execute(String... words) throws IOException {
+    static void runQuietly(String... words) throws IOException {
         StringWriter output = new StringWriter();
         int code = Orrery.commandLine(words)
                 .setOut(new PrintWriter(output))

@@ -2,31 +2,23 @@ package dev.orrery.scenarios.cli;
 
 import dev.orrery.scenarios.cli.help.ManPage;
 import dev.orrery.scenarios.cli.help.NarrowHelp;
-import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.Terminal;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.UnknownWord;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code orrery help [COMMAND…]}: shows the help of a command, or prints that of all as a man page. */
 @Command(
         name = "help",
         description = "Shows the help for a command.",
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
         footer = {"%nExamples:%n", "  orrery help run", "  orrery help sweep merge", "  orrery help --man | man -l -"})
-final class HelpCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
+final class HelpCommand extends Subcommand {
 
     @Parameters(paramLabel = "COMMAND", description = "The command to describe. If omitted, all commands are listed.")
     private List<String> words = List.of();
@@ -35,23 +27,21 @@ final class HelpCommand implements Runnable {
     private boolean man;
 
     @Override
-    public void run() {
-        PrintWriter out = spec.commandLine().getOut();
+    int execute() {
         if (man) {
-            out.print(ManPage.of(Orrery.withAllCommands()));
-            out.flush();
-            return;
+            out().print(ManPage.of(Orrery.withAllCommands()));
+            return ExitCode.OK;
         }
         CommandLine command = Orrery.commandLine(words.toArray(String[]::new));
         for (String word : words) {
             Map<String, CommandLine> known = command.getSubcommands();
             command = known.get(word);
             if (command == null) {
-                throw new ParameterException(
-                        spec.commandLine(), UnknownWord.message("unknown command", word, known.keySet()));
+                throw new UsageException(UnknownWord.message("unknown command", word, known.keySet()));
             }
         }
-        print(command, out);
+        print(command, out());
+        return ExitCode.OK;
     }
 
     /** Prints the help of a command in the layout that fits the terminal. */

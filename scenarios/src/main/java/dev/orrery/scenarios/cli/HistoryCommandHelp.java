@@ -19,27 +19,6 @@ import picocli.CommandLine.Model.UsageMessageSpec;
  * models are searched on the class path.
  */
 final class HistoryCommandHelp {
-    private static final List<String> CHECKED = List.of(
-            "",
-            "Examples:",
-            "",
-            "  orrery check runs/latest",
-            "  orrery check etcd_002.log",
-            "  orrery check counters.edn --model counter --initial 100",
-            "  orrery check store/latest/history.edn --model list-append --level serializable",
-            "  lein run … | orrery check - --format jepsen-edn --json | jq .verdict",
-            "");
-
-    private static final List<String> EXPORTED = List.of(
-            "",
-            "Examples:",
-            "",
-            "  orrery export runs/latest --to mermaid",
-            "  orrery export runs/latest --to perfetto -o trace.json",
-            "  orrery export runs/latest --to tla -o RaftTrace.tla",
-            "  orrery export runs/latest --to elle-json -o history.json",
-            "  orrery export etcd_002.log --to porcupine-json | gzip > etcd_002.json.gz",
-            "");
 
     private HistoryCommandHelp() {}
 
@@ -62,7 +41,7 @@ final class HistoryCommandHelp {
         return table(help, "Formats", formats(format -> true))
                 + table(help, "Models", models)
                 + levels(help)
-                + lines(CHECKED);
+                + help.footer();
     }
 
     private static String forExport(Help help) {
@@ -70,7 +49,7 @@ final class HistoryCommandHelp {
         RunFormat.all().forEach(format -> runs.put("  " + format.name(), format.description()));
         return table(help, "Run formats", runs)
                 + table(help, "History formats", formats(HistoryFormat::isWritable))
-                + lines(EXPORTED);
+                + help.footer();
     }
 
     private static Map<String, String> formats(Predicate<HistoryFormat> shown) {
@@ -106,9 +85,5 @@ final class HistoryCommandHelp {
     private static String table(Help help, String title, Map<String, String> rows) {
         return System.lineSeparator() + title + ":" + System.lineSeparator() + System.lineSeparator()
                 + help.createTextTable(rows);
-    }
-
-    private static String lines(List<String> lines) {
-        return String.join(System.lineSeparator(), lines);
     }
 }

@@ -2,8 +2,8 @@ package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
-import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.Terminal;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.UnknownWord;
 import dev.orrery.scenarios.listing.Listing;
 import dev.orrery.scenarios.listing.ListingDetails;
@@ -19,11 +19,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code orrery list [KIND] [WORD...]}: lists scenarios, systems, checks and more, and searches them. */
 @Command(
@@ -35,9 +32,6 @@ import picocli.CommandLine.Spec;
                     + " come from the class path, and are listed with their options. The campaign/ scenarios of"
                     + " `orrery mutants` are shown only if you search for 'campaign', or with --json."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
-        sortOptions = false,
         footer = {
             "%nExamples:%n",
             "  orrery list",
@@ -46,16 +40,13 @@ import picocli.CommandLine.Spec;
             "  orrery list scenarios hash",
             "  orrery list systems --json | jq '.[].options'"
         })
-final class ListCommand implements Runnable {
+final class ListCommand extends Subcommand {
 
     /** The end of a sentence, not that of an abbreviation. */
     private static final Pattern SENTENCE_END = Pattern.compile("\\. (?=\\p{Lu})");
 
     /** The directory of the scenarios that {@code orrery mutants} uses, and the word that asks for them. */
     private static final String CAMPAIGN = "campaign";
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     /** The kinds, as words for completion. */
     static final class Kinds implements Iterable<String> {
@@ -80,10 +71,10 @@ final class ListCommand implements Runnable {
     private boolean json;
 
     @Override
-    public void run() {
+    int execute() {
         Optional<Listing> kind = arguments.stream().findFirst().flatMap(Listing::named);
         List<String> words = arguments.subList(kind.isPresent() ? 1 : 0, arguments.size());
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = out();
         if (arguments.isEmpty() && !json) {
             ListingOverview.lines(Terminal.textWidth()).forEach(out::println);
         } else if (words.isEmpty()) {
@@ -99,7 +90,7 @@ final class ListCommand implements Runnable {
         } else {
             search(kind.map(List::of).orElse(List.of(Listing.values())), words, out);
         }
-        out.flush();
+        return ExitCode.OK;
     }
 
     /** Prints the items that mention all words, with a heading for each kind if there are several. */
@@ -112,10 +103,8 @@ final class ListCommand implements Runnable {
             }
         }
         if (found.isEmpty()) {
-            List<String> known =
-                    Arrays.stream(Listing.values()).map(Listing::toString).toList();
-            throw new ParameterException(
-                    spec.commandLine(),
+            List<String> known = kinds.stream().map(Listing::toString).toList();
+            throw new UsageException(
                     words.size() == 1 && kinds.size() > 1
                             ? UnknownWord.message("nothing mentions", words.get(0), known)
                             : "none of the " + (kinds.size() > 1 ? "items" : kinds.get(0)) + " mentions "

@@ -39,7 +39,7 @@ final class ListingOverview {
     static List<String> lines(int width) {
         List<Entry> topics = new ArrayList<>();
         for (Listing topic : Listing.values()) {
-            topics.add(new Entry("orrery list " + topic, describe(topic)));
+            topics.add(new Entry("orrery list " + topic, topic.description()));
         }
         List<String> lines = new ArrayList<>();
         add(new Section("Topics:", topics), width, lines);
@@ -54,21 +54,5 @@ final class ListingOverview {
             lines.addAll(TextLayout.entry(TextLayout.INDENT, COLUMN, entry.name(), entry.description(), width));
         }
         lines.add("");
-    }
-
-    private static String describe(Listing topic) {
-        return switch (topic) {
-            case SCENARIOS -> "Bundled scenarios to run or copy";
-            case STUDIES -> "Experiments that produce tables and charts";
-            case SYSTEMS -> "Systems to simulate, with their options";
-            case WORKLOADS -> "Operations that clients can send";
-            case CHECKS -> "Properties that a run must satisfy";
-            case FAULTS -> "Faults that a scenario can inject";
-            case MEASURES -> "Metrics that thresholds can limit";
-            case PROFILES -> "Presets for real products and environments";
-            case MODELS -> "Data models for orrery check";
-            case FORMATS -> "History formats for check and export";
-            case ALGORITHMS -> "Hashing algorithms for balance and place";
-        };
     }
 }

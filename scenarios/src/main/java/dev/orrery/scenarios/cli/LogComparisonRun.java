@@ -12,17 +12,16 @@ import dev.orrery.scenarios.folder.FolderName;
 import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.input.UnreadableFileException;
-import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.log.LogOptions;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
 
 /** {@code orrery compare BEFORE AFTER} for two request logs. */
-record LogComparisonRun(CommandSpec spec, List<String> words, LogOptions options, CommandOutput output) {
+record LogComparisonRun(ParseResult parsed, List<String> words, LogOptions options, CommandOutput output) {
     private static final List<String> OPTIONS =
             List.of("--log-format", "--time-unit", "--out", "--json", "--open", "--color", "--quiet", "--verbose");
 
@@ -41,11 +40,11 @@ record LogComparisonRun(CommandSpec spec, List<String> words, LogOptions options
     }
 
     /** Prints and writes the comparison, and returns the path of the HTML report. */
-    Path run(Path out) throws FolderException, UnreadableFileException {
+    Path run(Path out, String command) throws FolderException, UnreadableFileException {
         if (words.size() != 2) {
             throw new UsageException("to compare request logs, specify two files: before and after");
         }
-        for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
+        for (OptionSpec option : parsed.matchedOptions()) {
             if (!OPTIONS.contains(option.longestName())) {
                 throw new UsageException(
                         option.longestName() + " applies to scenarios, not to request logs; remove it");
@@ -56,10 +55,7 @@ record LogComparisonRun(CommandSpec spec, List<String> words, LogOptions options
                         FolderName.of(LogFile.directoryName(words.get(0)) + "+" + LogFile.directoryName(words.get(1))));
         Draft.check(directory, OutputKind.LATENCY, RunFolder.REPORT);
         LogReport report = new LogComparison(analysis(words.get(0)), analysis(words.get(1))).report();
-        Path page = report.write(
-                directory,
-                Reproduction.anywhere(spec.root().commandLine().getParseResult().originalArgs()),
-                false);
+        Path page = report.write(directory, command, false);
         LogSummary.print(report, page, output);
         return page;
     }

@@ -73,7 +73,6 @@ final class MaelstromCommand extends Subcommand {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            defaultValue = "runs",
             description = "The output directory for the scenario and its runs. Default: ${DEFAULT-VALUE}.")
     private Path out = Path.of("runs");
 

@@ -99,14 +99,12 @@ final class MutantsCommand extends Subcommand {
     @Option(
             names = "--seeds",
             paramLabel = "N",
-            defaultValue = "10000",
             description = "The maximum number of runs per bug, across all scenarios. Default: ${DEFAULT-VALUE}.")
     private long seeds = 10_000;
 
     @Option(
             names = "--after",
             paramLabel = "N",
-            defaultValue = "0",
             description = "The number of runs to skip for each bug, to resume an interrupted campaign.")
     private long after;
 
@@ -128,7 +126,6 @@ final class MutantsCommand extends Subcommand {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            defaultValue = "runs",
             description = "The output directory. Results and failed runs are written to DIR/mutants. Default:"
                     + " ${DEFAULT-VALUE}.")
     private Path out = Path.of("runs");

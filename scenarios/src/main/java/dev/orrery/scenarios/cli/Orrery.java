@@ -3,6 +3,7 @@ package dev.orrery.scenarios.cli;
 import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 
 import dev.orrery.scenarios.cli.help.CommandGroup;
+import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.folder.LatestRun;
@@ -154,9 +155,14 @@ public final class Orrery {
         CommandLine orrery = new CommandLine(new Orrery());
         for (Class<?> type : types) {
             Command command = command(type);
-            orrery.addSubcommand(command.name(), new CommandLine(withOptions ? type : entry(command)));
+            CommandLine added = new CommandLine(withOptions ? type : entry(command));
+            if (command.exitCodeList().length == 0) {
+                added.getCommandSpec().usageMessage().exitCodeListHeading("");
+            }
+            orrery.addSubcommand(command.name(), added);
         }
         HistoryCommandHelp.addTo(orrery);
+        Converters.addTo(orrery);
         orrery.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Orrery::commands);
         return orrery.setCaseInsensitiveEnumValuesAllowed(true)
                 // Arguments that begin with @ have a meaning of their own, as in place --nodes @FILE.

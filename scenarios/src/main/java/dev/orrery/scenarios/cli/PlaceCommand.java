@@ -81,7 +81,7 @@ final class PlaceCommand extends Subcommand {
     @Override
     int execute() throws FolderException, UnreadableFileException {
         keys.forEach(options::checkText);
-        ChosenPlacement chosen = options.resolve(false);
+        ChosenPlacement chosen = options.resolve(/* strict= */ false, /* simulates= */ false);
         chosen.notes().forEach(this::report);
         chosen.warnings().forEach(warning -> report("warning: " + warning));
         int replicas = keyOptions.replicas(chosen);

@@ -67,7 +67,6 @@ final class PlayCommand extends Subcommand {
     @Option(
             names = "--seed",
             paramLabel = "N",
-            converter = Converters.ToSeed.class,
             description = "The seed of the run. Default: the seed of the scenario or the run, or else 1.")
     private @Nullable Seed seed;
 

@@ -132,6 +132,6 @@ final class ReplayCommand extends Subcommand {
         RecordedRun.Outcome outcome = RecordedRun.outcome(replay);
         String details = String.join("\n", ReplaySummary.lines(recorded, replay, StatusSymbols.plain()));
         report.add(run.toString(), outcome.verdict(), outcome, details);
-        return ExitCode.of(replay);
+        return ExitCode.of(outcome);
     }
 }

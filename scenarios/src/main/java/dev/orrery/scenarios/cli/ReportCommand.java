@@ -24,12 +24,10 @@ import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.log.LogOptions;
 import dev.orrery.scenarios.measured.MeasurementException;
-import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.source.HistorySource;
 import dev.orrery.scenarios.source.ScenarioSource;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -128,7 +126,8 @@ final class ReportCommand extends Subcommand {
         }
         if (Files.isDirectory(first) && !HistorySource.isStore(first)) {
             rejectLogOptions("a directory of runs");
-            return show(reportRuns(first), Verdict.PASS);
+            open.show(reportRuns(first));
+            return ExitCode.OK;
         }
         LogOptions options = LogFile.options(logFormat, timeUnit, words.size());
         CommandOutput output = outputOptions.of(json);
@@ -139,7 +138,8 @@ final class ReportCommand extends Subcommand {
             if ((format == null || format.matches("events-csv|elle-json|jepsen-edn")) && file.isLog()) {
                 return reportLogs(file, options, target, output);
             }
-            return show(reportHistory(file.pipedContent(), options.timeUnit(), target), Verdict.PASS);
+            open.show(reportHistory(file.pipedContent(), options.timeUnit(), target));
+            return ExitCode.OK;
         }
     }
 
@@ -164,7 +164,8 @@ final class ReportCommand extends Subcommand {
         if (output.isDetailed() && !noCharts) {
             output.printField("charts", target.resolve(Report.CHARTS).toString());
         }
-        return show(page, report.verdict());
+        open.show(page);
+        return ExitCode.of(report.verdict());
     }
 
     private void rejectLogOptions(String input) {
@@ -174,12 +175,6 @@ final class ReportCommand extends Subcommand {
                         option + " applies only to a request log, but " + words.get(0) + " is " + input);
             }
         }
-    }
-
-    private int show(Path page, Verdict verdict) {
-        out().flush();
-        open.show(page);
-        return ExitCode.of(verdict);
     }
 
     private Path reportHistory(@Nullable InputStream piped, @Nullable LatencyUnit unit, Path target)
@@ -196,10 +191,9 @@ final class ReportCommand extends Subcommand {
         rejectLogOptions("a history");
         HistoryReport report = new HistoryReport(argument.name(), history);
         Path page = report.write(target, typedCommand());
-        PrintWriter out = out();
-        report.summary().forEach(out::println);
-        out.println(TextLayout.field("report", page.toString()));
-        out.println(TextLayout.field("charts", target.resolve(Report.CHARTS).toString()));
+        report.summary().forEach(out()::println);
+        out().println(TextLayout.field("report", page.toString()));
+        out().println(TextLayout.field("charts", target.resolve(Report.CHARTS).toString()));
         return page;
     }
 
@@ -212,14 +206,13 @@ final class ReportCommand extends Subcommand {
             throw new UsageException(
                     "--out, --time-unit and --format apply only to a history, but " + run + " is a directory of runs");
         }
-        PrintWriter out = out();
         try {
             boolean one = Files.exists(run.resolve(RunFolder.RESULT));
             Path page = one ? Report.write(run) : Report.writeIndex(run);
-            out.println(TextLayout.field("report", page.toString()));
+            out().println(TextLayout.field("report", page.toString()));
             if (one) {
-                out.println(
-                        TextLayout.field("charts", run.resolve(Report.CHARTS).toString()));
+                out().println(TextLayout.field(
+                        "charts", run.resolve(Report.CHARTS).toString()));
             }
             return page;
         } catch (IOException failed) {

@@ -1,7 +1,6 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.scenarios.StudySpec;
-import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.ExhaustiveOptions;
 import dev.orrery.scenarios.cli.options.OpenOption;
 import dev.orrery.scenarios.cli.options.OutputOptions;
@@ -67,7 +66,6 @@ final class RunCommand extends Subcommand {
     @Option(
             names = "--seed",
             paramLabel = "N",
-            converter = Converters.ToSeed.class,
             description = "The seed of the run: a 64-bit integer, decimal or 0x…. Default: the scenario's seed, or"
                     + " else a random seed.")
     private @Nullable Seed seed;
@@ -83,7 +81,6 @@ final class RunCommand extends Subcommand {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            defaultValue = "runs",
             description = "The output directory. The run is written to DIR/<scenario>/<seed>. Default:"
                     + " ${DEFAULT-VALUE}.")
     private Path out = Path.of("runs");
@@ -196,7 +193,7 @@ final class RunCommand extends Subcommand {
                 Reproduction reproduction = ordered.reproduction(folder.path(), root, run.options());
                 try {
                     FinishedRun finished = run.run(ordered.subject(), root, folder, reproduction, interruption);
-                    output.end(ordered.subject(), finished.result(), finished.log(), folder, reproduction);
+                    output.end(ordered.subject(), finished, folder, reproduction);
                     output.printException(finished.broken());
                     open.show(folder.path().resolve(RunFolder.REPORT));
                     return ExitCode.of(finished.result().outcome());

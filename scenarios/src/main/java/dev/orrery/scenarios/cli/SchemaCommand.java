@@ -1,13 +1,9 @@
 package dev.orrery.scenarios.cli;
 
-import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.language.keys.ScenarioReference;
 import dev.orrery.scenarios.language.keys.ScenarioSchema;
-import java.io.PrintWriter;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code orrery schema}: prints the JSON Schema of the scenario language, or its reference page. */
 @Command(
@@ -18,9 +14,6 @@ import picocli.CommandLine.Spec;
             "The schema follows draft 7, and includes the systems and workloads on the class path. With it, your"
                     + " editor can complete and describe keys, and mark errors as you type."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionProvider.class,
-        sortOptions = false,
         footer = {
             "%nExamples:%n",
             "  orrery schema > orrery-scenario.schema.json",
@@ -29,18 +22,14 @@ import picocli.CommandLine.Spec;
             "With the YAML language server, specify the schema in the scenario's first line:",
             "  # yaml-language-server: $schema=orrery-scenario.schema.json"
         })
-final class SchemaCommand implements Runnable {
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
+final class SchemaCommand extends Subcommand {
 
     @Option(names = "--markdown", description = "Print the reference for all keys as Markdown instead.")
     private boolean markdown;
 
     @Override
-    public void run() {
-        PrintWriter out = spec.commandLine().getOut();
-        out.print(markdown ? ScenarioReference.page() : ScenarioSchema.text());
-        out.flush();
+    int execute() {
+        out().print(markdown ? ScenarioReference.page() : ScenarioSchema.text());
+        return ExitCode.OK;
     }
 }

@@ -1,7 +1,6 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.OutputOptions;
 import dev.orrery.scenarios.cli.options.OverrideOption;
 import dev.orrery.scenarios.cli.options.SchedulerOptions;
@@ -65,14 +64,12 @@ final class ShrinkCommand extends Subcommand {
     @Option(
             names = "--seed",
             paramLabel = "N",
-            converter = Converters.ToSeed.class,
             description = "The seed of the run. Default: the seed in the run directory or the scenario.")
     private @Nullable Seed seed;
 
     @Option(
             names = "--budget",
             paramLabel = "RUNS|TIME",
-            converter = ShrinkBudget.Converter.class,
             description = "The budget: a number of runs, such as 500, or a time, such as 60s. With a time, the result"
                     + " depends on the machine. Default: 5000 runs. Most failures need a few hundred.")
     private ShrinkBudget budget = ShrinkBudget.USUAL;

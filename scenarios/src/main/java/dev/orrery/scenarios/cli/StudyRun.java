@@ -26,9 +26,7 @@ import java.util.concurrent.CancellationException;
 record StudyRun(StudySpec spec, Seed seed, RunFolder folder, Reproduction reproduction) {
     /** Runs the study; returns the exit code. */
     int run(CommandOutput output, Interruption interruption) throws FolderException {
-        if (output.isDetailed()) {
-            output.print(List.of(spec.name() + "  " + spec.provider().name() + ", seed " + seed));
-        }
+        output.printDetail(spec.name() + "  " + spec.provider().name() + ", seed " + seed);
         Study study;
         try (ProgressDisplay display = output.progress()) {
             Progress progress = interruption.cancelling(display.ofSteps("steps", 0));

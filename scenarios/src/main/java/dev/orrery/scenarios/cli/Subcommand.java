@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** A command that reports its outcome in its exit code. It provides the standard options, and reports invalid input. */
+/** The base of all commands. It provides the standard options, and reports invalid input. */
 @Command(
         mixinStandardHelpOptions = true,
         versionProvider = VersionProvider.class,

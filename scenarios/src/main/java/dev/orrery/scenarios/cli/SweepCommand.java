@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.text.Format;
+import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.JobsOption;
 import dev.orrery.scenarios.cli.options.OutputOptions;
@@ -8,6 +9,7 @@ import dev.orrery.scenarios.cli.options.OverrideOption;
 import dev.orrery.scenarios.cli.options.SchedulerOptions;
 import dev.orrery.scenarios.cli.options.Shard;
 import dev.orrery.scenarios.cli.options.SweepEngineOptions;
+import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.PctGuarantee;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.cli.output.SweepOutput;
@@ -97,7 +99,6 @@ final class SweepCommand extends Subcommand {
             names = "--seeds",
             paramLabel = "SEEDS",
             defaultValue = "1000",
-            converter = Converters.ToSeedRange.class,
             description = "The number of seeds, such as 10000 for 0 to 9999, or a range, such as 0x0..0xFFFF."
                     + " Default: ${DEFAULT-VALUE}.")
     private SeedRange seeds = SeedRange.parse("1000");
@@ -130,7 +131,6 @@ final class SweepCommand extends Subcommand {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            defaultValue = "runs",
             description = "The output directory for the summary and the failed runs. Default: ${DEFAULT-VALUE}.")
     private Path out = Path.of("runs");
 
@@ -159,7 +159,6 @@ final class SweepCommand extends Subcommand {
     @Option(
             names = "--shard",
             paramLabel = "I/N",
-            converter = Shard.Converter.class,
             description = "Run only part I of N. Combine the parts with `orrery sweep merge`.")
     private Shard shard = Shard.WHOLE;
 
@@ -178,7 +177,10 @@ final class SweepCommand extends Subcommand {
     @Override
     int execute() throws FolderException {
         checkOptions();
-        ScenarioText text = ScenarioText.read(scenario());
+        if (scenario == null) {
+            throw new UsageException("missing required parameter: SCENARIO");
+        }
+        ScenarioText text = ScenarioText.read(scenario);
         Overrides values = override.values(text.text());
         ScenarioArgument named = text.parse(null, hunt ? values.and(new Overrides(List.of("hunt=true"))) : values);
         if (junit != null) {
@@ -195,15 +197,15 @@ final class SweepCommand extends Subcommand {
         SweepFolder folder = SweepFolder.of(out, plan);
         folder.check();
         Part state = resume ? folder.resume(plan) : Part.begin(plan);
-        SweepOutput output = new SweepOutput(outputOptions.of(json));
-        output.begin(argument.subject(), plan);
+        CommandOutput output = outputOptions.of(json);
+        new SweepOutput(output).begin(argument.subject(), plan);
         if (!resume && folder.earlier() > 0 && folder.earlier() < plan.range().count()) {
-            output.printNote("an earlier sweep already ran " + Format.count(folder.earlier()) + " of these "
+            report("note: an earlier sweep already ran " + Format.count(folder.earlier()) + " of these "
                     + Format.count(plan.range().count(), "seed") + "; use --resume to continue it");
         }
         if (argument.subject().scenario().schedule() instanceof Schedule.Pct pct) {
             long chains = PctEstimates.chains(argument.subject(), new Seed(seeds.first()));
-            output.printGuarantee(PctGuarantee.sentence(pct, chains));
+            output.printDetail(TextLayout.INDENT + output.symbols().faint(PctGuarantee.sentence(pct, chains)));
         }
         try (Interruption interruption = Interruption.watch()) {
             return run(argument, folder, state, output, interruption);
@@ -211,7 +213,7 @@ final class SweepCommand extends Subcommand {
     }
 
     private int run(
-            ScenarioArgument argument, SweepFolder folder, Part state, SweepOutput output, Interruption interruption)
+            ScenarioArgument argument, SweepFolder folder, Part state, CommandOutput output, Interruption interruption)
             throws FolderException {
         long startedAt = System.nanoTime();
         long before = state.done();
@@ -221,39 +223,43 @@ final class SweepCommand extends Subcommand {
         Summary summary = new Summary(part);
         boolean kept = folder.keep(summary);
         Pace pace = new Pace(part.done() - before, System.nanoTime() - startedAt, jobs.count());
-        output.end(summary, pace, coverage);
+        new SweepOutput(output).end(summary, pace, coverage);
         override.warnOfUnusedFiles();
         Function<Seed, Reproduction> reproduction = argument.subject().inputs().isEmpty()
                 ? seed -> argument.reproduction(RunFolder.path(out, argument.folder(), seed), seed, List.of())
                 : argument.reproductions(out, List.of());
-        output.printNextSteps(summary, reproduction);
+        new SweepOutput(output).printNextSteps(summary, reproduction);
         if (kept) {
             output.printPath("summary", folder.summary());
         } else {
-            output.printNote("this sweep ran fewer seeds than an earlier one, so " + folder.summary()
+            report("note: this sweep ran fewer seeds than an earlier one, so " + folder.summary()
                     + " still covers the first " + Format.count(folder.earlier(), "seed")
                     + "; use --resume to continue from there");
         }
-        writeJUnit(summary, reproduction, pace);
+        if (junit != null) {
+            String xml = JUnitReport.of(summary, pace.nanos() / 1e9, reproduction.andThen(Reproduction::anywhere));
+            OutputFile.write(junit, OutputKind.JUNIT, xml);
+        }
         if (summary.ending() != Ending.INTERRUPTED) {
             FailureFolders failures = new FailureFolders(argument, out, interruption.progress());
             try {
                 failures.write(summary).forEach(run -> output.printPath("run", run));
             } catch (NotDeterministicException different) {
-                output.notDeterministic(different);
+                report(output.symbols().failure("NOT DETERMINISTIC") + "  " + different.getMessage());
                 return ExitCode.NOT_DETERMINISTIC;
             }
             Path cases = corpus != null || !hunt
                     ? corpus
                     : out.resolve(argument.folder()).resolve("cases");
             if (cases != null) {
-                failures.saveCases(summary, cases, file -> output.printPath("case", file), output::printNote);
+                failures.saveCases(
+                        summary, cases, file -> output.printPath("case", file), note -> report("note: " + note));
             }
         }
         return ExitCode.of(summary);
     }
 
-    private Part sweep(Subject subject, SweepFolder folder, Part state, SweepOutput output, Interruption interruption)
+    private Part sweep(Subject subject, SweepFolder folder, Part state, CommandOutput output, Interruption interruption)
             throws FolderException {
         try (ProgressDisplay display = output.progress()) {
             Progress progress = display.ofSteps("seeds", state.done());
@@ -293,26 +299,6 @@ final class SweepCommand extends Subcommand {
         if (shard.of() > seeds.count()) {
             throw new UsageException(
                     "--shard: " + seeds.count() + " seeds cannot be divided into " + shard.of() + " parts");
-        }
-    }
-
-    private String scenario() {
-        if (scenario == null) {
-            throw new UsageException("missing required parameter: SCENARIO");
-        }
-        return scenario;
-    }
-
-    private void writeJUnit(Summary summary, Function<Seed, Reproduction> reproduction, Pace pace)
-            throws FolderException {
-        if (junit != null) {
-            OutputFile.write(
-                    junit,
-                    OutputKind.JUNIT,
-                    JUnitReport.of(
-                            summary,
-                            pace.nanos() / 1e9,
-                            seed -> reproduction.apply(seed).anywhere()));
         }
     }
 }

@@ -1,12 +1,13 @@
 package dev.orrery.scenarios.cli;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.cli.options.OutputOptions;
+import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.SweepOutput;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.source.InputFile;
 import dev.orrery.scenarios.sweep.Merge;
-import dev.orrery.scenarios.sweep.Merge.MergeException;
 import dev.orrery.scenarios.sweep.Part;
 import dev.orrery.scenarios.sweep.PartFile;
 import dev.orrery.scenarios.sweep.Summary;
@@ -57,7 +58,6 @@ final class SweepMergeCommand extends Subcommand {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            defaultValue = "runs",
             description = "The output directory for the summary. Default: ${DEFAULT-VALUE}.")
     private Path out = Path.of("runs");
 
@@ -70,18 +70,15 @@ final class SweepMergeCommand extends Subcommand {
         for (Path file : files) {
             parts.add(read(file));
         }
-        try {
-            Summary summary = new Summary(Merge.of(parts));
-            SweepFolder folder = SweepFolder.of(out, summary.plan());
-            folder.keep(summary);
-            SweepOutput output = new SweepOutput(outputOptions.of(json));
-            output.beginMerge(summary.plan(), parts.size());
-            output.end(summary, null, coverage);
-            output.printPath("summary", folder.summary());
-            return ExitCode.of(summary);
-        } catch (MergeException noWhole) {
-            throw new UsageException(noWhole);
-        }
+        Summary summary = new Summary(Merge.of(parts));
+        SweepFolder folder = SweepFolder.of(out, summary.plan());
+        folder.keep(summary);
+        CommandOutput output = outputOptions.of(json);
+        output.printDetail(summary.plan().scenario() + "  seeds "
+                + summary.plan().seeds() + ", merged from " + Format.count(parts.size(), "part"));
+        new SweepOutput(output).end(summary, null, coverage);
+        output.printPath("summary", folder.summary());
+        return ExitCode.of(summary);
     }
 
     private Part read(Path file) throws FolderException {

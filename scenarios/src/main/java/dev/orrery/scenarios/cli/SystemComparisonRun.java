@@ -32,11 +32,8 @@ record SystemComparisonRun(
 
     /** Runs the scenario on each system; returns the first exit code other than 0. */
     int run(ScenarioArgument argument, Seed seed) throws FolderException {
-        List<ScenarioArgument> arguments = new ArrayList<>();
-        for (String system : systems) {
-            ScenarioArgument onSystem = text.parse(system, overrides);
-            arguments.add(onSystem);
-        }
+        List<ScenarioArgument> arguments =
+                systems.stream().map(system -> text.parse(system, overrides)).toList();
         List<SystemResult> results = new ArrayList<>();
         int exitCode = ExitCode.OK;
         try (Interruption interruption = Interruption.watch()) {
@@ -72,7 +69,7 @@ record SystemComparisonRun(
         try (RunFolder folder = run.begin(argument, seed)) {
             FinishedRun finished = run.run(argument.subject(), seed, folder, reproduction, interruption);
             if (!run.output().json()) {
-                output.end(argument.subject(), finished.result(), finished.log(), folder, reproduction);
+                output.end(argument.subject(), finished, folder, reproduction);
             }
             return finished;
         } catch (NotDeterministicException different) {

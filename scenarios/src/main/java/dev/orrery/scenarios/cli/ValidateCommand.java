@@ -80,7 +80,7 @@ final class ValidateCommand extends Subcommand {
             good.forEach(out::println);
             Terminal.printFitted(new ProblemReport(sources, problems).text(), out);
         }
-        out.flush();
+
         if (!unread.isEmpty()) {
             throw new UsageException(String.join("\nerror: ", unread));
         }

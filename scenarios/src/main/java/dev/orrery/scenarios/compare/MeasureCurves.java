@@ -69,8 +69,10 @@ final class MeasureCurves {
         measures.forEach((measure, differences) -> {
             Matcher detail = DETAIL.matcher(measure.name());
             String curve = detail.find() ? detail.group().substring(1) : "mean over the seeds";
-            List<Reach> reaches = reaches(differences);
-            lines.add(new Line(curve, Stroke.MEASURED, points(differences)));
+            List<Point> points = new ArrayList<>();
+            List<Reach> reaches = new ArrayList<>();
+            addMeans(differences, points, reaches);
+            lines.add(new Line(curve, Stroke.MEASURED, points));
             bands.add(new Band(measures.size() == 1 ? "95% interval" : curve + ", 95% interval", reaches));
         });
         Unit unit = measures.keySet().iterator().next().kind().measure().unit();
@@ -84,39 +86,24 @@ final class MeasureCurves {
                 bands);
     }
 
-    private List<Point> points(List<Difference> differences) {
-        List<Point> points = new ArrayList<>();
-        Double first = value.numbers().get(baseline);
-        if (first != null) {
-            points.add(new Point(first, scaled(differences.get(0), 0)));
-        }
-        for (Difference each : differences) {
-            Double number = value.numbers().get(each.variant());
-            if (number != null) {
-                points.add(new Point(number, scaled(each, each.figures().difference())));
-            }
-        }
-        points.sort(Comparator.comparingDouble(Point::x));
-        return points;
-    }
-
-    /** Returns the intervals of the differences to the baseline, which itself has none. */
-    private List<Reach> reaches(List<Difference> differences) {
-        List<Reach> reaches = new ArrayList<>();
+    /** Adds each variant's mean, and the interval of its difference from the baseline, in the order of the varied value. */
+    private void addMeans(List<Difference> differences, List<Point> points, List<Reach> reaches) {
         Double first = value.numbers().get(baseline);
         if (first != null) {
             double mean = scaled(differences.get(0), 0);
+            points.add(new Point(first, mean));
             reaches.add(new Reach(first, mean, mean));
         }
         for (Difference each : differences) {
             Double number = value.numbers().get(each.variant());
             if (number != null) {
                 Interval interval = each.figures().interval();
+                points.add(new Point(number, scaled(each, each.figures().difference())));
                 reaches.add(new Reach(number, scaled(each, interval.low()), scaled(each, interval.high())));
             }
         }
+        points.sort(Comparator.comparingDouble(Point::x));
         reaches.sort(Comparator.comparingDouble(Reach::x));
-        return reaches;
     }
 
     /** Returns the baseline's mean plus a difference, in milliseconds if it is a duration. */

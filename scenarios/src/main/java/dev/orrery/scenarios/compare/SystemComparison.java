@@ -13,6 +13,7 @@ import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.ResultJson;
+import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.time.Durations;
@@ -43,12 +44,13 @@ public record SystemComparison(Scenario scenario, Seed seed, List<SystemResult> 
     }
 
     private static List<String> row(SystemResult result) {
-        LatencyFigures latency = result.requests().latency(LatencyFigures.ALL).orElse(null);
-        RequestCounts counts = result.requests().counts();
+        RunResult run = result.run();
+        LatencyFigures latency = run.requests().latency(LatencyFigures.ALL).orElse(null);
+        RequestCounts counts = run.requests().counts();
         Double messages = result.messagesPerCommit();
         return List.of(
-                result.system(),
-                result.verdict().word(),
+                run.system().name(),
+                run.outcome().verdict().word(),
                 Format.count(counts.ok()),
                 Format.count(counts.failedOrLate()),
                 Format.count(counts.unknown()),
@@ -74,7 +76,8 @@ public record SystemComparison(Scenario scenario, Seed seed, List<SystemResult> 
      * @param reproduce the command that repeats the comparison
      */
     private String page(String reproduce) {
-        String systems = results.stream().map(SystemResult::system).collect(Collectors.joining(" and "));
+        String systems =
+                results.stream().map(each -> each.run().system().name()).collect(Collectors.joining(" and "));
         return new StudyPage(
                         scenario.name() + " on " + systems,
                         scenario.description(),
@@ -119,24 +122,26 @@ public record SystemComparison(Scenario scenario, Seed seed, List<SystemResult> 
     }
 
     private static Map<String, Object> json(SystemResult result) {
+        RunResult run = result.run();
         Map<String, Object> json = new LinkedHashMap<>();
-        json.put("system", result.system());
-        json.put("verdict", result.verdict().word());
-        json.put("ok", result.operations().ok());
-        json.put("fail", result.operations().fail());
-        json.put("unknown", result.operations().info() + result.operations().open());
+        json.put("system", run.system().name());
+        json.put("verdict", run.outcome().verdict().word());
+        json.put("ok", run.operations().ok());
+        json.put("fail", run.operations().fail());
+        json.put("unknown", run.operations().info() + run.operations().open());
         json.put("unavailableNanos", result.unavailable());
-        LatencyFigures latency = result.latency();
-        if (latency != null) {
-            Map<String, Object> percentiles = new LinkedHashMap<>();
-            percentiles.put("p50", latency.p50());
-            percentiles.put("p99", latency.p99());
-            percentiles.put("p999", latency.p999());
-            json.put("latencyNanos", percentiles);
+        for (LatencyFigures latency : run.latency()) {
+            if (latency.f().equals(LatencyFigures.ALL)) {
+                Map<String, Object> percentiles = new LinkedHashMap<>();
+                percentiles.put("p50", latency.p50());
+                percentiles.put("p99", latency.p99());
+                percentiles.put("p999", latency.p999());
+                json.put("latencyNanos", percentiles);
+            }
         }
         json.put("messages", result.messages());
         json.put("messagesPerCommit", result.messagesPerCommit());
-        json.put("requests", ResultJson.REQUESTS.json(result.requests()));
+        json.put("requests", ResultJson.REQUESTS.json(run.requests()));
         return json;
     }
 }

@@ -7,11 +7,7 @@ import dev.orrery.reports.plot.LinePlot.Reach;
 import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.series.Throughput;
 import dev.orrery.reports.series.TimeWindows;
-import dev.orrery.scenarios.result.LatencyFigures;
-import dev.orrery.scenarios.result.OperationCounts;
-import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.RunResult;
-import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.request.LatencyDistribution;
@@ -22,28 +18,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of a run, for the comparison with the same scenario on other systems.
  *
- * @param system the name of the system
- * @param verdict the verdict of the run
- * @param operations the numbers of operations by outcome
+ * @param run the result of the run
  * @param unavailable the longest outage, in virtual nanoseconds: clients waited, and no operation completed
- * @param latency of all completed operations; null if there are none
  * @param messages the number of messages sent between servers
  * @param throughput completed operations per second, over the virtual time in seconds
  * @param latencies the distribution of the latency in milliseconds
  * @param faults the times at which faults were active, as high as the highest throughput
- * @param requests all requests that were due after the warm-up
  */
 public record SystemResult(
-        String system,
-        Verdict verdict,
-        OperationCounts operations,
-        long unavailable,
-        @Nullable LatencyFigures latency,
-        long messages,
-        Line throughput,
-        Line latencies,
-        Band faults,
-        RequestFigures requests) {
+        RunResult run, long unavailable, long messages, Line throughput, Line latencies, Band faults) {
     private static final double NANOS_PER_SECOND = 1e9;
     private static final double NANOS_PER_MS = 1e6;
 
@@ -59,19 +42,12 @@ public record SystemResult(
         double highest =
                 throughput.points().stream().mapToDouble(Point::y).max().orElse(0);
         return new SystemResult(
-                system,
-                result.outcome().verdict(),
-                result.operations(),
+                result,
                 run.requests().longestOutage(),
-                result.latency().stream()
-                        .filter(each -> each.f().equals(LatencyFigures.ALL))
-                        .findFirst()
-                        .orElse(null),
                 run.messagesAmongServers(),
                 throughput,
                 latencies(system, run),
-                new Band("faults, " + system, faults(run.faults(), duration, highest)),
-                result.requests());
+                new Band("faults, " + system, faults(run.faults(), duration, highest)));
     }
 
     /**
@@ -80,7 +56,8 @@ public record SystemResult(
      */
     @Nullable
     Double messagesPerCommit() {
-        return operations.ok() == 0 ? null : (double) messages / operations.ok();
+        long completed = run.operations().ok();
+        return completed == 0 ? null : (double) messages / completed;
     }
 
     private static List<Point> throughput(Throughput throughput) {

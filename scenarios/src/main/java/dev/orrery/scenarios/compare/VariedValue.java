@@ -73,11 +73,7 @@ record VariedValue(String key, String unit, Map<Variant, Double> numbers) {
             if (!(node instanceof YamlNode.Mapping mapping)) {
                 return "";
             }
-            node = mapping.entries().stream()
-                    .filter(entry -> entry.key().text().equals(part))
-                    .map(YamlNode.Entry::value)
-                    .findFirst()
-                    .orElse(new YamlNode.Scalar("", true, 1, 1, 1));
+            node = mapping.find(part);
         }
         return node instanceof YamlNode.Scalar scalar ? scalar.text() : "";
     }

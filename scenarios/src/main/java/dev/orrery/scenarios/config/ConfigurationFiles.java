@@ -32,15 +32,11 @@ public final class ConfigurationFiles {
      */
     public static ProductConfiguration read(List<Path> files, String scenario, Overrides set) {
         List<Source> sources = files.stream().map(ConfigurationFiles::source).toList();
-        try {
-            ProductConfiguration configuration = product(scenario, set)
-                    .map(product -> ProductConfiguration.read(product, sources))
-                    .orElse(ProductConfiguration.NONE);
-            rejectNamedSystem(configuration, scenario, set);
-            return configuration;
-        } catch (ConfigurationException invalid) {
-            throw new UsageException(invalid);
-        }
+        ProductConfiguration configuration = product(scenario, set)
+                .map(product -> ProductConfiguration.read(product, sources))
+                .orElse(ProductConfiguration.NONE);
+        rejectNamedSystem(configuration, scenario, set);
+        return configuration;
     }
 
     /** Rejects files that chose a product if the scenario already has a system by name. */

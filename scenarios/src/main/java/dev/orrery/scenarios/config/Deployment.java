@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.config;
 
+import dev.orrery.scenarios.invocation.UsageException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +32,7 @@ final class Deployment {
     private boolean isNamed;
     private int scopes;
 
-    /** @throws ConfigurationException if the file has a syntax error */
+    /** @throws UsageException if the file has a syntax error */
     Deployment(Source source, Product product) {
         this.product = product;
         servers = new Servers(product, source.file());
@@ -41,7 +42,7 @@ final class Deployment {
             settings.addAll(MongoScript.parse(source));
         }
         if (settings.size() > MAX_SETTINGS) {
-            throw new ConfigurationException(source.file() + " has more than " + MAX_SETTINGS
+            throw new UsageException(source.file() + " has more than " + MAX_SETTINGS
                     + " settings; specify a file with only the product's configuration");
         }
         if (servers.isSharded()) {
@@ -302,7 +303,7 @@ final class Deployment {
                 String path = Setting.isVariable(name) ? name : prefix + name;
                 settings.addAll(LineSyntax.expanded(new Setting(path, value, source.file(), node.line(), scope)));
             }
-        } catch (ConfigurationException invalid) {
+        } catch (UsageException invalid) {
             warnings.add(invalid.getMessage() + " (this embedded file is ignored)");
         }
     }

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.config;
 
+import dev.orrery.scenarios.invocation.UsageException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -45,7 +46,7 @@ public record ProductConfiguration(
      * Reads files. A later file takes precedence.
      *
      * @param product the product that the scenario specifies; empty to choose it from the files
-     * @throws ConfigurationException if a file has a syntax error, or the product cannot be chosen
+     * @throws UsageException if a file has a syntax error, or the product cannot be chosen
      */
     public static ProductConfiguration read(String product, List<Source> sources) {
         List<Product> candidates = product.isEmpty()
@@ -55,7 +56,7 @@ public record ProductConfiguration(
                         .toList();
         String files = sources.stream().map(Source::file).collect(Collectors.joining(", "));
         if (candidates.size() > 1) {
-            throw new ConfigurationException(files + ": found settings for " + names(candidates)
+            throw new UsageException(files + ": found settings for " + names(candidates)
                     + "; choose the product, for example with --set system.like="
                     + candidates.get(0).name());
         }

@@ -2,6 +2,7 @@ package dev.orrery.scenarios.config;
 
 import dev.orrery.scenarios.input.NotTextException;
 import dev.orrery.scenarios.input.TextDecoder;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.YamlReader;
 import java.util.regex.Pattern;
 
@@ -24,21 +25,21 @@ public record Source(String file, String text, int firstLine, boolean keepsLines
     /**
      * Decodes a file. Invalid UTF-8 is tolerated, because products accept it in comments and in settings that are not simulated.
      *
-     * @throws ConfigurationException if the file is too large, or is binary
+     * @throws UsageException if the file is too large, or is binary
      */
     public static Source of(String file, byte[] bytes) {
         if (bytes.length > YamlReader.MAX_BYTES) {
-            throw new ConfigurationException(
+            throw new UsageException(
                     file + " is larger than 1 MiB; specify a file with only the product's configuration");
         }
         String text;
         try {
             text = TextDecoder.decode(bytes, ANY_LINE);
         } catch (NotTextException invalid) {
-            throw new ConfigurationException(file + ":" + invalid.line() + ": " + invalid.problem());
+            throw new UsageException(file + ":" + invalid.line() + ": " + invalid.problem());
         }
         if (text.indexOf('\0') >= 0) {
-            throw new ConfigurationException(file + " is not a text file; specify a configuration file in UTF-8");
+            throw new UsageException(file + " is not a text file; specify a configuration file in UTF-8");
         }
         String plain = text.replaceAll("[\\uFEFF\\u200B]", "")
                 .replace('\u00A0', ' ')
@@ -63,10 +64,10 @@ public record Source(String file, String text, int firstLine, boolean keepsLines
     }
 
     /** Returns an error in a line of the text. */
-    ConfigurationException error(int index, String problem) {
+    UsageException error(int index, String problem) {
         String cause = text.contains(TEMPLATE)
                 ? "the file is a template; render it first, for example with helm template"
                 : problem;
-        return new ConfigurationException(file + ":" + line(index) + ": " + cause);
+        return new UsageException(file + ":" + line(index) + ": " + cause);
     }
 }

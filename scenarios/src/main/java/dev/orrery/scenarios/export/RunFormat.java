@@ -22,10 +22,10 @@ public interface RunFormat {
      * Writes a run.
      *
      * @param out receives the text; the caller closes it
-     * @throws UnsupportedRunException if the format cannot express the run; then nothing was written
+     * @throws UsageException if the format cannot express the run; then nothing was written
      * @throws NotDeterministicException if the run was repeated with another result than the recorded one
      */
-    void write(ExportedRun run, Writer out) throws IOException, UnsupportedRunException, NotDeterministicException;
+    void write(ExportedRun run, Writer out) throws IOException, NotDeterministicException;
 
     /** Returns all formats. */
     static List<RunFormat> all() {

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.export;
 
 import dev.orrery.scenarios.folder.NotDeterministicException;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.run.Recording;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.sim.Observer;
@@ -27,8 +28,7 @@ final class TlaModule implements RunFormat {
     }
 
     @Override
-    public void write(ExportedRun run, Writer out)
-            throws IOException, UnsupportedRunException, NotDeterministicException {
+    public void write(ExportedRun run, Writer out) throws IOException, NotDeterministicException {
         // A database may use Raft for its groups or locks.
         List<TlaTrace> traces = List.of(new TransactionTrace(), new RaftTrace());
         Observer recorders =
@@ -40,7 +40,7 @@ final class TlaModule implements RunFormat {
                 return;
             }
         }
-        throw new UnsupportedRunException("tla exports only runs of Raft and of transaction commit, and "
+        throw new UsageException("tla exports only runs of Raft and of transaction commit, and "
                 + run.subject().scenario().system().provider().name() + " uses neither");
     }
 }

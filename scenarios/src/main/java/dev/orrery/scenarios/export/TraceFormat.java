@@ -5,6 +5,7 @@ import dev.orrery.reports.export.TraceExporter;
 import dev.orrery.reports.export.TraceReader;
 import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.run.Recording;
 import dev.orrery.scenarios.run.RunOptions;
 import java.io.BufferedOutputStream;
@@ -30,8 +31,7 @@ record TraceFormat(TraceExporter exporter) implements RunFormat {
     }
 
     @Override
-    public void write(ExportedRun run, Writer out)
-            throws IOException, UnsupportedRunException, NotDeterministicException {
+    public void write(ExportedRun run, Writer out) throws IOException, NotDeterministicException {
         Path folder = run.folder();
         Path recorded = folder == null ? null : folder.resolve(RunFolder.TRACE);
         if (recorded != null && Files.isRegularFile(recorded)) {
@@ -49,11 +49,11 @@ record TraceFormat(TraceExporter exporter) implements RunFormat {
         }
     }
 
-    private void write(Path trace, ExportedRun run, Writer out) throws IOException, UnsupportedRunException {
+    private void write(Path trace, ExportedRun run, Writer out) throws IOException {
         try {
             exporter.write(TraceReader.open(trace), run.around(), out);
         } catch (NoSuchPlaceException nowhere) {
-            throw new UnsupportedRunException(String.valueOf(nowhere.getMessage()));
+            throw new UsageException(nowhere);
         }
     }
 }

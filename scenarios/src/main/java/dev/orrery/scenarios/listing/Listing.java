@@ -34,120 +34,75 @@ import org.jspecify.annotations.Nullable;
 
 /** The kinds of items that {@code orrery list} shows. */
 public enum Listing {
-    SCENARIOS {
-        @Override
-        public List<Map<String, Object>> all() {
-            List<Map<String, Object>> scenarios = new ArrayList<>();
-            for (Library.Topic topic : Library.topics()) {
-                for (String name : topic.names()) {
-                    if (Library.namesWithReal().contains(name)) {
-                        scenarios.add(scenario(name, topic.title()));
-                    }
-                }
-            }
-            return scenarios;
-        }
-    },
-    STUDIES {
-        @Override
-        public List<Map<String, Object>> all() {
-            return Library.studies().stream().map(Listing::study).toList();
-        }
-    },
-    SYSTEMS {
-        @Override
-        public List<Map<String, Object>> all() {
-            return Catalog.onClassPath().systems().values().stream()
-                    .map(Listing::system)
-                    .toList();
-        }
-    },
-    WORKLOADS {
-        @Override
-        public List<Map<String, Object>> all() {
-            return Catalog.onClassPath().workloads().values().stream()
-                    .map(Listing::workload)
-                    .toList();
-        }
-    },
-    CHECKS {
-        @Override
-        public List<Map<String, Object>> all() {
-            Map<String, Map<String, Object>> inOrder = new TreeMap<>();
-            for (StandingCheck check : StandingCheck.values()) {
-                inOrder.put(check.text(), check(check.text(), check.description(), ""));
-            }
-            for (Catalog.Origin origin : Catalog.onClassPath().checks()) {
-                String name = origin.check().name();
-                // Several workloads may have a check with the same name.
-                inOrder.put(
-                        name + " " + origin.owner(), check(name, origin.check().description(), origin.owner()));
-            }
-            return List.copyOf(inOrder.values());
-        }
+    SCENARIOS("Bundled scenarios to run or copy"),
+    STUDIES("Experiments that produce tables and charts"),
+    SYSTEMS("Systems to simulate, with their options"),
+    WORKLOADS("Operations that clients can send"),
+    CHECKS("Properties that a run must satisfy"),
+    FAULTS("Faults that a scenario can inject"),
+    MEASURES("Metrics that thresholds can limit"),
+    PROFILES("Presets for real products and environments"),
+    MODELS("Data models for orrery check"),
+    FORMATS("History formats for check and export"),
+    ALGORITHMS("Hashing algorithms for balance and place");
 
-        private Map<String, Object> check(String name, String description, String owner) {
-            return item(name, description, "of", owner.isEmpty() ? List.of() : List.of(owner.split(", ", -1)));
-        }
-    },
-    FAULTS {
-        @Override
-        public List<Map<String, Object>> all() {
-            return FaultKeys.kinds().stream().map(Listing::fault).toList();
-        }
-    },
-    MEASURES {
-        @Override
-        public List<Map<String, Object>> all() {
-            return Measure.LIMITED.stream()
-                    .map(measure -> item(measure.example(), measure.description()))
-                    .toList();
-        }
-    },
-    PROFILES {
-        @Override
-        public List<Map<String, Object>> all() {
-            return Arrays.stream(Profile.values())
-                    .flatMap(kind -> kind.descriptions().entrySet().stream()
-                            .map(profile ->
-                                    item(profile.getKey(), profile.getValue(), "use", kind.example(profile.getKey()))))
-                    .toList();
-        }
-    },
-    MODELS {
-        @Override
-        public List<Map<String, Object>> all() {
-            return HistoryChecker.all().stream()
-                    .map(checker -> item(checker.model(), checker.description(), "levels", checker.levels()))
-                    .toList();
-        }
-    },
-    FORMATS {
-        @Override
-        public List<Map<String, Object>> all() {
-            return Arrays.stream(HistoryFormat.values())
-                    .map(format -> item(format.text(), format.description(), "writable", format.isWritable()))
-                    .toList();
-        }
-    },
-    ALGORITHMS {
-        @Override
-        public List<Map<String, Object>> all() {
-            return Arrays.stream(Algorithm.values())
-                    .map(algorithm -> item(
-                            algorithm.toString(),
-                            algorithm.description(),
-                            "size",
-                            algorithm.size().isEmpty() ? List.of() : List.of(algorithm.size())))
-                    .toList();
-        }
-    };
+    private final String description;
+
+    Listing(String description) {
+        this.description = description;
+    }
+
+    /** Returns what the items of this kind are for. */
+    public String description() {
+        return description;
+    }
 
     /**
      * Returns all items of this kind, in order. Each has a {@code name}, a {@code description}, and further properties whose
      * values are texts, lists of texts, or lists of such items.
      */
-    public abstract List<Map<String, Object>> all();
+    public List<Map<String, Object>> all() {
+        return switch (this) {
+            case SCENARIOS -> scenarios();
+            case STUDIES -> Library.studies().stream().map(Listing::study).toList();
+            case SYSTEMS ->
+                Catalog.onClassPath().systems().values().stream()
+                        .map(Listing::system)
+                        .toList();
+            case WORKLOADS ->
+                Catalog.onClassPath().workloads().values().stream()
+                        .map(Listing::workload)
+                        .toList();
+            case CHECKS -> checks();
+            case FAULTS -> FaultKeys.kinds().stream().map(Listing::fault).toList();
+            case MEASURES ->
+                Measure.LIMITED.stream()
+                        .map(measure -> item(measure.example(), measure.description()))
+                        .toList();
+            case PROFILES ->
+                Arrays.stream(Profile.values())
+                        .flatMap(kind -> kind.descriptions().entrySet().stream()
+                                .map(profile -> item(
+                                        profile.getKey(), profile.getValue(), "use", kind.example(profile.getKey()))))
+                        .toList();
+            case MODELS ->
+                HistoryChecker.all().stream()
+                        .map(checker -> item(checker.model(), checker.description(), "levels", checker.levels()))
+                        .toList();
+            case FORMATS ->
+                Arrays.stream(HistoryFormat.values())
+                        .map(format -> item(format.text(), format.description(), "writable", format.isWritable()))
+                        .toList();
+            case ALGORITHMS ->
+                Arrays.stream(Algorithm.values())
+                        .map(algorithm -> item(
+                                algorithm.toString(),
+                                algorithm.description(),
+                                "size",
+                                algorithm.size().isEmpty() ? List.of() : List.of(algorithm.size())))
+                        .toList();
+        };
+    }
 
     @Override
     public String toString() {
@@ -194,6 +149,35 @@ public enum Listing {
         return value instanceof String name
                 ? ReleasedNames.TOPICS.released(ReleasedNames.CHECKS.released(name))
                 : value;
+    }
+
+    private static List<Map<String, Object>> scenarios() {
+        List<Map<String, Object>> scenarios = new ArrayList<>();
+        for (Library.Topic topic : Library.topics()) {
+            for (String name : topic.names()) {
+                if (Library.namesWithReal().contains(name)) {
+                    scenarios.add(scenario(name, topic.title()));
+                }
+            }
+        }
+        return scenarios;
+    }
+
+    private static List<Map<String, Object>> checks() {
+        Map<String, Map<String, Object>> inOrder = new TreeMap<>();
+        for (StandingCheck check : StandingCheck.values()) {
+            inOrder.put(check.text(), check(check.text(), check.description(), ""));
+        }
+        for (Catalog.Origin origin : Catalog.onClassPath().checks()) {
+            String name = origin.check().name();
+            // Several workloads may have a check with the same name.
+            inOrder.put(name + " " + origin.owner(), check(name, origin.check().description(), origin.owner()));
+        }
+        return List.copyOf(inOrder.values());
+    }
+
+    private static Map<String, Object> check(String name, String description, String owner) {
+        return item(name, description, "of", owner.isEmpty() ? List.of() : List.of(owner.split(", ", -1)));
     }
 
     private static Map<String, Object> scenario(String name, String topic) {

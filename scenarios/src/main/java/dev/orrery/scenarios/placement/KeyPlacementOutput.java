@@ -20,8 +20,13 @@ import org.jspecify.annotations.Nullable;
  * Prints the nodes of keys. Each line of the output is a key, followed by its nodes with tabs between; for
  * Redis, also by its slot and the part of the key that is hashed. Control characters are escaped, and all other bytes
  * are unchanged.
+ *
+ * @param replicas the number of nodes for each key
+ * @param acrossZones whether replicas are in as many zones as possible
+ * @param hashed whether the keys are hashes, written as numbers
  */
-public final class KeyPlacementOutput {
+public record KeyPlacementOutput(
+        Placement placement, int replicas, boolean acrossZones, boolean hashed, OutputStream out) {
     private static final String HEXADECIMAL = "0x";
 
     /** The UTF-8 sequences that may be control characters. They are found as bytes, because a key need not be valid UTF-8. */
@@ -33,28 +38,6 @@ public final class KeyPlacementOutput {
     public interface Keys {
         /** Returns the next key, or null after the last one. */
         byte @Nullable [] next() throws IOException, KeyFileException;
-    }
-
-    private final Placement placement;
-    private final int replicas;
-    private final boolean acrossZones;
-    private final boolean hashed;
-    private final OutputStream out;
-
-    /**
-     * Creates the output of a placement.
-     *
-     * @param replicas the number of nodes for each key
-     * @param acrossZones whether replicas are in as many zones as possible
-     * @param hashed whether the keys are hashes, written as numbers
-     */
-    public KeyPlacementOutput(
-            Placement placement, int replicas, boolean acrossZones, boolean hashed, OutputStream out) {
-        this.placement = placement;
-        this.replicas = replicas;
-        this.acrossZones = acrossZones;
-        this.hashed = hashed;
-        this.out = out;
     }
 
     /** Prints each key with its nodes, and returns a summary of their shares. */

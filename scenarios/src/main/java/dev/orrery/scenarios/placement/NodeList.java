@@ -1,7 +1,6 @@
 package dev.orrery.scenarios.placement;
 
 import dev.orrery.algorithms.hashing.Algorithm;
-import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.reports.nodes.NodeFile;
 import dev.orrery.reports.nodes.NodeFileException;
 import dev.orrery.reports.nodes.NodeGroup;
@@ -29,24 +28,16 @@ public final class NodeList {
     private NodeList() {}
 
     /**
-     * Reads only the nodes.
-     *
-     * @throws IllegalArgumentException if a node in the option is invalid
-     * @throws UnreadableFileException if a line of the file is invalid
-     * @throws FolderException if the file cannot be read
-     */
-    public static Members read(String text) throws FolderException, UnreadableFileException {
-        return read(text, null, null, "").members();
-    }
-
-    /**
      * Reads the nodes and their settings.
      *
      * @param algorithm the algorithm, if it is already known
      * @param upstream the value of {@code --upstream}
      * @param preferred the upstream to select if the file has it and the option is absent
+     * @throws IllegalArgumentException if a node in the option is invalid
+     * @throws UnreadableFileException if a line of the file is invalid
      */
-    static NodeGroup read(String text, @Nullable Algorithm algorithm, @Nullable String upstream, String preferred)
+    public static NodeGroup read(
+            String text, @Nullable Algorithm algorithm, @Nullable String upstream, String preferred)
             throws FolderException, UnreadableFileException {
         if (!text.startsWith(FILE)) {
             return looksLikeFile(text)

@@ -317,12 +317,10 @@ public final class PlacementChooser {
         if (simulatesOwnPolicy(group)) {
             return;
         }
-        if (group.unsupported() != null) {
-            warnings.add(prefix + group.title() + " uses " + group.unsupported() + ". The result shows what "
-                    + choice.description() + " would do instead");
-        } else if (group.unhashed() != null) {
-            warnings.add(prefix + group.title() + " has " + group.unhashed() + ". The result shows what "
-                    + choice.description() + " would do instead");
+        if (group.unsupported() != null || group.unhashed() != null) {
+            String policy = group.unsupported() != null ? " uses " + group.unsupported() : " has " + group.unhashed();
+            warnings.add(prefix + group.title() + policy + ". The result shows what " + choice.description()
+                    + " would do instead");
         } else if (group.product() != null && !own && showAlgorithm) {
             notes.add(prefix + "without --algorithm, keys are placed as " + group.product() + " places them");
         } else if (own && showAlgorithm && choice.settings() != null && group.settings() == null && method == null) {

@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The files of a history: one file, a file per client, a run directory, a store, or standard input. */
 public final class HistorySource {
-    private static final String IN_A_RUN = "history.edn";
 
     private final List<String> words;
     private final @Nullable String format;
@@ -48,7 +47,7 @@ public final class HistorySource {
     /** Returns whether a directory is a test or a store of Jepsen or Maelstrom, rather than a run or a directory of runs. */
     public static boolean isStore(Path directory) {
         Path test = latest(directory);
-        return Files.exists(test.resolve(IN_A_RUN)) && Files.notExists(test.resolve(RunFolder.RESULT));
+        return Files.exists(test.resolve(RunFolder.HISTORY)) && Files.notExists(test.resolve(RunFolder.RESULT));
     }
 
     /** Returns the size of the history, as far as it is known before it was read. */
@@ -174,7 +173,8 @@ public final class HistorySource {
                         "",
                         1,
                         1,
-                        "this is a binary Jepsen test store; check the " + IN_A_RUN + " in the same directory");
+                        "this is a binary Jepsen test store; check the " + RunFolder.HISTORY
+                                + " in the same directory");
             }
             return TextDecoder.decode(bytes);
         } catch (NotTextException invalid) {
@@ -187,7 +187,7 @@ public final class HistorySource {
     /** Returns the folder of the latest test in a store of Maelstrom or Jepsen; any other folder itself. */
     private static Path latest(Path folder) {
         Path latest = folder.resolve("latest");
-        return Files.notExists(folder.resolve(IN_A_RUN)) && Files.isDirectory(latest) ? latest : folder;
+        return Files.notExists(folder.resolve(RunFolder.HISTORY)) && Files.isDirectory(latest) ? latest : folder;
     }
 
     private InputStream open(String word, Path path) throws IOException {
@@ -197,13 +197,13 @@ public final class HistorySource {
         if (word.equals(ScenarioSource.STANDARD_INPUT)) {
             return System.in;
         }
-        Path file = Files.isDirectory(path) ? latest(path).resolve(IN_A_RUN) : path;
+        Path file = Files.isDirectory(path) ? latest(path).resolve(RunFolder.HISTORY) : path;
         if (!Files.exists(file)) {
 
             throw new UsageException(
                     file.equals(path)
                             ? "the file " + path + " does not exist"
-                            : path + " is not a run directory: it has no " + IN_A_RUN);
+                            : path + " is not a run directory: it has no " + RunFolder.HISTORY);
         }
         size = HistorySize.of(file);
         long heap = Runtime.getRuntime().maxMemory();

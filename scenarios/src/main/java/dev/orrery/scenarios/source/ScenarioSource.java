@@ -48,7 +48,7 @@ public final class ScenarioSource {
      * @throws UsageException if neither exists; the message suggests a similar name
      * @throws IOException if the file cannot be opened
      */
-    public static InputStream open(String word) throws IOException {
+    static InputStream open(String word) throws IOException {
         if (word.equals(STANDARD_INPUT)) {
             return System.in;
         }
@@ -71,7 +71,7 @@ public final class ScenarioSource {
     }
 
     /** Returns the directory of the data files that a scenario refers to: the scenario's directory, or else the working directory. */
-    public static Path directory(String word) {
+    static Path directory(String word) {
         return !word.equals(STANDARD_INPUT) && isFile(word) && Files.isRegularFile(Path.of(word))
                 ? Path.of(word).resolveSibling("")
                 : Path.of("");

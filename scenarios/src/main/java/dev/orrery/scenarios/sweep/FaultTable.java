@@ -8,13 +8,7 @@ import java.util.TreeMap;
 
 /** Counts of the kinds of faults in the runs of a sweep, and of each pair of kinds, with the number of failed runs. */
 public final class FaultTable {
-    private final Map<String, Map<String, Cell>> cells = new TreeMap<>();
-
-    private static final class Cell {
-        private long times;
-        private long runs;
-        private long failed;
-    }
+    private final Map<String, Map<String, Row>> cells = new TreeMap<>();
 
     /**
      * The counts of one kind of fault, or of two kinds in the same run.
@@ -29,6 +23,10 @@ public final class FaultTable {
         /** Returns whether this row is about two kinds. */
         public boolean isPair() {
             return !kind.equals(other);
+        }
+
+        private Row plus(Row more) {
+            return new Row(kind, other, times + more.times, runs + more.runs, failed + more.failed);
         }
     }
 
@@ -47,11 +45,7 @@ public final class FaultTable {
 
     /** Adds counts of other runs. */
     void add(Row row) {
-        Cell cell = cells.computeIfAbsent(row.kind(), kind -> new TreeMap<>())
-                .computeIfAbsent(row.other(), other -> new Cell());
-        cell.times += row.times();
-        cell.runs += row.runs();
-        cell.failed += row.failed();
+        cells.computeIfAbsent(row.kind(), kind -> new TreeMap<>()).merge(row.other(), row, Row::plus);
     }
 
     /** Adds the runs of another table. */
@@ -61,9 +55,6 @@ public final class FaultTable {
 
     /** Returns all kinds and pairs that occurred, in alphabetical order. */
     List<Row> rows() {
-        List<Row> rows = new ArrayList<>();
-        cells.forEach((kind, row) ->
-                row.forEach((other, cell) -> rows.add(new Row(kind, other, cell.times, cell.runs, cell.failed))));
-        return rows;
+        return cells.values().stream().flatMap(row -> row.values().stream()).toList();
     }
 }

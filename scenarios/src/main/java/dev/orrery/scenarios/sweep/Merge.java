@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.sweep;
 
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.scenarios.seeds.SeedRange;
 import java.util.ArrayList;
@@ -12,29 +13,20 @@ public final class Merge {
 
     private Merge() {}
 
-    /** Parts that cannot be merged to a whole sweep. The message has one line for each problem. */
-    public static final class MergeException extends Exception {
-        private static final long serialVersionUID = 1;
-
-        MergeException(String message) {
-            super(message);
-        }
-    }
-
     /**
      * Merges parts in any order. Of a part that is given twice, the one with more seeds counts.
      *
      * @param parts one or more parts
      * @return the whole sweep, the same as if it had not been divided
-     * @throws MergeException if they are parts of different sweeps, if seeds are missing, or if different parts have seeds
+     * @throws UsageException if they are parts of different sweeps, if seeds are missing, or if different parts have seeds
      *     in common
      */
-    public static Part of(List<Part> parts) throws MergeException {
+    public static Part of(List<Part> parts) {
         SweepPlan whole = parts.get(0).plan().whole();
         for (Part part : parts) {
             String difference = difference(whole, part.plan().whole());
             if (!difference.isEmpty()) {
-                throw new MergeException("these are parts of different sweeps: " + difference);
+                throw new UsageException("these are parts of different sweeps: " + difference);
             }
         }
         List<String> wrong = new ArrayList<>();
@@ -62,7 +54,7 @@ public final class Merge {
             wrong.add(missing(whole, next, whole.seeds().count() - 1, "no part contains them"));
         }
         if (!wrong.isEmpty()) {
-            throw new MergeException(String.join("\n", wrong));
+            throw new UsageException(String.join("\n", wrong));
         }
         return new Part(whole, next, tally, Ending.COMPLETE);
     }

@@ -1,8 +1,6 @@
 package dev.orrery.scenarios.sweep;
 
 import dev.orrery.scenarios.run.Subject;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 
@@ -26,11 +24,4 @@ public interface SweepEngine {
      * @return the same part that {@link Sweep} returns
      */
     Part run(Subject subject, SweepPlan plan, @Nullable String master, long seedsATask);
-
-    /** Returns the engines on the class path. */
-    static List<SweepEngine> all() {
-        List<SweepEngine> engines = new ArrayList<>();
-        ServiceLoader.load(SweepEngine.class).forEach(engines::add);
-        return engines;
-    }
 }

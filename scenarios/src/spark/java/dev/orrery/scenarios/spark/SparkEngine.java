@@ -1,8 +1,8 @@
 package dev.orrery.scenarios.spark;
 
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.sweep.Merge;
-import dev.orrery.scenarios.sweep.Merge.MergeException;
 import dev.orrery.scenarios.sweep.Part;
 import dev.orrery.scenarios.sweep.PartFile;
 import dev.orrery.scenarios.sweep.SweepEngine;
@@ -40,7 +40,7 @@ public final class SparkEngine implements SweepEngine {
                     spark.parallelize(numbers, tasks).map(number -> task.run(number, tasks)).collect().stream()
                             .map(PartFile::read);
             return Merge.of(parts.toList());
-        } catch (MergeException lost) {
+        } catch (UsageException lost) {
             throw new IllegalStateException("Spark has lost a part of the sweep", lost);
         }
     }

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.assess;
 
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.run.Subject;
 import java.util.List;
 import java.util.Locale;
@@ -54,7 +55,7 @@ final class RealComparisonTest {
             String environment,
             @Nullable String options,
             @Nullable String fault)
-            throws RealProduct.UnsupportedException {
+            throws UsageException {
         Subject model = model(product, servers, environment, options, fault);
         Subject real = Impact.subject(model.text(), RealProduct.values(product, model));
 

@@ -55,7 +55,7 @@ final class GalleryTest {
                 .asString();
         assertEquals(
                 kept,
-                Gallery.identity(new Gallery(GalleryCommand::execute).run(picture, runs)),
+                Gallery.identity(new Gallery(GalleryCommand::runQuietly).run(picture, runs)),
                 "the pictures are out of date; to regenerate them: scenarios/orrery gallery --out scenarios/gallery");
     }
 }

@@ -71,7 +71,7 @@ enum InputReader {
             case WHOLE_LINES, KEY_LIST, KEY_TABLE, ACCESS_LOG -> keys(file);
             case WORKLOAD_KEYS ->
                 matches("\\d+ requests for \\d+ keys", resolve("workload: {name: register, keys: {file: FILE}}", file));
-            case NODES -> NodeList.read("@" + file).toString();
+            case NODES -> NodeList.read("@" + file, null, null, "").members().toString();
             case CSV_HISTORY, EDN_HISTORY -> writtenValues(file);
             case PINGS -> matches("\\d+ms", resolve("network: {distances: {file: FILE}}", file));
             case HISTOGRAM -> matches("\\d+ values|p99 \\w+", resolve("disk: {sync: {file: FILE, unit: ms}}", file));

@@ -69,9 +69,9 @@ final class PlaceCommandTest {
                 Files.writeString(folder.resolve("servers"), "#- Server -\t-Mem-#\n10.0.1.1:11211\t600\n\nb=2@east\n");
         assertEquals(
                 "epoch 0 [10.0.1.1:11211=600.0, b=2.0@east]",
-                NodeList.read("@" + file).toString());
+                NodeList.read("@" + file, null, null, "").members().toString());
         Files.writeString(file, "a\nb 1\na\n");
-        String message = assertThrows(UnreadableFileException.class, () -> NodeList.read("@" + file))
+        String message = assertThrows(UnreadableFileException.class, () -> NodeList.read("@" + file, null, null, ""))
                 .getMessage();
         assertEquals("error: " + file + ":3:1: a is already defined on line 1\n  | a\n  | ^", message);
     }

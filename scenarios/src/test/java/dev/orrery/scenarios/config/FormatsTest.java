@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.scenarios.invocation.UsageException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -193,9 +194,7 @@ final class FormatsTest {
     void templateWithConditionsIsRejected() {
         assertEquals(
                 "a:1: the file is a template; render it first, for example with helm template",
-                assertThrows(
-                                ConfigurationException.class,
-                                () -> read(REDIS, "{% if aof %}\nappendonly yes\n{% endif %}"))
+                assertThrows(UsageException.class, () -> read(REDIS, "{% if aof %}\nappendonly yes\n{% endif %}"))
                         .getMessage());
     }
 
@@ -215,11 +214,11 @@ final class FormatsTest {
     @ParameterizedTest
     @ValueSource(strings = {"a\0b", "a: [1\nb: 2", "{\"a\": {\"b\": 1}", "a: &a [*a]"})
     void brokenFileIsRejected(String file) {
-        assertThrows(ConfigurationException.class, () -> read(ETCD, file));
+        assertThrows(UsageException.class, () -> read(ETCD, file));
     }
 
     @Test
     void hugeFileIsRejected() {
-        assertThrows(ConfigurationException.class, () -> read(ETCD, "#".repeat(2 << 20)));
+        assertThrows(UsageException.class, () -> read(ETCD, "#".repeat(2 << 20)));
     }
 }

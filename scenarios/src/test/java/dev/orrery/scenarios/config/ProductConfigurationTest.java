@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.orrery.scenarios.invocation.UsageException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,7 +52,7 @@ final class ProductConfigurationTest {
     void ambiguousProductIsRejected() {
         assertEquals(
                 "a: found settings for zookeeper-3.9, kafka-3.9; choose the product, for example with --set system.like=zookeeper-3.9",
-                assertThrows(ConfigurationException.class, () -> read("", "acks=1\ntickTime=1000"))
+                assertThrows(UsageException.class, () -> read("", "acks=1\ntickTime=1000"))
                         .getMessage());
     }
 

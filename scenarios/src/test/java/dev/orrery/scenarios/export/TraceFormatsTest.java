@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.folder.NotDeterministicException;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.Progress;
@@ -54,7 +55,7 @@ final class TraceFormatsTest {
             RunFormat.named(format)
                     .orElseThrow()
                     .write(new ExportedRun(null, subject, new Seed(1), null, null, Progress.NONE), out);
-        } catch (UnsupportedRunException | NotDeterministicException unexpected) {
+        } catch (UsageException | NotDeterministicException unexpected) {
             throw new AssertionError(unexpected);
         }
         return out.toString();

@@ -25,7 +25,7 @@ final class Chosen {
         new CommandLine(command)
                 .setExpandAtFiles(false)
                 .parseArgs(arguments.strip().split(" +"));
-        return command.options.resolve(strict);
+        return command.options.resolve(strict, false);
     }
 
     /** Returns the lookup table of a placement in one line. */

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.run.Subject;
-import dev.orrery.scenarios.sweep.Merge.MergeException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,7 +15,7 @@ final class MergeTest {
     private static final String SEEDS = "60";
 
     @Test
-    void mergedPartsEqualTheWholeSweep() throws FolderException, MergeException {
+    void mergedPartsEqualTheWholeSweep() throws FolderException {
         Part whole = Sweeps.sweep(Sweeps.FORGETFUL, SEEDS, 1);
         for (int of = 1; of <= 4; of++) {
             List<Part> parts = new ArrayList<>();
@@ -30,7 +30,7 @@ final class MergeTest {
     }
 
     @Test
-    void duplicatePartCountsOnce() throws FolderException, MergeException {
+    void duplicatePartCountsOnce() throws FolderException {
         Part first = part(1, 2);
         Part second = part(2, 2);
         assertEquals(
@@ -77,7 +77,7 @@ final class MergeTest {
     }
 
     private static String wrong(Part... parts) {
-        return String.valueOf(assertThrows(MergeException.class, () -> Merge.of(List.of(parts)))
+        return String.valueOf(assertThrows(UsageException.class, () -> Merge.of(List.of(parts)))
                 .getMessage());
     }
 

@@ -5,6 +5,7 @@ import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.time.Durations;
 import java.util.function.Function;
+import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -12,35 +13,20 @@ import picocli.CommandLine.TypeConversionException;
 public final class Converters {
     private Converters() {}
 
+    /** Registers the converters for the types that have only one notation. */
+    public static void addTo(CommandLine orrery) {
+        orrery.registerConverter(Seed.class, text -> parse(text, Seed::parse));
+        orrery.registerConverter(SeedRange.class, text -> parse(text, SeedRange::parse));
+        orrery.registerConverter(Window.Place.class, text -> parse(text, Window.Place::parse));
+        orrery.registerConverter(Shard.class, text -> parse(text, Shard::parse));
+        orrery.registerConverter(ShrinkBudget.class, text -> parse(text, ShrinkBudget::parse));
+    }
+
     /** Reads a duration such as {@code 250ms}, into nanoseconds. */
     public static final class ToDuration implements ITypeConverter<Long> {
         @Override
         public Long convert(String text) {
             return parse(text, Durations::parse);
-        }
-    }
-
-    /** Reads a place in a run, such as {@code event:4812}. */
-    public static final class ToPlace implements ITypeConverter<Window.Place> {
-        @Override
-        public Window.Place convert(String text) {
-            return parse(text, Window.Place::parse);
-        }
-    }
-
-    /** Reads a seed, decimal or hexadecimal. */
-    public static final class ToSeed implements ITypeConverter<Seed> {
-        @Override
-        public Seed convert(String text) {
-            return parse(text, Seed::parse);
-        }
-    }
-
-    /** Reads the seeds of a sweep, such as {@code 10000} or {@code 0x0..0xFFFF}. */
-    public static final class ToSeedRange implements ITypeConverter<SeedRange> {
-        @Override
-        public SeedRange convert(String text) {
-            return parse(text, SeedRange::parse);
         }
     }
 

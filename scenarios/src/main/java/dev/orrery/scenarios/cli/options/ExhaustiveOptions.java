@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
@@ -109,12 +110,12 @@ public final class ExhaustiveOptions {
         try {
             return new Bounds(
                     depth == null ? Integer.MAX_VALUE : depth,
-                    or(chosen.crashes, 1),
-                    or(chosen.drops, 0),
-                    or(chosen.duplicates, 0),
-                    or(chosen.timers, 1),
+                    Objects.requireNonNullElse(chosen.crashes, 1),
+                    Objects.requireNonNullElse(chosen.drops, 0),
+                    Objects.requireNonNullElse(chosen.duplicates, 0),
+                    Objects.requireNonNullElse(chosen.timers, 1),
                     chosen.highest,
-                    or(chosen.states, Bounds.DEFAULT.maxStates()));
+                    Objects.requireNonNullElse(chosen.states, Bounds.DEFAULT.maxStates()));
         } catch (IllegalArgumentException wrong) {
             throw new UsageException(wrong);
         }
@@ -124,8 +125,8 @@ public final class ExhaustiveOptions {
     public ClientBounds extent() {
         try {
             return new ClientBounds(
-                    or(chosen.clients, ClientBounds.DEFAULT.clients()),
-                    or(chosen.operations, ClientBounds.DEFAULT.operations()));
+                    Objects.requireNonNullElse(chosen.clients, ClientBounds.DEFAULT.clients()),
+                    Objects.requireNonNullElse(chosen.operations, ClientBounds.DEFAULT.operations()));
         } catch (IllegalArgumentException wrong) {
             throw new UsageException(wrong);
         }
@@ -139,10 +140,6 @@ public final class ExhaustiveOptions {
     /** Returns whether interchangeable nodes are distinguished. */
     public boolean withoutSymmetry() {
         return chosen.withoutSymmetry;
-    }
-
-    private static int or(@Nullable Integer chosen, int defaultValue) {
-        return chosen == null ? defaultValue : chosen;
     }
 
     /** Returns the given options, for the command that reproduces the search. */

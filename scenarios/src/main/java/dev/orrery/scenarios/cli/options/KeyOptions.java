@@ -29,7 +29,6 @@ public final class KeyOptions {
     @Option(
             names = {"-r", "--replicas"},
             paramLabel = "R",
-            defaultValue = "1",
             description =
                     "The number of nodes per key. The preferred node is listed first. Default:" + " ${DEFAULT-VALUE}.")
     private int replicas = 1;

@@ -16,11 +16,6 @@ public final class LogFormatOption {
                     + " or its CSV or JSON fields, as in end=ts,duration=took:ms. Default: detected.")
     private @Nullable String format;
 
-    /** Returns whether the user specified a format. */
-    public boolean isGiven() {
-        return format != null;
-    }
-
     /** Returns the options for reading the log. */
     public LogOptions options() throws FolderException {
         if (format == null || !format.startsWith("@")) {

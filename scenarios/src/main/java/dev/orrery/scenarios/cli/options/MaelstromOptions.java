@@ -50,10 +50,9 @@ public final class MaelstromOptions {
     @Option(
             names = {"-w", "--workload"},
             paramLabel = "NAME",
-            defaultValue = "lin-kv",
             description = "One of echo, unique-ids, broadcast, g-set, g-counter, pn-counter, kafka, lin-kv,"
                     + " txn-list-append, txn-rw-register. Default: ${DEFAULT-VALUE}.")
-    private String workload = "";
+    private String workload = "lin-kv";
 
     @Option(names = "--bin", paramLabel = "FILE", required = true, description = "The program that each server runs.")
     private Path program = Path.of("");
@@ -74,28 +73,24 @@ public final class MaelstromOptions {
     @Option(
             names = "--time-limit",
             paramLabel = "SECONDS",
-            defaultValue = "60",
             description = "The duration of the workload, in virtual time. Default: ${DEFAULT-VALUE}.")
     private int timeLimit = 60;
 
     @Option(
             names = "--rate",
             paramLabel = "N",
-            defaultValue = "5",
             description = "The number of requests per second, across all clients. Default: ${DEFAULT-VALUE}.")
     private BigDecimal rate = BigDecimal.valueOf(5);
 
     @Option(
             names = "--concurrency",
             paramLabel = "N",
-            defaultValue = "1n",
             description = "The number of clients. 2n means two per server. Default: ${DEFAULT-VALUE}.")
     private String concurrency = "1n";
 
     @Option(
             names = "--latency",
             paramLabel = "MS",
-            defaultValue = "0",
             description = "The mean message latency in milliseconds. Default: ${DEFAULT-VALUE}.")
     private BigDecimal latency = BigDecimal.ZERO;
 
@@ -115,14 +110,12 @@ public final class MaelstromOptions {
     @Option(
             names = "--nemesis-interval",
             paramLabel = "SECONDS",
-            defaultValue = "10",
             description = "The duration of each partition. Default: ${DEFAULT-VALUE}.")
     private BigDecimal nemesisInterval = BigDecimal.TEN;
 
     @Option(
             names = "--topology",
             paramLabel = "NAME",
-            defaultValue = "grid",
             description = "The topology that servers receive in the broadcast workload: grid, line, tree, tree2, tree3,"
                     + " tree4 or total. Default: ${DEFAULT-VALUE}.")
     private String topology = "grid";
@@ -136,28 +129,21 @@ public final class MaelstromOptions {
     @Option(
             names = "--consistency-models",
             paramLabel = "NAME",
-            defaultValue = "strict-serializable",
             description = "The isolation level of transactions. Default: ${DEFAULT-VALUE}.")
     private String isolation = "strict-serializable";
 
-    @Option(
-            names = "--key-count",
-            paramLabel = "N",
-            defaultValue = "4",
-            description = "The number of keys. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--key-count", paramLabel = "N", description = "The number of keys. Default: ${DEFAULT-VALUE}.")
     private int keys = 4;
 
     @Option(
             names = "--max-txn-length",
             paramLabel = "N",
-            defaultValue = "4",
             description = "The maximum number of steps in a transaction. Default: ${DEFAULT-VALUE}.")
     private int maxSteps = 4;
 
     @Option(
             names = "--max-writes-per-key",
             paramLabel = "N",
-            defaultValue = "16",
             description =
                     "The number of writes after which clients switch to a new key. Default:" + " ${DEFAULT-VALUE}.")
     private int maxWrites = 16;

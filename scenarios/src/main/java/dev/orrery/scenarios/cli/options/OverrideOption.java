@@ -72,12 +72,8 @@ public final class OverrideOption {
         warn(configuration.verdictWarnings());
     }
 
-    /** Prints all warnings about the files. Call this next to the verdict if the earlier warnings are far above it. */
-    public void repeatWarnings() {
-        warn(configuration.allWarnings());
-    }
-
-    private void warn(List<String> warnings) {
+    /** Prints warnings about the files, after any pending output. */
+    public void warn(List<String> warnings) {
         spec.commandLine().getOut().flush();
         warnings.forEach(warning -> spec.commandLine().getErr().println("warning: " + warning));
         spec.commandLine().getErr().flush();

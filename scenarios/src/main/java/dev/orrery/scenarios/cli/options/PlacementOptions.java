@@ -88,20 +88,20 @@ public final class PlacementOptions {
      * Reads the nodes and creates their placement.
      *
      * @param strict whether ambiguous input is an error instead of a warning
+     * @param simulates whether the nodes are for a simulation, and so may have a policy that does not hash
      * @throws UsageException if the options are invalid
      * @throws UnreadableFileException if a node file is invalid
      * @throws FolderException if a node file cannot be read
      */
-    public ChosenPlacement resolve(boolean strict) throws FolderException, UnreadableFileException {
-        return resolve(strict, false);
-    }
-
-    /** Reads the nodes. For a simulation, they may also have a policy that does not hash. */
     public ChosenPlacement resolve(boolean strict, boolean simulates) throws FolderException, UnreadableFileException {
         checkText(nodes);
         checkText(String.valueOf(then));
         try {
-            return choose(strict, simulates);
+            Algorithm requested = algorithm == null
+                    ? null
+                    : PlacementChooser.oneOf("algorithm", algorithm, List.of(Algorithm.values()));
+            return new PlacementChooser(requested, method, hash, hashTag, order, size, client, simulates)
+                    .choose(nodes, then, upstream, strict);
         } catch (IllegalArgumentException impossible) {
             throw new UsageException(ControlCharacters.escape(String.valueOf(impossible.getMessage())));
         } catch (OutOfMemoryError full) {
@@ -109,14 +109,6 @@ public final class PlacementOptions {
                     "the lookup table does not fit into memory; use a lower --size or lower weights, or increase the"
                             + " heap, for example with JAVA_TOOL_OPTIONS=-Xmx8g");
         }
-    }
-
-    private ChosenPlacement choose(boolean strict, boolean simulates) throws FolderException, UnreadableFileException {
-        Algorithm requested =
-                algorithm == null ? null : PlacementChooser.oneOf("algorithm", algorithm, List.of(Algorithm.values()));
-        PlacementChooser chooser =
-                new PlacementChooser(requested, method, hash, hashTag, order, size, client, simulates);
-        return chooser.choose(nodes, then, upstream, strict);
     }
 
     /**

@@ -3,7 +3,6 @@ package dev.orrery.scenarios.cli.options;
 import dev.orrery.scenarios.shrink.Shrinker;
 import dev.orrery.sim.time.Durations;
 import java.util.function.BooleanSupplier;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
@@ -18,18 +17,15 @@ public record ShrinkBudget(int runs, long nanos) {
     public static final ShrinkBudget USUAL = new ShrinkBudget(Shrinker.DEFAULT_MAX_RUNS, Long.MAX_VALUE);
 
     /** Reads a number of runs, such as {@code 500}, or a time, such as {@code 60s}. */
-    public static final class Converter implements ITypeConverter<ShrinkBudget> {
-        @Override
-        public ShrinkBudget convert(String text) {
-            if (text.matches("[1-9][0-9]{0,8}")) {
-                return new ShrinkBudget(Integer.parseInt(text), Long.MAX_VALUE);
-            }
-            try {
-                return new ShrinkBudget(Integer.MAX_VALUE, Durations.parse(text));
-            } catch (IllegalArgumentException neither) {
-                throw new TypeConversionException(
-                        "'" + text + "' is not a number of runs, such as 500, or a time, such as 60s");
-            }
+    static ShrinkBudget parse(String text) {
+        if (text.matches("[1-9][0-9]{0,8}")) {
+            return new ShrinkBudget(Integer.parseInt(text), Long.MAX_VALUE);
+        }
+        try {
+            return new ShrinkBudget(Integer.MAX_VALUE, Durations.parse(text));
+        } catch (IllegalArgumentException neither) {
+            throw new TypeConversionException(
+                    "'" + text + "' is not a number of runs, such as 500, or a time, such as 60s");
         }
     }
 

@@ -5,6 +5,7 @@ import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.sweep.Part;
 import dev.orrery.scenarios.sweep.SweepEngine;
 import dev.orrery.scenarios.sweep.SweepPlan;
+import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -13,7 +14,6 @@ public final class SweepEngineOptions {
     @Option(
             names = "--engine",
             paramLabel = "NAME",
-            defaultValue = SweepEngine.LOCAL,
             description = {
                 "The engine: local (threads on this machine) or spark (an Apache Spark job, which requires a build"
                         + " with -Pspark). Default: ${DEFAULT-VALUE}."
@@ -31,7 +31,6 @@ public final class SweepEngineOptions {
     @Option(
             names = "--task-seeds",
             paramLabel = "N",
-            defaultValue = "10000",
             description = "The number of seeds per Spark task. Default: ${DEFAULT-VALUE}. Use fewer for long runs.")
     private long seedsPerTask = 10_000;
 
@@ -60,7 +59,7 @@ public final class SweepEngineOptions {
     }
 
     private SweepEngine find() {
-        for (SweepEngine engine : SweepEngine.all()) {
+        for (SweepEngine engine : ServiceLoader.load(SweepEngine.class)) {
             if (engine.name().equals(name)) {
                 return engine;
             }

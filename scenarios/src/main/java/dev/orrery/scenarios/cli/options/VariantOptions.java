@@ -86,8 +86,7 @@ public final class VariantOptions {
         List<ScenarioArgument> variants = new ArrayList<>();
         for (String system : systems()) {
             for (Overrides overrides : combinations()) {
-                ScenarioArgument variant = text.parse(system, overrides);
-                variants.add(variant);
+                variants.add(text.parse(system, overrides));
             }
         }
         return variants;

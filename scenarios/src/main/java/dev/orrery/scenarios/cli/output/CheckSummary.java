@@ -57,9 +57,15 @@ final class CheckSummary {
         List<CheckVerdict> listed = result.checks().stream()
                 .filter(check -> !folded.contains(check))
                 .toList();
+        int width =
+                listed.stream().mapToInt(check -> check.name().length()).max().orElse(0);
         for (Verdict verdict : List.of(Verdict.FAIL, Verdict.INCONCLUSIVE, Verdict.PASS)) {
-            addChecks(
-                    listed.stream().filter(check -> check.verdict() == verdict).toList(), longestName(listed));
+            for (CheckVerdict check : listed) {
+                if (check.verdict() == verdict) {
+                    lines.addAll(
+                            lines(check, TextLayout.padded(check.name(), width), RunWording.place(check), symbols));
+                }
+            }
             addThresholds(result.thresholds().stream()
                     .filter(threshold -> threshold.verdict() == verdict)
                     .toList());
@@ -74,16 +80,6 @@ final class CheckSummary {
                             + (untested == 0 ? "" : ", " + untested + " not exercised");
             lines.add(INDENT + counts + " (-v lists them)");
         }
-    }
-
-    private void addChecks(List<CheckVerdict> checks, int width) {
-        for (CheckVerdict check : checks) {
-            lines.addAll(lines(check, TextLayout.padded(check.name(), width), RunWording.place(check), symbols));
-        }
-    }
-
-    private static int longestName(List<CheckVerdict> checks) {
-        return checks.stream().mapToInt(check -> check.name().length()).max().orElse(0);
     }
 
     private void addThresholds(List<Threshold> thresholds) {

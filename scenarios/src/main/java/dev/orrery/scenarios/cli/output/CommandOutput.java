@@ -40,11 +40,16 @@ public record CommandOutput(
         print(List.of(TextLayout.field(name, value)));
     }
 
+    /** Prints a line of the result, unless the output is only the verdict. */
+    public void printDetail(String line) {
+        if (isDetailed()) {
+            print(List.of(line));
+        }
+    }
+
     /** Prints the path of something that was written, unless the output is only the verdict. */
     public void printPath(String name, Path path) {
-        if (isDetailed()) {
-            printField(name, path.toString());
-        }
+        printDetail(TextLayout.field(name, path.toString()));
     }
 
     /** Prints a line that is not part of the result. */

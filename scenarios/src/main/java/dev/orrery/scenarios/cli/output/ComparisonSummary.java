@@ -24,18 +24,9 @@ import java.util.Locale;
  *   better      op-latency.p50 -11.9%
  * </pre>
  */
-public final class ComparisonSummary {
+public record ComparisonSummary(Comparison comparison, StatusSymbols symbols) {
     private static final int WIDTH = 100;
     private static final char NO_BREAK = '\u00A0';
-
-    private final Comparison comparison;
-    private final StatusSymbols symbols;
-
-    /** Creates the summary of a comparison. */
-    public ComparisonSummary(Comparison comparison, StatusSymbols symbols) {
-        this.comparison = comparison;
-        this.symbols = symbols;
-    }
 
     /** Returns the first line, which is known before the runs. */
     public static String heading(List<Variant> variants, SeedRange seeds, StatusSymbols symbols) {

@@ -10,6 +10,7 @@ import dev.orrery.sim.check.Check;
 import dev.orrery.sim.explore.Bounds;
 import dev.orrery.sim.explore.Counterexample;
 import dev.orrery.sim.explore.Exploration;
+import dev.orrery.sim.explore.Exploration.Ending;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -146,15 +147,10 @@ public final class ExhaustiveSummary {
             case INTERRUPTED -> searched + "interrupted before the end";
             case VIOLATED -> throw new IllegalStateException("a violation without a counterexample");
         };
-        return switch (found.ending()) {
-            case FULL -> symbols.uncertain("INCONCLUSIVE") + "  " + extent;
-            case INTERRUPTED -> symbols.uncertain("INTERRUPTED") + "  " + extent;
-            case EXHAUSTED, DEPTH, VIOLATED ->
-                passed
-                        ? symbols.success("PASSED") + "  " + extent
-                        : symbols.failure("FAILED") + "  "
-                                + scenario.expectedFailure().orElse("") + " was expected to fail, but passed: "
-                                + extent;
-        };
+        boolean interrupted = found.ending() == Ending.INTERRUPTED;
+        String missing = search.verdict() == Verdict.FAIL && !interrupted
+                ? scenario.expectedFailure().orElse("") + " was expected to fail, but passed: "
+                : "";
+        return symbols.verdict(search.verdict(), interrupted) + "  " + missing + extent;
     }
 }

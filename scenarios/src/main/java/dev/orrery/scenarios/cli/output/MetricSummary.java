@@ -242,10 +242,7 @@ final class MetricSummary {
                             .map(kind -> Format.count(kind.getValue()) + " " + kind.getKey())
                             .collect(Collectors.joining(", ")));
         }
-        result.atOnce()
-                .forEach(notice -> addFigure(
-                        notice.contains("holder") ? "two holders" : "two leaders",
-                        notice.replaceFirst("(both|all) called themselves \\w+", "overlapped")));
+        result.atOnce().stream().map(RunWording::overlap).forEach(each -> addFigure(each.getKey(), each.getValue()));
         addSome("not fired", plan.skipped());
         if (!result.hasServices()) {
             addSome("held back", plan.heldBack());

@@ -145,7 +145,6 @@ public final class ProgressDisplay implements AutoCloseable {
                 + Format.count(scenario.faults().faults().size(), "fault"));
         if (!terminal && !quiet) {
             Terminal.printFitted("  after " + Format.count(runs, "run") + " reduced: " + dimension, err);
-            err.flush();
         }
     }
 

@@ -12,8 +12,8 @@ import dev.orrery.scenarios.replay.Replay;
 import dev.orrery.scenarios.result.ResultDocument;
 import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.LogExcerpt;
-import dev.orrery.scenarios.run.NodeLog;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.SimulationException;
 import dev.orrery.sim.check.Check;
@@ -25,29 +25,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The output of {@code orrery run} for one run. */
-public final class RunOutput {
-    private final CommandOutput output;
-
-    /** Creates the output of a run that has not started. */
-    public RunOutput(CommandOutput output) {
-        this.output = output;
-    }
+public record RunOutput(CommandOutput output) {
 
     /** Prints the scenario and the seed, before anything can go wrong. */
     public void begin(Subject subject, Seed seed) {
+        begin(subject, "seed " + seed.brief());
+    }
+
+    void begin(Subject subject, String seeds) {
         if (output.isDetailed()) {
-            output.print(List.of(RunSummary.heading(subject, seed, output.symbols())));
+            output.print(List.of(RunSummary.heading(subject, seeds, output.symbols())));
             subject.inputs().forEach(note -> output.printField("input", note));
         }
     }
 
     /** Prints the result of a run whose folder is complete. */
-    public void end(
-            Subject subject,
-            RunResult result,
-            List<NodeLog.Line> programs,
-            RunFolder folder,
-            Reproduction reproduction) {
+    public void end(Subject subject, FinishedRun run, RunFolder folder, Reproduction reproduction) {
+        RunResult result = run.result();
         if (output.json()) {
             ResultJson.DOCUMENT.write(new ResultDocument(result, reproduction.anywhere()), output.out());
             output.out().flush();
@@ -55,7 +49,7 @@ public final class RunOutput {
         }
         if (!output.quiet()) {
             if (LogExcerpt.explains(result)) {
-                output.print(LogExcerpt.of(programs).stream()
+                output.print(LogExcerpt.of(run.log()).stream()
                         .map(line -> TextLayout.INDENT + line)
                         .toList());
             }

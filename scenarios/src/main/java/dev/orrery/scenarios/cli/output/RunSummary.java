@@ -10,7 +10,6 @@ import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.Subject;
-import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.Load;
 import java.util.ArrayList;
@@ -37,11 +36,6 @@ final class RunSummary {
     private RunSummary() {}
 
     /** Returns the first line, which is known before the run. */
-    static String heading(Subject subject, Seed seed, StatusSymbols symbols) {
-        return heading(subject, "seed " + seed.brief(), symbols);
-    }
-
-    /** Returns the first line for several seeds. */
     static String heading(Subject subject, String seeds, StatusSymbols symbols) {
         Scenario scenario = subject.scenario();
         Overrides overrides = subject.overrides();

@@ -22,8 +22,7 @@ public final class StatusSymbols {
     /** Creates the symbols for an output with a charset, with or without colours. */
     public StatusSymbols(Ansi ansi, Charset charset) {
         this.ansi = ansi;
-        this.ascii =
-                !charset.newEncoder().canEncode(TICK) || !charset.newEncoder().canEncode(CROSS);
+        this.ascii = !charset.newEncoder().canEncode(TICK + CROSS);
     }
 
     /** Returns symbols in ASCII, without colours. */
@@ -96,11 +95,6 @@ public final class StatusSymbols {
         return shown.stream()
                 .map(warning -> uncertain("WARNING") + "  " + warning)
                 .toList();
-    }
-
-    /** Returns the symbol of an event that caused the next marked one. */
-    public String cause() {
-        return ascii ? ">" : "→";
     }
 
     /** Returns a bar of a length, in a frame of the full length. */

@@ -1,8 +1,6 @@
 package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.text.Format;
-import dev.orrery.reports.text.TextLayout;
-import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.run.Subject;
@@ -13,43 +11,18 @@ import dev.orrery.scenarios.sweep.SummaryJson;
 import dev.orrery.scenarios.sweep.SummaryJson.Pace;
 import dev.orrery.scenarios.sweep.SweepPlan;
 import dev.orrery.sim.random.Seed;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The output of {@code orrery sweep}. */
-public final class SweepOutput {
-    private final CommandOutput output;
-
-    /** Creates the output of a sweep that has not started. */
-    public SweepOutput(CommandOutput output) {
-        this.output = output;
-    }
+public record SweepOutput(CommandOutput output) {
 
     /** Prints the scenario and the seeds. */
     public void begin(Subject subject, SweepPlan plan) {
         String part = plan.isWhole() ? "" : ", part " + plan.part() + "/" + plan.of();
-        printDetail(RunSummary.heading(subject, "seeds " + plan.seeds() + part, output.symbols()));
-        if (output.isDetailed()) {
-            subject.inputs().forEach(note -> output.printField("input", note));
-        }
-    }
-
-    /** Returns the display of the progress. */
-    public ProgressDisplay progress() {
-        return output.progress();
-    }
-
-    /** Prints what is merged. */
-    public void beginMerge(SweepPlan plan, int parts) {
-        printDetail(plan.scenario() + "  seeds " + plan.seeds() + ", merged from " + Format.count(parts, "part"));
-    }
-
-    /** Prints what the scheduler guarantees. */
-    public void printGuarantee(String sentence) {
-        printDetail(TextLayout.INDENT + output.symbols().faint(sentence));
+        new RunOutput(output).begin(subject, "seeds " + plan.seeds() + part);
     }
 
     /**
@@ -94,27 +67,6 @@ public final class SweepOutput {
                         "reproduce", reproduction.apply(new Seed(seed)).typed()));
         if (summary.ending() == Ending.INTERRUPTED || summary.ending() == Ending.TIME_LIMIT) {
             output.printField("to resume", "run the same command with --resume");
-        }
-    }
-
-    /** Prints the path of a file or folder that was written. */
-    public void printPath(String name, Path path) {
-        output.printPath(name, path);
-    }
-
-    /** Prints a sentence about the files of the sweep. */
-    public void printNote(String sentence) {
-        output.report("note: " + sentence);
-    }
-
-    /** Prints that a repeated run was different from that of the sweep. */
-    public void notDeterministic(NotDeterministicException different) {
-        output.report(output.symbols().failure("NOT DETERMINISTIC") + "  " + different.getMessage());
-    }
-
-    private void printDetail(String line) {
-        if (output.isDetailed()) {
-            output.print(List.of(line));
         }
     }
 }

@@ -1,10 +1,7 @@
 package dev.orrery.scenarios.study.report;
 
 import dev.orrery.reports.plot.Csv;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.orrery.reports.text.TextFile;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,15 +23,11 @@ final class StudyLabels {
 
     /** Reads the labels of a study provider. A custom provider has none. */
     StudyLabels(String provider) {
-        try (InputStream file = Objects.requireNonNull(StudyLabels.class.getResourceAsStream(FILE))) {
-            new String(file.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .map(line -> List.of(line.split(" \\| ", -1)))
-                    .filter(cells -> cells.get(0).equals(provider))
-                    .forEach(cells -> released.put(cells.get(1), cells.get(2)));
-        } catch (IOException failed) {
-            throw new UncheckedIOException("cannot read " + FILE, failed);
-        }
+        TextFile.resource(StudyLabels.class, FILE)
+                .lines()
+                .map(line -> List.of(line.split(" \\| ", -1)))
+                .filter(cells -> cells.get(0).equals(provider))
+                .forEach(cells -> released.put(cells.get(1), cells.get(2)));
     }
 
     /** Returns the released label for a current label. Returns any other string unchanged. */
