@@ -2,6 +2,7 @@ package dev.orrery.sim;
 
 import dev.orrery.sim.engine.Digest;
 import dev.orrery.sim.engine.EventLoop;
+import dev.orrery.sim.engine.TimeOrder;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.latency.CriticalPaths;
 import dev.orrery.sim.metrics.Metrics;
@@ -75,7 +76,7 @@ final class World {
         order = schedule instanceof Schedule.Pct pct
                 ? new PriorityOrder(pct, seed.key(SCHEDULE), new EventLines(nodes))
                 : null;
-        loop = new EventLoop(order);
+        loop = new EventLoop(order == null ? new TimeOrder() : order);
         scheduler = new EventScheduler(loop, nodes);
         ContentSeals seals = scrutiny.paranoid() ? new ContentSeals() : null;
         router = new MessageRouter(scheduler, nodes, config.network(), seed.key("network"), seals, recorder);

@@ -1,7 +1,7 @@
 package dev.orrery.sim.runtime;
 
+import dev.orrery.sim.engine.Event;
 import dev.orrery.sim.latency.LatencyPart;
-import dev.orrery.sim.node.Message;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
@@ -18,7 +18,7 @@ final class Backlog {
     private final EventScheduler scheduler;
     private final MessageRouter router;
     private final Dispatch dispatch;
-    private final ArrayDeque<Node.HeldEvent> waiting = new ArrayDeque<>();
+    private final ArrayDeque<HeldEvent> waiting = new ArrayDeque<>();
     private boolean paused;
     /** Whether the process waits for its disk, so that only completed disk operations reach it. */
     private boolean blocked;
@@ -48,32 +48,29 @@ final class Backlog {
     }
 
     /** Queues an event that the node cannot handle yet; returns false if it can. */
-    boolean takes(long head, long identity, long tag, long number, Object payload) {
-        if (cpu != null && EventKind.of(head) == EventKind.MESSAGE) {
+    boolean takes(Event event) {
+        EventKind kind = EventKind.of(event.head());
+        if (cpu != null && kind == EventKind.MESSAGE) {
             delayed++;
-            cpu.arrive(head, identity, tag, number, (Message) payload);
+            cpu.arrive(event);
             return true;
         }
-        if (blocked && EventKind.of(head) == EventKind.COMPLETION && isReady() && waitingCompletion() == null) {
+        if (blocked && kind == EventKind.COMPLETION && isReady() && waitingCompletion() == null) {
             return false;
         }
-        if (holds || EventKind.of(head) == EventKind.SERVED) {
+        if (holds || kind == EventKind.SERVED) {
             delayed++;
         }
         if (holds) {
             LatencyPart reason = paused ? LatencyPart.PAUSE : blocked ? LatencyPart.DISK : LatencyPart.CPU_QUEUE;
-            waiting.add(new Node.HeldEvent(head, identity, tag, number, payload, scheduler.cause(), reason));
+            waiting.add(new HeldEvent(event, scheduler.cause(), reason));
         }
         return holds;
     }
 
     /** Visits the payloads of the queued events, in order. */
     void forEachWaiting(Consumer<Object> visitor) {
-        for (Node.HeldEvent event : waiting) {
-            if (event.payload() != null) {
-                visitor.accept(event.payload());
-            }
-        }
+        waiting.forEach(held -> visitor.accept(held.event().payload()));
     }
 
     /** Makes a slow node busy, after a handler has run. */
@@ -86,16 +83,17 @@ final class Backlog {
     }
 
     /** Removes and returns the next event; null if there is none, or if the node is paused or still busy. */
-    Node.@Nullable HeldEvent next() {
+    @Nullable
+    HeldEvent next() {
         if (!isReady()) {
             return null;
         }
         if (blocked) {
-            Node.HeldEvent completion = waitingCompletion();
+            HeldEvent completion = waitingCompletion();
             waiting.remove(completion);
             return completion;
         }
-        Node.HeldEvent next = waiting.poll();
+        HeldEvent next = waiting.poll();
         holds = next != null;
         return next;
     }
@@ -105,10 +103,10 @@ final class Backlog {
     }
 
     /** Returns the first queued completion of a disk operation; null if there is none. */
-    private Node.@Nullable HeldEvent waitingCompletion() {
-        for (Node.HeldEvent event : waiting) {
-            if (EventKind.of(event.head()) == EventKind.COMPLETION) {
-                return event;
+    private @Nullable HeldEvent waitingCompletion() {
+        for (HeldEvent held : waiting) {
+            if (EventKind.of(held.event().head()) == EventKind.COMPLETION) {
+                return held;
             }
         }
         return null;
@@ -158,9 +156,7 @@ final class Backlog {
 
     /** Drops all queued events, because the incarnation has ended. */
     void clear() {
-        for (Node.HeldEvent event : waiting) {
-            router.dropIfMessage(EventKind.of(event.head()), event.identity(), event.number(), event.payload());
-        }
+        waiting.forEach(held -> router.dropIfMessage(held.event()));
         waiting.clear();
         paused = false;
         blocked = false;

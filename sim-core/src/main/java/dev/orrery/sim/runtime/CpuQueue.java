@@ -4,6 +4,7 @@ import dev.orrery.sim.cpu.CpuConfig;
 import dev.orrery.sim.cpu.CpuDemand;
 import dev.orrery.sim.cpu.CpuUsage;
 import dev.orrery.sim.cpu.ServiceTimes;
+import dev.orrery.sim.engine.Event;
 import dev.orrery.sim.latency.LatencyPart;
 import dev.orrery.sim.latency.Step;
 import dev.orrery.sim.network.DropReason;
@@ -28,7 +29,7 @@ final class CpuQueue {
     private final CpuConfig config;
     private final ServiceTimes times;
     private final CpuUsage usage;
-    private final ArrayDeque<Node.HeldEvent> waiting = new ArrayDeque<>();
+    private final ArrayDeque<HeldEvent> waiting = new ArrayDeque<>();
 
     private int busyCores;
     private long slowdown = 1;
@@ -61,31 +62,38 @@ final class CpuQueue {
     }
 
     /** Gives a message that has arrived to a free core, lets it wait for one, or loses it if the queue is full. */
-    void arrive(long head, long identity, long tag, long number, Message message) {
+    void arrive(Event event) {
         if (busyCores < config.cores() && !paused) {
-            begin(identity, tag, number, message);
+            begin(event);
         } else if (waiting.size() < config.queue()) {
             LatencyPart reason = paused ? LatencyPart.PAUSE : LatencyPart.CPU_QUEUE;
-            waiting.add(new Node.HeldEvent(
-                    head, identity, tag, number, message, services.scheduler().cause(), reason));
+            waiting.add(new HeldEvent(event, services.scheduler().cause(), reason));
         } else {
             usage.lost();
-            services.router().lost(message, number, identity, DropReason.OVERLOAD, "");
+            services.router().lost(event, DropReason.OVERLOAD, "");
             return;
         }
         record();
     }
 
-    private void begin(long identity, long tag, long number, Message message) {
+    private void begin(Event event) {
         busyCores++;
-        Message content = ContentSeals.open(message);
-        long configured = times.of(content, identity);
+        Message content = ContentSeals.open((Message) event.payload());
+        long configured = times.of(content, event.identity());
         Incarnation receiver = node.receiver();
         long nanos = slowed(
                 receiver != null && receiver.process instanceof CpuDemand demand
                         ? demand.serviceNanos(content, configured)
                         : configured);
-        services.scheduler().schedule(EventKind.SERVED, node.id, nanos, identity, tag, number, message);
+        services.scheduler()
+                .schedule(
+                        EventKind.SERVED,
+                        node.id,
+                        nanos,
+                        event.identity(),
+                        event.tag(),
+                        event.number(),
+                        event.payload());
     }
 
     private long slowed(long nanos) {
@@ -106,15 +114,14 @@ final class CpuQueue {
 
     private void beginWaiting() {
         while (busyCores < config.cores() && !paused && !waiting.isEmpty()) {
-            Node.HeldEvent next = waiting.remove();
-            if (next.payload() instanceof Message message) {
-                EventScheduler scheduler = services.scheduler();
-                Step current = scheduler.cause();
-                scheduler.resume(next);
-                begin(next.identity(), next.tag(), next.number(), message);
-                if (scheduler.paths != null) {
-                    scheduler.paths.restore(current);
-                }
+            HeldEvent next = waiting.remove();
+
+            EventScheduler scheduler = services.scheduler();
+            Step current = scheduler.cause();
+            scheduler.resume(next);
+            begin(next.event());
+            if (scheduler.paths != null) {
+                scheduler.paths.restore(current);
             }
         }
     }
@@ -187,9 +194,7 @@ final class CpuQueue {
 
     /** Drops all waiting messages, because the incarnation has ended. Its other events never happen. */
     void clear() {
-        for (Node.HeldEvent event : waiting) {
-            services.router().dropIfMessage(EventKind.MESSAGE, event.identity(), event.number(), event.payload());
-        }
+        waiting.forEach(held -> services.router().dropIfMessage(held.event()));
         waiting.clear();
         busyCores = 0;
         working = false;

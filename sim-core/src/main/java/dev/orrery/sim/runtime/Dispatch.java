@@ -1,14 +1,13 @@
 package dev.orrery.sim.runtime;
 
 import dev.orrery.sim.engine.Digest;
-import dev.orrery.sim.engine.EventLoop;
+import dev.orrery.sim.engine.Event;
 import dev.orrery.sim.latency.CriticalPaths;
-import dev.orrery.sim.node.Message;
-import dev.orrery.sim.node.Process;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Gives each event to the incarnation for which it was scheduled, and never to a later one. */
-public final class Dispatch implements EventLoop.Handler {
+public final class Dispatch implements Consumer<Event> {
     private final EventScheduler scheduler;
     private final NodeTable nodes;
     private final MessageRouter router;
@@ -17,8 +16,6 @@ public final class Dispatch implements EventLoop.Handler {
     final EventLimits limits;
     private final RunFailure.Factory failures;
     private @Nullable StepListener steps;
-    /** A sum that nothing uses, so that the compiler does not remove the reads of {@link #prefetch}. */
-    long prefetched;
 
     /** Creates a handler for the events of all nodes. */
     public Dispatch(
@@ -39,72 +36,58 @@ public final class Dispatch implements EventLoop.Handler {
     }
 
     @Override
-    public void handle(long sequence, long head, long identity, long tag, long number, @Nullable Object payload) {
-        CriticalPaths paths = scheduler.paths;
-        if (paths != null) {
-            startStep(paths, sequence, head, payload);
+    public void accept(Event event) {
+        if (scheduler.paths != null) {
+            startStep(scheduler.paths, event);
         }
-        route(sequence, head, identity, tag, number, payload);
+        route(event, event.sequence());
     }
 
-    private static void startStep(CriticalPaths paths, long sequence, long head, @Nullable Object payload) {
-        EventKind kind = EventKind.of(head);
-        if (payload instanceof HostTimer timer) {
+    private static void startStep(CriticalPaths paths, Event event) {
+        EventKind kind = EventKind.of(event.head());
+        if (event.payload() instanceof HostTimer timer) {
             timer.startStep(paths);
         } else {
-            int node = kind == EventKind.LINK ? CriticalPaths.NO_NODE : EventKind.nodeOf(head);
-            paths.happens(sequence, kind.latencyPart(payload), node);
+            int node = kind == EventKind.LINK ? CriticalPaths.NO_NODE : EventKind.nodeOf(event.head());
+            paths.happens(event.sequence(), kind.latencyPart(event.payload()), node);
         }
     }
 
-    private void route(long sequence, long head, long identity, long tag, long number, @Nullable Object payload) {
-        Node node = nodes.at(EventKind.nodeOf(head));
+    /**
+     * Handles an event, holds it back or drops it.
+     *
+     * @param sequence the position for the digest. An event that was held back has the position of the event that released it, or 0
+     */
+    private void route(Event event, long sequence) {
+        Node node = nodes.at(EventKind.nodeOf(event.head()));
         Incarnation running = node.receiver();
-        EventKind kind = EventKind.of(head);
-        if (running == null || running.number != EventKind.incarnationOf(head) || payload == null) {
-            handleWithoutNode(kind, identity, number, payload);
+        EventKind kind = EventKind.of(event.head());
+        if (kind == EventKind.LINK) {
+            ((Runnable) event.payload()).run();
+        } else if (running == null || running.number != EventKind.incarnationOf(event.head())) {
+            router.dropIfMessage(event);
         } else if (kind == EventKind.WAKING) {
-            wake((Backlog) payload, sequence);
-        } else if (arrives(kind, running, identity, tag, number, payload)
-                && (node.backlog == null || !node.backlog.takes(head, identity, tag, number, payload))) {
-            handle(sequence, running, head, identity, tag, number, payload);
-        }
-    }
-
-    @Override
-    public void prefetch(long head, @Nullable Object payload) {
-        Incarnation running = nodes.at(EventKind.nodeOf(head)).incarnation;
-        if (running != null) {
-            Class<?> type = running.process.getClass();
-            prefetched += running.number + (type == Process.class ? 1 : 0);
-        }
-        if (payload instanceof HostTimer timer) {
-            prefetched += timer.isSet() ? 1 : 0;
-        }
-    }
-
-    /** Returns whether an event reaches its node, busy or not. A faulty link may hold or drop a message. */
-    private boolean arrives(EventKind kind, Incarnation at, long identity, long tag, long number, Object payload) {
-        if (kind == EventKind.MESSAGE) {
-            return router.passesLink(at, identity, tag, number, (Message) payload);
+            wake((Backlog) event.payload(), sequence);
         } else if (kind == EventKind.DAMAGE) {
-            router.dropDamaged(at, tag, number, (String) payload);
-            return false;
+            router.dropDamaged(running, event);
+        } else {
+            boolean arrives = kind != EventKind.MESSAGE || router.passesLink(running, event);
+            if (arrives && (node.backlog == null || !node.backlog.takes(event))) {
+                handle(running, event, sequence);
+            }
         }
-        return true;
     }
 
-    private void handle(
-            long sequence, Incarnation running, long head, long identity, long tag, long number, Object payload) {
-        EventKind kind = EventKind.of(head);
+    private void handle(Incarnation running, Event event, long sequence) {
+        EventKind kind = EventKind.of(event.head());
         // A timer that was set again has nothing to handle.
-        if (kind != EventKind.TIMER || ((HostTimer) payload).isDue((int) identity, scheduler.now())) {
-            callHandler(kind, running, tag, number, payload);
+        if (kind != EventKind.TIMER || ((HostTimer) event.payload()).isDue((int) event.identity(), scheduler.now())) {
+            callHandler(kind, running, event);
             Node node = running.node;
             node.handled();
-            digest.event(scheduler.now(), sequence, head, identity + node.fingerprint());
+            digest.event(scheduler.now(), sequence, event.head(), event.identity() + node.fingerprint());
             touched(node);
-            limits.count(node, kind, payload);
+            limits.count(node, kind, event.payload());
         }
     }
 
@@ -119,31 +102,22 @@ public final class Dispatch implements EventLoop.Handler {
 
     /** Delivers the messages held by links that are open again: now, in order, and before other events of this instant. */
     public void releaseMessages() {
-        for (Node.HeldEvent event : router.takeReleased()) {
+        for (HeldEvent held : router.takeReleased()) {
             scheduler.planNow(() -> {
-                scheduler.resume(event);
-                route(0, event.head(), event.identity(), event.tag(), event.number(), event.payload());
+                scheduler.resume(held);
+                route(held.event(), 0);
             });
         }
     }
 
     /** Handles the next event in a node's backlog, if the node is neither paused nor busy, and plans the one after it. */
     void wake(Backlog backlog, long sequence) {
-        Node.HeldEvent next = backlog.next();
+        HeldEvent next = backlog.next();
         Incarnation running = backlog.node.receiver();
-        if (next != null && running != null && next.payload() != null) {
+        if (next != null && running != null) {
             scheduler.resume(next);
-            handle(sequence, running, next.head(), next.identity(), next.tag(), next.number(), next.payload());
+            handle(running, next.event(), sequence);
             backlog.planNext();
-        }
-    }
-
-    /** Handles an event whose incarnation has ended, or that belongs to the network and not to a node. */
-    private void handleWithoutNode(EventKind kind, long identity, long number, @Nullable Object payload) {
-        if (kind == EventKind.LINK && payload instanceof Runnable action) {
-            action.run();
-        } else {
-            router.dropIfMessage(kind, identity, number, payload);
         }
     }
 
@@ -164,16 +138,17 @@ public final class Dispatch implements EventLoop.Handler {
         }
     }
 
-    private void callHandler(EventKind kind, Incarnation running, long tag, long number, Object payload) {
+    private void callHandler(EventKind kind, Incarnation running, Event event) {
+        Object payload = event.payload();
         beforeHandler(running.node);
         try {
             switch (kind) {
-                case MESSAGE -> router.deliver(running, tag, number, (Message) payload);
+                case MESSAGE -> router.deliver(running, event);
                 case SERVED -> {
-                    router.deliver(running, tag, number, (Message) payload);
+                    router.deliver(running, event);
                     running.served();
                 }
-                case REFUSAL -> router.deliverRefusal(running, tag, number, (MessageRouter.Refused) payload);
+                case REFUSAL -> router.deliverRefusal(running, event);
                 case TIMER -> ((HostTimer) payload).fire();
                 case COMPLETION -> ((Runnable) payload).run();
                 case DAMAGE, LINK, WAKING -> throw new IllegalStateException(kind + " has no handler");

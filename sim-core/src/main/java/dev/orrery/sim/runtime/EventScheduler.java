@@ -35,9 +35,10 @@ public final class EventScheduler {
     }
 
     /** Continues the causal chain of an event that was held back until now. */
-    void resume(Node.HeldEvent event) {
+    void resume(HeldEvent held) {
         if (paths != null) {
-            paths.enter(event.cause(), event.reason(), EventKind.nodeOf(event.head()));
+            paths.enter(
+                    held.cause(), held.reason(), EventKind.nodeOf(held.event().head()));
         }
     }
 
@@ -45,15 +46,8 @@ public final class EventScheduler {
         return loop.now();
     }
 
-    /** Schedules an event without reading the node itself from memory. */
-    void schedule(
-            EventKind kind,
-            NodeId node,
-            long delayNanos,
-            long identity,
-            long tag,
-            long number,
-            @Nullable Object payload) {
+    /** Schedules an event for the current incarnation of a node; see {@link dev.orrery.sim.engine.Event} for the parameters. */
+    void schedule(EventKind kind, NodeId node, long delayNanos, long identity, long tag, long number, Object payload) {
         long head = kind.head(node.index(), nodes.incarnation(node.index()));
         if (paths != null && kind != EventKind.TIMER) {
             paths.scheduled(loop.nextSequence(), kind.latencyPart(payload));

@@ -1,5 +1,6 @@
 package dev.orrery.sim.runtime;
 
+import dev.orrery.sim.engine.Event;
 import dev.orrery.sim.latency.LatencyPart;
 import dev.orrery.sim.network.Block;
 import dev.orrery.sim.network.DropReason;
@@ -32,7 +33,7 @@ public final class MessageRouter implements NetworkListener {
     /** Counts of messages, by the number of their kind. */
     private final List<Count> counts = new ArrayList<>();
     /** Messages in flight that a link holds back until it is healed, in the order of their arrival. */
-    private final List<Node.HeldEvent> held = new ArrayList<>();
+    private final List<HeldEvent> held = new ArrayList<>();
 
     /** The roles that nodes have reported, by the place of their bit. */
     private final List<String> roles = new ArrayList<>();
@@ -114,6 +115,11 @@ public final class MessageRouter implements NetworkListener {
         drop(number, reason, condition);
     }
 
+    /** Drops the message of an event. */
+    void lost(Event event, DropReason reason, String condition) {
+        lost((Message) event.payload(), event.number(), event.identity(), reason, condition);
+    }
+
     @Override
     public void refused(
             NodeId from, NodeId to, Message message, long tag, long number, long identity, String condition) {
@@ -142,41 +148,42 @@ public final class MessageRouter implements NetworkListener {
      * Returns whether a message that is due gets through. The link may have been cut while it was in flight; then it is held or
      * lost.
      */
-    boolean passesLink(Incarnation to, long identity, long tag, long number, Message message) {
-        NodeId from = sender(tag);
+    boolean passesLink(Incarnation to, Event event) {
+        NodeId from = sender(event.tag());
         Block block = network.blockAtArrival(from, to.node.id);
         if (block != null) {
             network.blockedAtArrival(from, to.node.id);
         }
         if (block == Block.QUEUE) {
-            long head = EventKind.MESSAGE.head(to.node.index, to.number);
-            held.add(new Node.HeldEvent(head, identity, tag, number, message, scheduler.cause(), LatencyPart.NETWORK));
+            held.add(new HeldEvent(event, scheduler.cause(), LatencyPart.NETWORK));
             return false;
         }
         if (block != null) {
-            lost(message, number, identity, DropReason.PARTITION, network.blockedBy(from, to.node.id));
+            lost(event, DropReason.PARTITION, network.blockedBy(from, to.node.id));
             return false;
         }
         return true;
     }
 
     /** Gives a message that has arrived to the process. */
-    void deliver(Incarnation to, long tag, long number, Message message) {
-        NodeId from = sender(tag);
+    void deliver(Incarnation to, Event event) {
+        Message message = (Message) event.payload();
+        NodeId from = sender(event.tag());
+        int ticket = (int) event.tag();
         Count count = tally(message);
         count.delivered++;
         count.receivers |= to.roleBit;
-        if (number < to.roleSince) {
+        if (event.number() < to.roleSince) {
             count.lateReceivers |= to.roleBit;
         }
         if (recorder != null) {
-            recorder.received(scheduler.now(), to.node.id, from, number);
+            recorder.received(scheduler.now(), to.node.id, from, event.number());
         }
         if (seals == null) {
-            to.receive(from, ContentSeals.open(message), (int) tag);
+            to.receive(from, ContentSeals.open(message), ticket);
         } else {
             requireUnchanged(seals, message, "was changed after " + from + " had sent it");
-            to.receive(from, ContentSeals.open(message), (int) tag);
+            to.receive(from, ContentSeals.open(message), ticket);
             requireUnchanged(seals, message, "of " + from + " was changed by " + to.node.id);
         }
     }
@@ -195,13 +202,14 @@ public final class MessageRouter implements NetworkListener {
     }
 
     /** Removes and returns the messages held by links that are open again, in the order of their arrival. */
-    List<Node.HeldEvent> takeReleased() {
-        List<Node.HeldEvent> released = new ArrayList<>();
-        held.removeIf(event -> {
+    List<HeldEvent> takeReleased() {
+        List<HeldEvent> released = new ArrayList<>();
+        held.removeIf(waiting -> {
+            Event event = waiting.event();
             NodeId to = nodes.id(EventKind.nodeOf(event.head()));
             boolean isOpen = network.blockAtArrival(sender(event.tag()), to) != Block.QUEUE;
             if (isOpen) {
-                released.add(event);
+                released.add(waiting);
             }
             return isOpen;
         });
@@ -209,33 +217,34 @@ public final class MessageRouter implements NetworkListener {
     }
 
     /** Tells a sender that a link refused its message. */
-    void deliverRefusal(Incarnation sender, long tag, long number, Refused refused) {
+    void deliverRefusal(Incarnation sender, Event event) {
+        Refused refused = (Refused) event.payload();
         if (recorder != null) {
-            recorder.during(number);
+            recorder.during(event.number());
         }
-        sender.refused(refused.to(), refused.message(), (int) tag);
+        sender.refused(refused.to(), refused.message(), (int) event.tag());
     }
 
     /**
      * Drops a damaged message at its arrival: at its receiver, or before that if the link was cut meanwhile.
-     *
-     * @param condition label of the condition that damaged it
+     * The payload is the label of the condition that corrupted the message.
      */
-    void dropDamaged(Incarnation to, long tag, long number, String condition) {
-        String blockedBy = network.blockedBy(sender(tag), to.node.id);
+    void dropDamaged(Incarnation to, Event event) {
+        String blockedBy = network.blockedBy(sender(event.tag()), to.node.id);
         if (blockedBy.isEmpty()) {
-            drop(number, DropReason.CORRUPTION, condition);
+            drop(event.number(), DropReason.CORRUPTION, (String) event.payload());
         } else {
-            drop(number, DropReason.PARTITION, blockedBy);
+            drop(event.number(), DropReason.PARTITION, blockedBy);
         }
     }
 
     /** Drops the message of an event whose incarnation has ended. Does nothing for other events. */
-    void dropIfMessage(EventKind kind, long identity, long number, @Nullable Object payload) {
-        if ((kind == EventKind.MESSAGE || kind == EventKind.SERVED) && payload instanceof Message message) {
-            lost(message, number, identity, DropReason.DOWN, "");
+    void dropIfMessage(Event event) {
+        EventKind kind = EventKind.of(event.head());
+        if (kind == EventKind.MESSAGE || kind == EventKind.SERVED) {
+            lost(event, DropReason.DOWN, "");
         } else if (kind == EventKind.DAMAGE) {
-            drop(number, DropReason.DOWN, "");
+            drop(event.number(), DropReason.DOWN, "");
         }
     }
 

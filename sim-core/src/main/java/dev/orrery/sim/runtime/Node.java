@@ -3,8 +3,6 @@ package dev.orrery.sim.runtime;
 import dev.orrery.sim.cpu.CpuUsage;
 import dev.orrery.sim.disk.CrashPolicy;
 import dev.orrery.sim.disk.SimulatedDisk;
-import dev.orrery.sim.latency.LatencyPart;
-import dev.orrery.sim.latency.Step;
 import dev.orrery.sim.metrics.NodeActivity;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
@@ -240,14 +238,4 @@ public final class Node {
             }
         }
     }
-
-    /** An event that is held back by its paused or busy node, or by a cut link. See {@link dev.orrery.sim.engine.EventQueue#schedule}. */
-    record HeldEvent(
-            long head,
-            long identity,
-            long tag,
-            long number,
-            @Nullable Object payload,
-            @Nullable Step cause,
-            LatencyPart reason) {}
 }

@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Boots, stops, crashes, pauses and resumes nodes. */
 public final class NodeLifecycle {
-    /** The number of nodes whose data no longer fits into the cache of a processor. */
-    private static final int PREFETCH_FROM = 1000;
 
     /** The statuses of a program that stops as it was asked to: success, SIGINT and SIGTERM. */
     private static final List<Integer> CLEAN_STOPS = List.of(0, 130, 143);
@@ -78,9 +76,6 @@ public final class NodeLifecycle {
         }
         Node node = new Node(services, seed, id, factory, clock);
         nodes.add(node);
-        if (node.index == PREFETCH_FROM) {
-            loop.startPrefetching();
-        }
 
         if (loop.now() > 0) {
             note(node, "joined");

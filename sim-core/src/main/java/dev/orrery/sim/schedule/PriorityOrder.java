@@ -1,6 +1,7 @@
 package dev.orrery.sim.schedule;
 
-import dev.orrery.sim.engine.Reordering;
+import dev.orrery.sim.engine.Event;
+import dev.orrery.sim.engine.EventQueue;
 import dev.orrery.sim.random.RandomStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>An event is eligible if it is the first of its line, and due at most the window after the earliest pending one. So no event is delayed
  * by more than the window, and no chain, such as a timer that sets itself again, starves the others.
  */
-public final class PriorityOrder implements Reordering {
+public final class PriorityOrder implements EventQueue {
     private static final Comparator<Entry> IN_TIME =
             Comparator.comparingLong(Entry::at).thenComparingLong(Entry::sequence);
     private static final Comparator<Entry> BY_PRIORITY =
@@ -216,10 +217,7 @@ public final class PriorityOrder implements Reordering {
         TreeSet<Entry> all = new TreeSet<>(candidates);
         queues.values().forEach(all::addAll);
         for (Entry entry : all) {
-            Object payload = entry.event().payload();
-            if (payload != null) {
-                visitor.accept(payload);
-            }
+            visitor.accept(entry.event().payload());
         }
     }
 }

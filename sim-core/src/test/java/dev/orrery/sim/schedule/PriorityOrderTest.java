@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.sim.engine.Event;
 import dev.orrery.sim.engine.EventLoop;
 import dev.orrery.sim.random.Mix;
 import dev.orrery.sim.schedule.Schedule.Pct;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Tests with letters as events, each on a node of its own. The capital letters must keep their order. */
@@ -47,10 +47,10 @@ final class PriorityOrderTest {
         return loop;
     }
 
-    private void handle(long sequence, long head, long at, long tag, long number, @Nullable Object payload) {
-        happened.add(String.valueOf((char) head));
-        lateness.add(loop.now() - at);
-        if (payload instanceof Runnable effect) {
+    private void handle(Event event) {
+        happened.add(String.valueOf((char) event.head()));
+        lateness.add(loop.now() - event.at());
+        if (event.payload() instanceof Runnable effect) {
             effect.run();
         }
     }

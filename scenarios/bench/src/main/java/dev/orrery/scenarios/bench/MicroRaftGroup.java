@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.bench;
 
-import dev.orrery.sim.engine.EventQueue;
+import dev.orrery.sim.engine.Event;
 import dev.orrery.sim.random.Distribution;
 import dev.orrery.sim.random.RandomStream;
 import io.microraft.RaftEndpoint;
@@ -16,6 +16,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -27,11 +28,12 @@ import org.jspecify.annotations.Nullable;
  * with the same latencies, but without disks, faults, trace, digest, history and invariants.
  */
 final class MicroRaftGroup {
-    private final EventQueue events = new EventQueue();
+    private final PriorityQueue<Event> events = new PriorityQueue<>();
     private final RandomStream random = new RandomStream(42);
     private final Distribution latency;
     private final List<RaftNode> nodes = new ArrayList<>();
     private long now;
+    private long scheduled;
     private long answered;
 
     MicroRaftGroup(int servers, int clients, Distribution latency) {
@@ -73,13 +75,13 @@ final class MicroRaftGroup {
     }
 
     private void step() {
-        events.next();
-        now = events.time();
-        ((Runnable) Objects.requireNonNull(events.payload())).run();
+        Event event = events.remove();
+        now = event.at();
+        ((Runnable) event.payload()).run();
     }
 
     private void later(long delayNanos, Runnable action) {
-        events.schedule(now + delayNanos, 0, 0, 0, 0, action);
+        events.add(new Event(now + delayNanos, scheduled++, 0, 0, 0, 0, action));
     }
 
     private long latency() {

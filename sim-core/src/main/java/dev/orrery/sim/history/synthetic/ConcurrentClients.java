@@ -1,6 +1,7 @@
 package dev.orrery.sim.history.synthetic;
 
-import dev.orrery.sim.engine.EventQueue;
+import dev.orrery.sim.engine.EventLoop;
+import dev.orrery.sim.engine.TimeOrder;
 import dev.orrery.sim.history.ClientRecorder;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.synthetic.AtomicObject.Reply;
@@ -10,7 +11,6 @@ import dev.orrery.sim.random.Probability;
 import dev.orrery.sim.random.RandomStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Concurrent clients of an object, each with one operation at a time, whose history is recorded.
@@ -51,11 +51,10 @@ public record ConcurrentClients(int clients, int operations, Probability crashes
         private final ConcurrentClients setup;
         private final AtomicObject object;
         private final RandomStream random;
-        private final EventQueue steps = new EventQueue();
+        private final EventLoop steps = new EventLoop(new TimeOrder());
         private final History history = new History();
         private final List<ClientRecorder> recorders = new ArrayList<>();
         private int invoked;
-        private long now;
 
         Run(ConcurrentClients setup, AtomicObject object, long seed) {
             this.setup = setup;
@@ -68,15 +67,12 @@ public record ConcurrentClients(int clients, int operations, Probability crashes
                 recorders.add(new ClientRecorder(history, "c" + (client + 1), client, setup.clients()));
                 after(PAUSE, client, new Invoke());
             }
-            while (steps.next()) {
-                now = steps.time();
-                ((Step) Objects.requireNonNull(steps.payload())).take(this, (int) steps.head());
-            }
+            steps.run(event -> {}, Long.MAX_VALUE, () -> true);
             return history;
         }
 
         private void after(Distribution delay, int client, Step step) {
-            steps.schedule(now + delay.sample(random), client, 0, 0, 0, step);
+            steps.plan(steps.now() + delay.sample(random), () -> step.take(this, client));
         }
 
         private sealed interface Step {
@@ -91,7 +87,9 @@ public record ConcurrentClients(int clients, int operations, Probability crashes
                 }
                 run.invoked++;
                 Request request = run.object.nextRequest(client, run.random);
-                run.recorders.get(client).invoke(request.f(), request.key(), request.input(), run.now, run.now);
+                run.recorders
+                        .get(client)
+                        .invoke(request.f(), request.key(), request.input(), run.steps.now(), run.steps.now());
                 boolean crashes = run.random.chance(run.setup.crashes());
                 if (crashes && !run.random.chance(EVERY_SECOND)) {
                     run.after(HALF_WAY, client, new Crash());
@@ -115,7 +113,7 @@ public record ConcurrentClients(int clients, int operations, Probability crashes
         private record Learn(Reply.Done done) implements Step {
             @Override
             public void take(Run run, int client) {
-                run.recorders.get(client).ok(done.answer(), run.now);
+                run.recorders.get(client).ok(done.answer(), run.steps.now());
                 run.after(PAUSE, client, new Invoke());
             }
         }
@@ -123,7 +121,7 @@ public record ConcurrentClients(int clients, int operations, Probability crashes
         private record Crash() implements Step {
             @Override
             public void take(Run run, int client) {
-                run.recorders.get(client).info("timed out", run.now);
+                run.recorders.get(client).info("timed out", run.steps.now());
                 run.after(PAUSE, client, new Invoke());
             }
         }

@@ -1,0 +1,74 @@
+package dev.orrery.sim.engine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.orrery.sim.random.RandomStream;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class EventLoopTest {
+    private final EventLoop loop = new EventLoop(new TimeOrder());
+    private final List<Object> happened = new ArrayList<>();
+
+    private void schedule(long at, Object name) {
+        loop.schedule(at, 0, 0, 0, 0, name);
+    }
+
+    private RunEnd run(long end) {
+        return loop.run(event -> happened.add(event.payload()), end, () -> true);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void eventsHappenInTheOrderOfAStableSortByTime(long seed) {
+        RandomStream random = new RandomStream(seed);
+        List<Long> times = new ArrayList<>();
+        for (long end = 0; end < 2_000; end++) {
+            for (long more = random.below(8); more > 0; more--) {
+                long at = loop.now() + random.below(50);
+                schedule(at, times.size());
+                times.add(at);
+            }
+            run(end);
+        }
+        run(Long.MAX_VALUE);
+        assertEquals(
+                IntStream.range(0, times.size())
+                        .boxed()
+                        .sorted(Comparator.comparing(times::get))
+                        .toList(),
+                happened,
+                "seed " + seed);
+    }
+
+    @Test
+    void actionsRunInOrderBeforeTheEventsOfTheirTime() {
+        schedule(7, "event");
+        schedule(6, "earlier");
+        loop.plan(7, () -> happened.add("first"));
+        loop.plan(7, () -> happened.add("second"));
+        run(7);
+        assertEquals(List.of("earlier", "first", "second", "event"), happened);
+    }
+
+    @Test
+    void eventAtTheEndOfTimeStaysPending() {
+        schedule(Long.MAX_VALUE, "never");
+        schedule(0, "now");
+        assertEquals(RunEnd.REACHED, run(Long.MAX_VALUE));
+        assertEquals(List.of("now"), happened);
+        assertEquals(1, loop.pending());
+    }
+
+    @Test
+    void pendingEventsAreVisitedEarliestFirst() {
+        List.of(5L, 1L, 4L, 2L, 3L).forEach(at -> schedule(at, at));
+        loop.forEachPending(happened::add);
+        assertEquals(List.of(1L, 2L, 3L, 4L, 5L), happened);
+    }
+}
