@@ -85,7 +85,7 @@ final class RunCommand extends Subcommand {
                     + " ${DEFAULT-VALUE}.")
     private Path out = Path.of("runs");
 
-    @Option(names = "--trace", description = "Write all events to trace.jsonl. This is the default for a failed run.")
+    @Option(names = "--trace", description = "Write all events to trace.jsonl. This is the default if a check fails.")
     private boolean trace;
 
     @Option(names = "--json", description = "Print the result as JSON instead of text.")

@@ -64,6 +64,15 @@ final class RunCommandTest {
     }
 
     @Test
+    void missedThresholdIsReplayedWithoutATrace() throws IOException {
+        Outcome outcome = run(NOTEBOOK + "thresholds: {op-latency.p99: \"< 1us\"}\n", "--seed", "1");
+        assertEquals(1, outcome.exitCode(), outcome::toString);
+        Path run = folder.resolve("runs/notebook/0x1");
+        assertFalse(names(run).contains(RunFolder.TRACE));
+        assertEquals(0, orrery("replay", run.toString()).exitCode());
+    }
+
+    @Test
     void expectedFailureIsASuccess() throws IOException {
         String expecting = FORGETFUL + "checks: [no-page-lost]\nexpect: no-page-lost\n";
         Outcome outcome = run(expecting, "--seed", "1");

@@ -63,7 +63,8 @@ public final class TracedRun {
     }
 
     /**
-     * Runs the scenario and, if a check fails, repeats the run to trace all events, or the last ones of a very long run.
+     * Runs the scenario and, if a check fails, repeats the run to trace all events, or the last ones of a very long run. A missed
+     * threshold gets no trace, because it concerns the whole run and no single event.
      *
      * @throws FolderException if the trace cannot be written
      * @throws NotDeterministicException if the two runs differ
@@ -71,7 +72,8 @@ public final class TracedRun {
     public FinishedRun ifItFails() throws FolderException, NotDeterministicException {
         FinishedRun first = Runs.run(subject, seed, options);
         RunResult result = first.result();
-        if (result.outcome().verdict() != Verdict.FAIL || result.outcome().interrupted()) {
+        if (result.checks().stream().noneMatch(check -> check.verdict() == Verdict.FAIL)
+                || result.outcome().interrupted()) {
             return first;
         }
         SimulationException broken = first.broken();
