@@ -144,6 +144,9 @@ final class NoticeableOutages {
     private List<Part> partial(List<Request> some, String scope) {
         List<Request> asked =
                 some.stream().map(request -> request.from(request.sentAt())).toList();
+        if (asked.stream().filter(NoticeableOutages::isInVain).count() < MIN_IN_VAIN) {
+            return List.of();
+        }
         List<Request> andWork = Stream.concat(
                         asked.stream().filter(operation -> !isAtWork(operation)),
                         operations.stream().filter(this::isAtWork))
