@@ -3,6 +3,7 @@ package dev.orrery.scenarios.cli;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.input.UnreadableFileException;
+import dev.orrery.scenarios.seeds.FullHeap;
 import dev.orrery.sim.system.SetupException;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
@@ -26,10 +27,7 @@ final class ExecutionErrorHandler implements IExecutionExceptionHandler {
             return ExitCode.USAGE;
         }
         if (error instanceof OutOfMemoryError) {
-            Terminal.printFitted(
-                    "error: out of memory; increase the heap, for example with JAVA_TOOL_OPTIONS=-Xmx4g, or shorten"
-                            + " the run",
-                    err);
+            Terminal.printFitted("error: " + FullHeap.message(), err);
         } else {
             err.println("internal error: please report it, and include the command and the following lines");
             error.printStackTrace(err);

@@ -63,6 +63,9 @@ public final class PairedRuns {
                 }
                 found.add(RunFigures.of(run, events.counts));
                 ledgers.add(run.broken() == null ? run.requests().ledger() : null);
+            } catch (OutOfMemoryError full) {
+                // All runs share the heap, so this says nothing about the variant.
+                throw full;
             } catch (RuntimeException | Error thrown) {
                 found.add(RunFigures.ofCrash());
                 ledgers.add(null);

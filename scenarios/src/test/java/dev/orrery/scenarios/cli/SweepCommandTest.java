@@ -307,6 +307,13 @@ final class SweepCommandTest {
     }
 
     @Test
+    void fullHeapIsReportedWithItsFix() throws IOException {
+        write(FORGETFUL + "checks: [tricky-memory]\n");
+        Outcome outcome = sweep("--seeds", "1");
+        assertTrue(outcome.out().contains("JAVA_TOOL_OPTIONS=-Xmx"), outcome::toString);
+    }
+
+    @Test
     void crashedRunIsNotShrunk() throws IOException {
         write(FORGETFUL + "checks: [tricky-memory]\n");
         String cases = folder.resolve("cases").toString();

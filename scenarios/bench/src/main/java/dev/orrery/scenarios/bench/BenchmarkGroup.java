@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 
 /** The groups of benchmarks of {@code orrery bench}. */
 public enum BenchmarkGroup {
-    /** The event queue, the digest and the network. */
+    /** Messages, timers and the trace. */
     ENGINE,
     /** A complete simulation of Raft, and the additional cost of traces and checks. */
     RAFT,
