@@ -51,13 +51,10 @@ final class CommandLineBoundaryTest {
             .belongToAnyOf(Markup.class, JsonText.class)
             .because("a result's HTML report and JSON document belong to the package that computes it");
 
-    /** SingleRun is exempt, because it counts a run's events for the PCT scheduler. */
     @ArchTest
     static final ArchRule commandLineDrivesNeitherTheEngineNorTheCheckers = noClasses()
             .that()
             .resideInAPackage(CLI)
-            .and()
-            .doNotHaveSimpleName("SingleRun")
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(Simulation.class, Runs.class, ParallelRuns.class, HistoryCheck.class)

@@ -15,6 +15,7 @@ import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.scenarios.run.PctEstimates;
 import dev.orrery.scenarios.source.ScenarioArgument;
 import dev.orrery.scenarios.source.ScenarioText;
 import dev.orrery.sim.random.Seed;
@@ -188,7 +189,7 @@ final class RunCommand extends Subcommand {
         output.begin(argument.subject(), root);
         try (Interruption interruption = Interruption.watch()) {
             ScenarioArgument ordered =
-                    scheduler.apply(argument, subject -> SingleRun.countEvents(subject, root, interruption));
+                    scheduler.apply(argument, subject -> PctEstimates.events(subject, root, interruption.progress()));
             try (RunFolder folder = run.begin(ordered, root)) {
                 Reproduction reproduction = ordered.reproduction(folder.path(), root, run.options());
                 try {

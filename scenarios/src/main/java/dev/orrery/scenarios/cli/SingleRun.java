@@ -12,7 +12,6 @@ import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.run.Breakpoint;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.RunOptions;
-import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.source.ScenarioArgument;
 import dev.orrery.sim.random.Seed;
@@ -88,11 +87,5 @@ record SingleRun(
         }
         folder.finish(run.result().outcome().interrupted());
         return run;
-    }
-
-    /** Counts the events of a run in the order of time. */
-    static long countEvents(Subject subject, Seed seed, Interruption interruption) {
-        RunOptions options = RunOptions.LEAN.progress(interruption.progress());
-        return Runs.run(subject, seed, options).result().extent().events();
     }
 }

@@ -191,7 +191,7 @@ final class SweepCommand extends Subcommand {
         }
         // Events are counted in the run of the first seed of the whole sweep, so that all parts use the same number.
         ScenarioArgument argument =
-                scheduler.apply(named, subject -> PctEstimates.events(subject, new Seed(seeds.first())));
+                scheduler.apply(named, subject -> PctEstimates.events(subject, new Seed(seeds.first()), Progress.NONE));
         SweepPlan plan =
                 SweepPlan.of(argument.folder(), argument.subject(), seeds).part(shard.part(), shard.of());
         SweepFolder folder = SweepFolder.of(out, plan);

@@ -11,6 +11,7 @@ import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.scenarios.run.PctEstimates;
 import dev.orrery.scenarios.source.ScenarioArgument;
 import dev.orrery.scenarios.source.ScenarioText;
 import dev.orrery.sim.random.Seed;
@@ -38,8 +39,8 @@ record SystemComparisonRun(
         int exitCode = ExitCode.OK;
         try (Interruption interruption = Interruption.watch()) {
             for (ScenarioArgument onSystem : arguments) {
-                ScenarioArgument ordered =
-                        scheduler.apply(onSystem, subject -> SingleRun.countEvents(subject, seed, interruption));
+                ScenarioArgument ordered = scheduler.apply(
+                        onSystem, subject -> PctEstimates.events(subject, seed, interruption.progress()));
                 if (interruption.isRequested()) {
                     break;
                 }

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.run;
 
+import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
 
 /** The numbers that probabilistic concurrency testing (PCT) needs, each measured in a preliminary run. */
@@ -7,8 +8,11 @@ public final class PctEstimates {
     private PctEstimates() {}
 
     /** Counts the events of a run. */
-    public static long events(Subject subject, Seed seed) {
-        return Runs.run(subject, seed, RunOptions.LEAN).result().extent().events();
+    public static long events(Subject subject, Seed seed, Progress progress) {
+        return Runs.run(subject, seed, RunOptions.LEAN.progress(progress))
+                .result()
+                .extent()
+                .events();
     }
 
     /** Counts the causal chains of a run whose scheduler is PCT. */

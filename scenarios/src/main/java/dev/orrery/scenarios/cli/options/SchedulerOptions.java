@@ -5,6 +5,7 @@ import dev.orrery.scenarios.run.PctEstimates;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.source.RunArgument;
 import dev.orrery.scenarios.source.ScenarioArgument;
+import dev.orrery.sim.Progress;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.schedule.Schedule.Pct;
 import dev.orrery.sim.time.Durations;
@@ -75,7 +76,7 @@ public final class SchedulerOptions {
 
     /** Returns a run with the scheduler of the command line. */
     public RunArgument apply(RunArgument run) {
-        Schedule schedule = schedule(run.subject(), inTime -> PctEstimates.events(inTime, run.seed()));
+        Schedule schedule = schedule(run.subject(), inTime -> PctEstimates.events(inTime, run.seed(), Progress.NONE));
         return run.with(run.subject().scheduled(schedule));
     }
 
