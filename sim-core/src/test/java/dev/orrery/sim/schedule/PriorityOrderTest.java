@@ -170,9 +170,9 @@ final class PriorityOrderTest {
         EventLoop own = new EventLoop(order);
         own.schedule(0, 0, 0, 0, 0, "first");
         own.run(
-                (sequence, head, identity, tag, number, payload) -> {
-                    if (head < 5) {
-                        own.schedule(own.now() + 1, head + 1, 0, 0, 0, "next");
+                event -> {
+                    if (event.head() < 5) {
+                        own.schedule(own.now() + 1, event.head() + 1, 0, 0, 0, "next");
                     }
                 },
                 100,
