@@ -3,7 +3,7 @@ package dev.orrery.scenarios.cli;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.input.UnreadableFileException;
-import dev.orrery.scenarios.seeds.FullHeap;
+import dev.orrery.scenarios.seeds.FullHeapException;
 import dev.orrery.sim.system.SetupException;
 import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +26,8 @@ final class ExecutionErrorHandler implements IExecutionExceptionHandler {
             Terminal.printFitted(correctable, err);
             return ExitCode.USAGE;
         }
-        if (error instanceof OutOfMemoryError) {
-            Terminal.printFitted("error: " + FullHeap.message(), err);
+        if (error instanceof OutOfMemoryError || error instanceof FullHeapException) {
+            Terminal.printFitted("error: " + FullHeapException.describe(error), err);
         } else {
             err.println("internal error: please report it, and include the command and the following lines");
             error.printStackTrace(err);

@@ -3,6 +3,7 @@ package dev.orrery.scenarios.compare;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
+import dev.orrery.scenarios.seeds.FullHeapException;
 import dev.orrery.scenarios.seeds.ParallelRuns;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Progress;
@@ -64,8 +65,7 @@ public final class PairedRuns {
                 found.add(RunFigures.of(run, events.counts));
                 ledgers.add(run.broken() == null ? run.requests().ledger() : null);
             } catch (OutOfMemoryError full) {
-                // All runs share the heap, so this says nothing about the variant.
-                throw full;
+                throw new FullHeapException(seed, full);
             } catch (RuntimeException | Error thrown) {
                 found.add(RunFigures.ofCrash());
                 ledgers.add(null);

@@ -60,8 +60,8 @@ public record HistorySize(long operations, long neededBytes) {
         String what = operations == 0
                 ? "this history needs"
                 : "roughly " + Format.count(rounded(operations)) + " operations need";
-        return what + " about " + gigabytes(least) + " of memory, but the JVM heap is limited to "
-                + gigabytes(heapBytes)
+        return what + " about " + size(least) + " of memory, but the JVM heap is limited to "
+                + size(heapBytes)
                 + "; increase it, for example with JAVA_TOOL_OPTIONS=-Xmx" + (long) Math.ceil(least / GIGA)
                 + "g, or check only some of the keys";
     }
@@ -75,7 +75,7 @@ public record HistorySize(long operations, long neededBytes) {
         return (count + unit / 2) / unit * unit;
     }
 
-    private static String gigabytes(long bytes) {
-        return String.format(Locale.ROOT, "%.1f GB", bytes / GIGA);
+    private static String size(long bytes) {
+        return bytes < GIGA / 10 ? (bytes >> 20) + " MB" : String.format(Locale.ROOT, "%.1f GB", bytes / GIGA);
     }
 }

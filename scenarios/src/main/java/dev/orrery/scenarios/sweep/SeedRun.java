@@ -5,6 +5,7 @@ import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.seeds.FullHeapException;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
@@ -28,6 +29,8 @@ public final class SeedRun {
         FinishedRun run;
         try {
             run = Runs.run(subject, seed, options);
+        } catch (OutOfMemoryError full) {
+            throw new FullHeapException(seed, full);
         } catch (RuntimeException | Error thrown) {
             tally.add(seed, thrown);
             return true;

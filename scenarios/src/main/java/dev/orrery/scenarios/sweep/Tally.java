@@ -8,7 +8,6 @@ import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
-import dev.orrery.scenarios.seeds.FullHeap;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.RequestCounts;
 import java.util.LinkedHashMap;
@@ -132,8 +131,7 @@ public final class Tally {
 
     /** Adds a run that ended with an exception instead of a result. */
     void add(Seed seed, Throwable thrown) {
-        String message = thrown instanceof OutOfMemoryError ? FullHeap.message() : thrown.toString();
-        failures.add(Group.of(Signature.of(thrown), seed.value(), message, 0));
+        failures.add(Group.of(Signature.of(thrown), seed.value(), thrown.toString(), 0));
         failures.seeds.add(seed.value());
     }
 

@@ -307,15 +307,16 @@ final class SweepCommandTest {
     }
 
     @Test
-    void fullHeapIsReportedWithItsFix() throws IOException {
+    void fullHeapEndsTheSweepWithoutAVerdict() throws IOException {
         write(FORGETFUL + "checks: [tricky-memory]\n");
         Outcome outcome = sweep("--seeds", "1");
-        assertTrue(outcome.out().contains("JAVA_TOOL_OPTIONS=-Xmx"), outcome::toString);
+        assertEquals(70, outcome.exitCode(), outcome::toString);
+        assertTrue(outcome.err().contains("JAVA_TOOL_OPTIONS=-Xmx"), outcome::toString);
     }
 
     @Test
     void crashedRunIsNotShrunk() throws IOException {
-        write(FORGETFUL + "checks: [tricky-memory]\n");
+        write(FORGETFUL + "checks: [tricky-error]\n");
         String cases = folder.resolve("cases").toString();
         Outcome outcome = sweep("--seeds", "3", "--save-failures", cases);
         assertEquals(1, outcome.exitCode(), outcome::toString);

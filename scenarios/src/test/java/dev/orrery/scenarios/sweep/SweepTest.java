@@ -128,12 +128,11 @@ final class SweepTest {
     }
 
     @Test
-    void outOfMemoryInACheckFailsItsSeedButNotTheSweep() throws FolderException {
-        Summary summary = new Summary(Sweeps.sweep(Sweeps.CAREFUL + "checks: [tricky-memory]\n", "4", 2));
+    void errorInACheckFailsItsSeedButNotTheSweep() throws FolderException {
+        Summary summary = new Summary(Sweeps.sweep(Sweeps.CAREFUL + "checks: [tricky-error]\n", "4", 2));
         assertEquals(4, summary.failed());
-        assertEquals(
-                "crash: java.lang.OutOfMemoryError",
-                summary.failures().get(0).signature().toString());
+        assertTrue(
+                summary.failures().get(0).signature().toString().startsWith("crash: java.lang.NoClassDefFoundError"));
         assertEquals(Verdict.FAIL, summary.verdict());
     }
 

@@ -17,7 +17,14 @@ public final class TrickyChecks implements CheckProvider {
         return List.of(
                 new Check.OnNodes("tricky-invariant", "Throws.", ThrowingInvariant::new),
                 new Check.OnHistory("tricky-history", "Throws.", ThrowingHistoryCheck::new),
-                new Check.OnHistory("tricky-memory", "Runs out of memory.", GreedyHistoryCheck::new));
+                new Check.OnHistory(
+                        "tricky-error",
+                        "Lacks a class.",
+                        () -> new FatalCheck("tricky-error", new NoClassDefFoundError("a trick"))),
+                new Check.OnHistory(
+                        "tricky-memory",
+                        "Runs out of memory.",
+                        () -> new FatalCheck("tricky-memory", new OutOfMemoryError("a trick"))));
     }
 
     private static final class ThrowingInvariant implements Invariant {
@@ -44,15 +51,11 @@ public final class TrickyChecks implements CheckProvider {
         }
     }
 
-    private static final class GreedyHistoryCheck implements HistoryCheck {
-        @Override
-        public String name() {
-            return "tricky-memory";
-        }
+    private record FatalCheck(String name, Error error) implements HistoryCheck {
 
         @Override
         public CheckResult check(History history) {
-            throw new OutOfMemoryError("a trick");
+            throw error;
         }
     }
 }

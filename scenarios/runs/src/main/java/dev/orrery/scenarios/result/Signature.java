@@ -60,7 +60,7 @@ public record Signature(String check, String shape) implements Comparable<Signat
         return new Signature(CRASH, MessageShape.of(thrown));
     }
 
-    /** Returns whether an exception ended the run. Its cause, such as a lack of memory, need not occur again. */
+    /** Returns whether an exception ended the run. Its cause need not occur again. */
     public boolean isCrash() {
         return check.equals(CRASH);
     }
