@@ -3,6 +3,7 @@ package dev.orrery.reports.page;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
 import dev.orrery.reports.text.OperationFormat;
+import dev.orrery.reports.wording.RunCaveats;
 import dev.orrery.reports.wording.RunWording;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.folder.SavedRun;
@@ -12,6 +13,7 @@ import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.result.ZoneOutages;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.time.Durations;
 import java.util.Comparator;
@@ -60,6 +62,7 @@ final class VerdictSection {
         faultWarnings(page, result.plan().warnings());
         unsuccessful(page, run);
         outages(page, result, hasViewer);
+        RunCaveats.ofFinalOutage(result, Long.MAX_VALUE).ifPresent(caveat -> because(page, "Warning: " + caveat + "."));
         result.atOnce().stream()
                 .map(RunWording::overlap)
                 .forEach(each -> because(page, "With " + each.getKey() + ", " + each.getValue() + "."));
@@ -104,7 +107,7 @@ final class VerdictSection {
         page.close().line();
     }
 
-    /** Writes the value and the limit of each threshold that was not met. */
+    /** Writes the value and the limit of each threshold that was not met, or that has a caveat. */
     private static void thresholds(Markup page, RunResult result) {
         for (RunResult.Threshold threshold : result.thresholds()) {
             if (threshold.verdict() != Verdict.PASS) {
@@ -112,6 +115,11 @@ final class VerdictSection {
                         .element("strong", threshold.name())
                         .text(": " + RunWording.measured(threshold))
                         .close();
+            } else {
+                RunCaveats.ofThreshold(result, threshold)
+                        .ifPresent(caveat -> because(
+                                page,
+                                threshold.name() + ": " + RunWording.measured(threshold) + ", but " + caveat + "."));
             }
         }
         if (result.notices().contains(RunResult.THRESHOLDS_SKIPPED)) {
@@ -146,7 +154,8 @@ final class VerdictSection {
 
     /** Writes the longest outages, each with a link to its beginning in the viewer. */
     private static void outages(Markup page, RunResult result, boolean hasViewer) {
-        result.outages().stream()
+        List<Outage> outages = ZoneOutages.andOverall(result);
+        outages.stream()
                 .sorted(Comparator.comparingLong(Outage::length).reversed())
                 .limit(MAX_OUTAGES)
                 .forEach(outage -> {
@@ -162,8 +171,8 @@ final class VerdictSection {
                             .close();
                 });
 
-        if (result.outages().size() > MAX_OUTAGES) {
-            because(page, "There were " + Format.count(result.outages().size(), "outage") + ".");
+        if (outages.size() > MAX_OUTAGES) {
+            because(page, "There were " + Format.count(outages.size(), "outage") + ".");
         }
     }
 

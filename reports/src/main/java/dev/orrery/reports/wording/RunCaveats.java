@@ -53,15 +53,25 @@ public final class RunCaveats {
                 warnings.add(
                         "these quorums allow stale reads: to fail on them, list read-your-writes and monotonic-reads under 'checks'");
             }
-            if (result.outages().stream()
-                    .anyMatch(outage -> outage.isTotal()
-                            && outage.to() == scenario.duration()
-                            && outage.length() > Math.min(scenario.workload().timeout(), MIN_FINAL_OUTAGE_NANOS))) {
-                warnings.add(
-                        "the system did not recover, so no later request could show a violation: to require a recovery, add 'heal' or a threshold on 'unavailable'");
-            }
         }
+        ofFinalOutage(result, scenario.workload().timeout()).ifPresent(warnings::add);
         return warnings;
+    }
+
+    /**
+     * Returns a warning if a run passed although it ended in an outage.
+     *
+     * @param timeoutNanos the clients' timeout; {@code Long.MAX_VALUE} if it is unknown
+     */
+    public static Optional<String> ofFinalOutage(RunResult result, long timeoutNanos) {
+        boolean endsInOutage = result.outages().stream()
+                .anyMatch(outage -> outage.isTotal()
+                        && outage.to() == result.extent().virtualNanos()
+                        && outage.length() > Math.min(timeoutNanos, MIN_FINAL_OUTAGE_NANOS));
+        return endsInOutage && result.outcome().verdict() == Verdict.PASS
+                ? Optional.of(
+                        "the system did not recover, so no later request could show a violation: to require a recovery, add 'heal' or a threshold on 'unavailable'")
+                : Optional.empty();
     }
 
     /** Returns what a threshold that was met does not cover in this run. */

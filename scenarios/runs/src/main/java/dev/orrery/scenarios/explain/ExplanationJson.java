@@ -65,8 +65,8 @@ public final class ExplanationJson {
             json.put(
                     "requests",
                     waiting.requests().stream()
-                            .map(request ->
-                                    Map.of("t", request.at(), "to", request.server(), "result", request.result()))
+                            .map(request -> JsonText.object(
+                                    "t", request.at(), "to", request.server(), "result", request.result()))
                             .toList());
             operations.add(json);
         }

@@ -6,6 +6,7 @@ import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
+import dev.orrery.scenarios.result.ZoneOutages;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.LogExcerpt;
 import dev.orrery.scenarios.run.RunOptions;
@@ -19,6 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -138,20 +142,34 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
                 List.of());
     }
 
+    /** Returns the longest waits in the zone and the period that the missed threshold covers. */
     private static SlowOperations slowest(Scenario scenario, FinishedRun run, Signature signature) {
-        Optional<Threshold> latency = scenario.thresholds().stream()
-                .filter(threshold -> threshold.label().equals(signature.check())
-                        && threshold.measure().isLatency())
-                .filter(threshold -> !threshold.f().equals(Threshold.ALL_OPERATIONS))
+        Optional<Threshold> missed = scenario.thresholds().stream()
+                .filter(threshold -> threshold.label().equals(signature.check()))
                 .findFirst();
-        return latency.map(threshold ->
-                        SlowOperations.ofAll(run, operation -> operation.f().equals(threshold.f())))
-                .or(() -> longestOutage(run.result()).map(outage -> SlowOperations.during(outage, run)))
-                .orElseGet(() -> SlowOperations.ofAll(run, operation -> true));
+        Threshold.Part part = missed.map(Threshold::part).orElse(Threshold.Part.WHOLE);
+        Predicate<Operation> isCovered = operation -> operation.intendedAt() >= part.from()
+                && operation.intendedAt() < part.until()
+                && (part.zone().isEmpty() || part.zone().equals(run.history().zoneOf(operation.client())));
+        String f = missed.filter(threshold -> threshold.measure().isLatency())
+                .map(Threshold::f)
+                .orElse(Threshold.ALL_OPERATIONS);
+        if (!f.equals(Threshold.ALL_OPERATIONS)) {
+            return SlowOperations.ofAll(
+                    run, isCovered.and(operation -> operation.f().equals(f)));
+        }
+        ToLongFunction<Outage> overlap =
+                outage -> Math.min(outage.to(), part.until()) - Math.max(outage.from(), part.from());
+        Stream<Outage> outages =
+                part.zone().isEmpty() ? run.result().outages().stream() : ZoneOutages.in(run.result(), part.zone());
+        return outages.filter(outage -> overlap.applyAsLong(outage) > 0)
+                .max(Comparator.comparingLong(overlap))
+                .map(outage -> SlowOperations.during(outage, run))
+                .orElseGet(() -> SlowOperations.ofAll(run, isCovered));
     }
 
     private static Optional<Outage> longestOutage(RunResult result) {
-        return result.outages().stream().max(Comparator.comparingLong(Outage::length));
+        return ZoneOutages.andOverall(result).stream().max(Comparator.comparingLong(Outage::length));
     }
 
     /** Returns the scenario with the executed faults, which ends some time after the failure. */
