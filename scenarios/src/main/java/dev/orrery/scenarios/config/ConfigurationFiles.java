@@ -58,8 +58,7 @@ public final class ConfigurationFiles {
         try (InputStream in = Files.newInputStream(file)) {
             return Source.of(file.toString(), TextFile.bytes(in, YamlReader.MAX_BYTES));
         } catch (IOException unreadable) {
-            throw new UsageException(
-                    FolderException.of("read", file, unreadable).getMessage(), unreadable);
+            throw new UsageException(FolderException.of("read", file, unreadable));
         }
     }
 
