@@ -7,6 +7,7 @@ import dev.orrery.reports.page.PlainPage;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
+import dev.orrery.reports.wording.RunWording;
 import dev.orrery.scenarios.document.JsonReader;
 import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.result.CheckVerdict;
@@ -89,7 +90,7 @@ public final class IndexPage {
         RunResult result = entry.result();
         boolean unknown = result.outcome().verdict() == Verdict.INCONCLUSIVE
                 && !result.outcome().expected();
-        String sign = result.outcome().expected() ? "✓" : unknown ? "?" : "✗";
+        String sign = RunWording.mark(result);
         String kind = result.outcome().expected() ? "pass" : unknown ? "" : "fail";
         row.element(
                 "a",

@@ -2,6 +2,7 @@ package dev.orrery.reports.page;
 
 import dev.orrery.reports.text.Markup;
 import dev.orrery.reports.trace.PackedTrace;
+import dev.orrery.reports.wording.RunWording;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.result.Verdict;
 import java.io.IOException;
@@ -25,8 +26,8 @@ public final class Page {
      */
     public static void write(SavedRun run, PackedTrace trace, Writer out) throws IOException {
         String script = PageResources.script();
-        String title = (run.result().outcome().expected() ? "✓ " : "✗ ")
-                + run.result().source().scenario();
+        String title =
+                RunWording.mark(run.result()) + " " + run.result().source().scenario();
         Markup page = Section.document(title, policy(script), PageResources.style());
         VerdictSection.write(page, run, !trace.blocks().isEmpty());
         // The balance of a ring comes first, unless a failure needs an explanation.
