@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ShrinkerTest {
     private static final Seed SEED = new Seed(7);
@@ -307,5 +309,21 @@ final class ShrinkerTest {
                 Optional.empty(),
                 Signature.of(Runs.run(fixed, SEED, RunOptions.LEAN).result()),
                 "seed 7");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"throughput: '> 15/s'", "answered: '> 80%'", "op-latency.p90: '< 500ms'"})
+    void runThatMissesARateOrPercentileKeepsItsDuration(String threshold) {
+        Subject subject = Brittle.read("""
+                name: dies
+                system: {name: raft-kv, nodes: 3}
+                duration: 8s
+                workload: {name: register, clients: 2, rate: 20/s}
+                faults: [{kill: {target: {mode: all}}, at: 2s}]
+                thresholds: {%s}
+                """.formatted(threshold));
+        ShrinkResult shrunk =
+                Shrinker.shrink(subject, SEED, 300, Shrinker.Listener.NONE).orElseThrow();
+        assertEquals(subject.scenario().duration(), shrunk.subject().scenario().duration(), "seed 7");
     }
 }
