@@ -1,4 +1,4 @@
-/** What Orrery says about a run, in the same words in the terminal, in the HTML report and in JUnit. */
+/** The sentences about a run that the terminal, the HTML report and JUnit share. */
 @NullMarked
 package dev.orrery.reports.wording;
 
