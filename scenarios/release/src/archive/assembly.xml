@@ -53,6 +53,18 @@
         <include>scenarios/programs/src/test/java/com/example/*</include>
         <include>scenarios/programs/src/test/doors.txt</include>
         <include>sim-core/src/test/java/dev/orrery/sim/ReadmeTourTest.java</include>
+        <include>scenarios/runs/src/main/java/dev/orrery/scenarios/language/keys/ScenarioReader.java</include>
+        <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/Runs.java</include>
+        <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/RunSetup.java</include>
+        <include>sim-core/src/main/java/dev/orrery/sim/engine/EventLoop.java</include>
+        <include>sim-core/src/main/java/dev/orrery/sim/runtime/Dispatch.java</include>
+        <include>algorithms/src/main/java/dev/orrery/algorithms/raft/RaftServer.java</include>
+        <include>sim-core/src/main/java/dev/orrery/sim/network/Network.java</include>
+        <include>sim-core/src/main/java/dev/orrery/sim/fault/FaultInjector.java</include>
+        <include>sim-core/src/main/java/dev/orrery/sim/check/linearizability/LinearizabilityCheck.java</include>
+        <include>reports/src/main/java/dev/orrery/reports/page/Page.java</include>
+        <include>algorithms/src/main/java/dev/orrery/algorithms/lock/redlock/RedlockClient.java</include>
+        <include>algorithms/src/main/java/dev/orrery/algorithms/hashing/Ring.java</include>
       </includes>
       <excludes>
         <exclude>**/target/**</exclude>
