@@ -67,7 +67,7 @@ public record CheckRequest(
                 nanos);
     }
 
-    /** Translates names of operations, unless the history is that of a run, or the model is the user's own. */
+    /** Translates names of operations, unless the history comes from a run, or the model is the user's own. */
     private HistoryFile withKnownNames(HistoryFile file) {
         boolean isOwn = model != null && new Models().isProvided(model);
         return isOwn || file.history().provenance() != null

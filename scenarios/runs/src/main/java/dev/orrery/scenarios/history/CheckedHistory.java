@@ -49,7 +49,7 @@ public record CheckedHistory(
     }
 
     /**
-     * Returns the results as a JSON document; the elements of {@code checks} are those of a run's {@code result.json}.
+     * Returns the results as a JSON document; the elements of {@code checks} are as in a run's {@code result.json}.
      *
      * @param isGuessed whether the command line names no model
      */
