@@ -100,6 +100,62 @@ public record RunResult(
         breakdown = List.copyOf(breakdown);
     }
 
+    /** Creates a result without a load balance and without a latency breakdown. */
+    @API(status = INTERNAL)
+    public RunResult(
+            Source source,
+            Scheduler scheduler,
+            RunOutcome outcome,
+            Extent extent,
+            SystemFacts system,
+            List<CheckVerdict> checks,
+            OperationCounts operations,
+            List<LatencyFigures> latency,
+            List<Outage> outages,
+            List<ZoneFigures> zones,
+            AttemptFigures attempts,
+            List<Goal> goals,
+            List<Threshold> thresholds,
+            ExecutedPlan plan,
+            NodeReports reports,
+            List<MessageCounts> messages,
+            List<Long> checkpoints,
+            MetricFigures metrics,
+            CapacityFigures capacity,
+            List<Exhibit> exhibits,
+            @Nullable Ring ring,
+            Versions versions,
+            List<String> notices) {
+        this(
+                source,
+                scheduler,
+                outcome,
+                extent,
+                system,
+                checks,
+                operations,
+                latency,
+                outages,
+                zones,
+                attempts,
+                goals,
+                thresholds,
+                plan,
+                reports,
+                messages,
+                checkpoints,
+                metrics,
+                capacity,
+                exhibits,
+                ring,
+                versions,
+                notices,
+                null,
+                List.of(),
+                null,
+                RequestFigures.ofSent(operations, latency));
+    }
+
     /** Returns the notices about several nodes that had an exclusive role, such as leader, at the same time. */
     public List<String> atOnce() {
         return notices.stream().filter(notice -> notice.contains(AT_ONCE)).toList();
