@@ -109,7 +109,7 @@ public final class RunWording {
     public static Map.Entry<String, String> overlap(String notice) {
         return Map.entry(
                 notice.contains("holder") ? "two holders" : "two leaders",
-                notice.replaceFirst("(both|all) called themselves \\w+", "overlapped"));
+                notice.replaceFirst("(both |all )?called themselves \\w+", "overlapped"));
     }
 
     /** Returns the number of attempts, and how many were retries. */

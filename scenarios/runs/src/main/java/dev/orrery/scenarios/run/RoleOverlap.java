@@ -27,8 +27,8 @@ final class RoleOverlap implements Observer {
     private String latest = "";
     private final List<Overlap> overlaps = new ArrayList<>();
 
-    /** A period with the same nodes in this role, in virtual nanoseconds. */
-    private record Overlap(long from, long to, List<NodeId> nodes, String role) {
+    /** A period, in virtual nanoseconds, in which at least two of these nodes had the role at every moment. */
+    private record Overlap(long from, long to, Set<NodeId> nodes, String role) {
         long within(long begin, long end) {
             return Math.min(to, end) - Math.max(from, begin);
         }
@@ -67,19 +67,22 @@ final class RoleOverlap implements Observer {
     }
 
     private void change(NodeId node, long at) {
-        if (nodes.size() > 1) {
-            Overlap open = overlaps.remove(overlaps.size() - 1);
-            overlaps.add(new Overlap(open.from(), at, open.nodes(), open.role()));
+        if (nodes.remove(node)) {
+            if (nodes.size() == 1) {
+                Overlap open = overlaps.remove(overlaps.size() - 1);
+                overlaps.add(new Overlap(open.from(), at, open.nodes(), open.role()));
+            }
+            return;
         }
-        if (!nodes.remove(node)) {
-            nodes.add(node);
-        }
-        if (nodes.size() > 1) {
-            overlaps.add(new Overlap(at, Long.MAX_VALUE, List.copyOf(nodes), latest));
+        nodes.add(node);
+        if (nodes.size() == 2) {
+            overlaps.add(new Overlap(at, Long.MAX_VALUE, new TreeSet<>(nodes), latest));
+        } else if (nodes.size() > 2) {
+            overlaps.get(overlaps.size() - 1).nodes().add(node);
         }
     }
 
-    /** Returns the longest time with the same several nodes in this role between two times, in nanoseconds. */
+    /** Returns the longest time with several nodes in this role between two times, in nanoseconds. */
     long longest(long from, long until) {
         return overlaps.stream()
                 .mapToLong(overlap -> overlap.within(from, until))
@@ -93,8 +96,9 @@ final class RoleOverlap implements Observer {
         return overlaps.stream()
                 .filter(overlap -> longest >= NOTICED_NANOS && overlap.within(0, end) == longest)
                 .findFirst()
-                .map(overlap -> OperationText.list(overlap.nodes())
-                        + (overlap.nodes().size() == 2 ? " both" : " all")
+                .map(overlap -> (overlap.nodes().size() == 2 ? "" : "at least two of ")
+                        + OperationText.list(List.copyOf(overlap.nodes()))
+                        + (overlap.nodes().size() == 2 ? " both" : "")
                         + RunResult.AT_ONCE + overlap.role() + " for " + Durations.brief(longest) + ", starting at "
                         + Durations.brief(overlap.from()))
                 .orElse(null);

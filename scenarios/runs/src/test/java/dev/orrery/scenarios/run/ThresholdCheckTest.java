@@ -7,6 +7,7 @@ import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.result.RunResult.Threshold;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.time.Durations;
 import java.util.List;
@@ -118,6 +119,18 @@ final class ThresholdCheckTest {
                 List.of(Verdict.PASS, Verdict.FAIL),
                 leaders.stream().map(Threshold::verdict).toList(),
                 leaders::toString);
+    }
+
+    @Test
+    void thirdLeaderDoesNotRestartTheOverlap() {
+        RoleOverlap overlap = RoleOverlap.ofLeaders();
+        for (int i = 0; i < 3; i++) {
+            overlap.role(new NodeId(i, "n" + (i + 1)), "leader", i * 10L);
+        }
+        overlap.down(new NodeId(0, "n1"), 30);
+        overlap.role(new NodeId(1, "n2"), "follower", 45);
+        overlap.role(new NodeId(1, "n2"), "leader", 90);
+        assertEquals(35, overlap.longest(0, 100));
     }
 
     @Test
