@@ -55,7 +55,7 @@ final class ProcessBenchmarks {
 
     /** Returns the words that start the program with the launcher, if this process was started with it. */
     static List<String> launcher() {
-        Path launcher = Path.of(System.getProperty("orrery.command", "")).toAbsolutePath();
+        Path launcher = Path.of(System.getProperty("orrery.launcher", "")).toAbsolutePath();
         return Files.isRegularFile(launcher) && Files.isExecutable(launcher)
                 ? List.of(launcher.toString())
                 : plainJava();
