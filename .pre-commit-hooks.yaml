@@ -1,4 +1,4 @@
-# The hook for pre-commit, which looks for it at the top of a repository. See docs/install.md.
+# The hook for pre-commit, which looks for it at the top of a repository. See scenarios/release/README.md.
 - id: orrery-validate
   name: orrery validate
   description: Reports all errors in scenarios of Orrery, which must be on the PATH.

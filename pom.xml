@@ -740,7 +740,7 @@
 
     <!--
       Are the tests sharp enough? PIT changes classes in small ways, and lists the changes that no test notices in target/pit-reports.
-      The commands are in sim-core/README.md for the checks, and in docs/sweeps.md for the campaign.
+      The commands are in sim-core/README.md for the checks, and in scenarios/README.md for the campaign.
     -->
     <profile>
       <id>mutation</id>

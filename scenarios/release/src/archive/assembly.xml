@@ -33,7 +33,7 @@
         <include>LICENSE</include>
         <include>.mvn/*.txt</include>
         <include>*/*.md</include>
-        <include>scenarios/programs/README.md</include>
+        <include>scenarios/*/README.md</include>
         <include>scenarios/*.schema.json</include>
         <include>scenarios/gallery/*.png</include>
         <include>scenarios/library/**/*.yaml</include>

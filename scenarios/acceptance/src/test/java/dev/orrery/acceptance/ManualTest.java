@@ -37,7 +37,7 @@ final class ManualTest {
     @TestFactory
     @Tag(GoldenFile.TAG)
     Stream<DynamicTest> everyCommandDoesWhatThePageSays() throws IOException {
-        return ReadmeIT.commands(ReadmeIT.OTHER_PAGES);
+        return ReadmeIT.commands(ReadmeIT.manual());
     }
 
     @Test

@@ -35,17 +35,19 @@ final class ArchiveTest {
     @TempDir
     private Path folder = Path.of("");
 
-    @TestFactory
-    Stream<DynamicTest> pageAboutInstallingTellsTheTruth() throws IOException {
-        Files.copy(Release.file(Release.NAME + ".tar.gz"), folder.resolve(Release.NAME + ".tar.gz"));
-        return ReadmeIT.commands(
-                List.of("docs/install.md"),
-                folder,
-                Map.of("XDG_CACHE_HOME", Release.file("SHA256SUMS").toString()));
-    }
-
     @Test
-    void allLinksInTheManualOfTheArchiveWork() throws Exception {
+void installationOfTheTutorialWorks() throws Exception {
+Files.copy(Release.file(Release.NAME + ".tar.gz"), folder.resolve(Release.NAME + ".tar.gz"));
+String page = Files.readString(ProjectFiles.root().resolve("docs/getting-started.md"));
+String firstBlock = page.split("```(sh)?\n", -1)[1];
+
+String out = Release.succeeds(folder, Map.of("XDG_CACHE_HOME", Release.file("SHA256SUMS").toString()), firstBlock + "java -jar \"$NAME/lib/orrery.jar\" --version");
+
+assertEquals(2, out.lines().filter(line -> line.startsWith(Release.NAME.replace('-', ' '))).count(), out);
+}
+
+@Test
+void allLinksInTheManualOfTheArchiveWork() throws Exception {
         Release.succeeds(folder, Map.of(), "tar -xzf \"$RELEASE/$NAME.tar.gz\"");
 
         Path manual = folder.resolve(Release.NAME).resolve("share/doc/orrery");

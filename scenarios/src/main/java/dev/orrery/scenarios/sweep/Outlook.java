@@ -6,7 +6,12 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Estimates about the seeds that were not run, as sentences. */
+/**
+ * Estimates about the seeds that were not run, as sentences.
+ *
+ * <p>A state consists of an event, the number of servers in each role, whether the event's server lags, and the active fault kinds. The fraction of
+ * runs that reached a unique state estimates the fraction of further runs that will reach a new state (Good-Turing).
+ */
 public final class Outlook {
     /** The assumptions of the estimates. */
     public static final String ASSUMPTION =

@@ -11,13 +11,13 @@ import java.util.stream.Stream;
  * Reads the commands in a Markdown page, with their documented output. A command is a line that begins with {@code $}
  * in a block fenced as {@code sh}; the lines after it, up to the next command, are its output. There, {@code …} matches
  * any text, and a line that is only {@code …} matches any lines. A comment {@code # exit N} after the command gives an
- * exit code other than 0. A command that ends with {@code <<'END'} continues to a line {@code END}. A shell block that
+ * exit code other than 0. A comment {@code <!-- file: NAME -->} before a block writes the block to that file, or compares it with the
+ * file if the name has a directory. A shell block that
  * must not be run has a comment with the reason before it: {@code <!-- not run: reason -->}.
  */
 final class ReadmeCommands {
 
-    private static final String HERE = "<<'END'";
-    private static final String END_OF_HERE = "END";
+    private static final Pattern FILE = Pattern.compile("<!-- file: (\\S+) -->");
     private static final Pattern EXIT = Pattern.compile(".*# exit (\\d+)\\s*");
 
     /**
@@ -126,7 +126,16 @@ final class ReadmeCommands {
             while (!page.get(end).equals("```")) {
                 end++;
             }
-            if (line.equals("```sh") && !before.startsWith("<!-- not run: ")) {
+            Matcher file = FILE.matcher(before);
+            if (file.matches()) {
+                String name = file.group(1);
+                String content = String.join("\n", page.subList(i + 1, end));
+                commands.add(new Command(
+                        i + 1,
+                        (name.contains("/") ? "diff - " : "cat > ") + name + " <<'END'\n" + content + "\nEND",
+                        0,
+                        List.of()));
+            } else if (line.equals("```sh") && !before.startsWith("<!-- not run: ")) {
                 if (end == i + 1 || !page.get(i + 1).startsWith("$ ")) {
                     throw new IllegalArgumentException("line " + (i + 1) + ": a block of shell lines begins with a"
                             + " command, marked by $, or says before it why it is not run");
@@ -142,20 +151,14 @@ final class ReadmeCommands {
     private static List<Command> commands(List<String> page, int from, int to) {
         List<Command> commands = new ArrayList<>();
         for (int i = from; i < to; ) {
-            int last = i;
-            if (page.get(i).endsWith(HERE)) {
-                while (last + 1 < to && !page.get(last).equals(END_OF_HERE)) {
-                    last++;
-                }
-            }
-            String text = String.join("\n", page.subList(i, last + 1)).substring(2);
-            int next = last + 1;
+            String text = page.get(i).substring(2);
+            int next = i + 1;
             while (next < to && !page.get(next).startsWith("$ ")) {
                 next++;
             }
             Matcher exit = EXIT.matcher(text);
             int exitCode = exit.matches() ? Integer.parseInt(exit.group(1)) : 0;
-            commands.add(new Command(i + 1, text, exitCode, List.copyOf(page.subList(last + 1, next))));
+            commands.add(new Command(i + 1, text, exitCode, List.copyOf(page.subList(i + 1, next))));
             i = next;
         }
         return commands;

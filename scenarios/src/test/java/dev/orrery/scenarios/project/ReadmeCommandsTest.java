@@ -21,13 +21,20 @@ final class ReadmeCommandsTest {
     }
 
     @Test
-    void commandMayContainAHereDocument() {
+    void blockWithAFileNameIsWrittenOrCompared() {
         assertEquals(
                 List.of(
-                        new Command(2, "cat > file <<'END'\nline\nEND", 0, List.of()),
-                        new Command(5, "cat file", 0, List.of("line"))),
-                ReadmeCommands.of(
-                        List.of("```sh", "$ cat > file <<'END'", "line", "END", "$ cat file", "line", "```")));
+                        new Command(2, "cat > a.yaml <<'END'\nx: 1\nEND", 0, List.of()),
+                        new Command(6, "diff - examples/b.yaml <<'END'\ny: 2\nEND", 0, List.of())),
+                ReadmeCommands.of(List.of(
+                        "<!-- file: a.yaml -->",
+                        "```yaml",
+                        "x: 1",
+                        "```",
+                        "<!-- file: examples/b.yaml -->",
+                        "```yaml",
+                        "y: 2",
+                        "```")));
     }
 
     @Test

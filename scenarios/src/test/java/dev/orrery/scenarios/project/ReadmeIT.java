@@ -20,37 +20,12 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /**
- * Tests that the commands in the README, and in the pages that continue its examples, give the documented output, in their order, on a fresh copy of
+ * Tests that the commands in the README give the documented output, in their order, on a fresh copy of
  * the sources with the program's jar. The acceptance tests do the same with the other pages, which take longer.
  */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the page's commands are for a POSIX shell")
 @Tag(GoldenFile.TAG)
 public final class ReadmeIT {
-    /** The other pages of the manual, which need no run of earlier ones. */
-    public static final List<String> OTHER_PAGES = List.of(
-            "docs/getting-started.md",
-            "docs/scenarios.md",
-            "docs/runs.md",
-            "docs/reproducing-bugs.md",
-            "docs/cluster.md",
-            "docs/habits.md",
-            "docs/algorithms/locks.md",
-            "docs/incidents.md",
-            "docs/clients.md",
-            "docs/load.md",
-            "docs/transactions.md",
-            "docs/files.md",
-            "docs/sweeps.md",
-            "docs/compare.md",
-            "docs/schedulers.md",
-            "docs/histories.md",
-            "docs/placement.md",
-            "docs/load-balance.md",
-            "docs/load-balancer.md",
-            "docs/latency.md",
-            "docs/real-servers.md",
-            "docs/maelstrom.md",
-            "docs/challenges.md");
 
     /** A command and its page. */
     private record Place(String page, int index, ReadmeCommands.Command command) {
@@ -67,6 +42,17 @@ public final class ReadmeIT {
                 List.of("README.md"),
                 freshCopy(),
                 Map.of("XDG_CACHE_HOME", ProjectFiles.jar().toString(), "_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1"));
+    }
+
+    /** Returns the pages of the manual that show commands. */
+    public static List<String> manual() throws IOException {
+        List<String> pages = new ArrayList<>();
+        for (Path page : ManualSizeTest.pages()) {
+            if (!ReadmeCommands.of(Files.readAllLines(page)).isEmpty()) {
+                pages.add("docs/" + page.getFileName());
+            }
+        }
+        return pages;
     }
 
     /** Returns a test for each command of some pages. */
@@ -107,7 +93,11 @@ public final class ReadmeIT {
         ReadmeCommands.Command command = place.command();
         Map<String, String> environment = new HashMap<>(Map.of(
                 "PATH",
-                ProjectFiles.java().getParent() + File.pathSeparator + System.getenv("PATH"),
+                folder.resolve("scenarios")
+                        + File.pathSeparator
+                        + ProjectFiles.java().getParent()
+                        + File.pathSeparator
+                        + System.getenv("PATH"),
                 "LC_ALL",
                 "C.UTF-8",
                 "JAVA_HOME",
@@ -128,7 +118,7 @@ public final class ReadmeIT {
         Path file = ProjectFiles.root().resolve(place.page());
         List<String> lines = new ArrayList<>(Files.readAllLines(file));
         ReadmeCommands.Command command = ReadmeCommands.of(lines).get(place.index());
-        int first = command.line() - 1 + (int) command.text().lines().count();
+        int first = command.line();
         lines.subList(first, first + command.output().size()).clear();
         lines.addAll(first, command.updated(printed));
         Files.write(file, lines);

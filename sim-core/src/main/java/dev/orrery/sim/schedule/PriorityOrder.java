@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An event is eligible if it is the first of its line, and due at most the window after the earliest pending one. So no event is delayed
  * by more than the window, and no chain, such as a timer that sets itself again, starves the others.
+ *
+ * <p>A node's timers keep their order, and so do its disk completions. Faults keep their times, so a delayed message may arrive during a later fault.
  */
 public final class PriorityOrder implements EventQueue {
     private static final Comparator<Entry> IN_TIME =

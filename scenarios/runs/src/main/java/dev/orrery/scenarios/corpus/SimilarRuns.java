@@ -17,7 +17,13 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** A search for the failure of a saved case that passes, among its neighbours and among seeds of its original scenario. */
+/**
+ * A search for the failure of a saved case that passes, among its neighbours and among seeds of its original scenario.
+ *
+ * <p>Each of the two searches ends after ten million steps by default. The state of the bug stays unknown if no run exercised the saved check, if at
+ * least half of those that did ended with operations that no longer succeed, if a run fails another check, or if only the case was edited and its
+ * original scenario still fails.
+ */
 public final class SimilarRuns {
     /** The default number of neighbours, and of seeds of the original scenario. */
     public static final int DEFAULT_RUNS = 100;
