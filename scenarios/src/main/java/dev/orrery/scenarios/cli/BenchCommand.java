@@ -18,6 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** {@code orrery bench}: measures the overhead of the simulator, as ratios. */
 @Command(
         name = "bench",
+        hidden = true,
         description = {
             "Benchmarks the simulator (for Orrery developers).",
             "",

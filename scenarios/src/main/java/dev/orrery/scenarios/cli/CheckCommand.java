@@ -87,7 +87,7 @@ final class CheckCommand extends Subcommand {
 
     @Option(
             names = "--json",
-            description = "Print the result as JSON instead of text. docs/histories.md describes the fields.")
+            description = "Print the result as JSON instead of text. docs/reference/json.md describes the fields.")
     private boolean json;
 
     @Mixin

@@ -76,7 +76,7 @@ final class ExportCommand extends Subcommand {
     private String target = ScenarioSource.STANDARD_INPUT;
 
     /** Accepts the name that {@code --out} had in 0.1.0. */
-    @Option(names = "--output", hidden = true)
+    @Option(names = "--output", hidden = true, paramLabel = "FILE", description = "An earlier name of --out.")
     void setTarget(String file) {
         target = file;
     }

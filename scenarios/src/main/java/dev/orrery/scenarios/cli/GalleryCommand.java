@@ -12,6 +12,7 @@ import picocli.CommandLine.Option;
 /** {@code orrery gallery}: regenerates the manual's screenshots and charts. */
 @Command(
         name = "gallery",
+        hidden = true,
         description = {
             "Regenerates the manual's images (for Orrery developers).",
             "",

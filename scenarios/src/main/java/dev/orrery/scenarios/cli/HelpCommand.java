@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         footer = {"%nExamples:%n", "  orrery help run", "  orrery help sweep merge", "  orrery help --man | man -l -"})
 final class HelpCommand extends Subcommand {
 
-    @Parameters(paramLabel = "COMMAND", description = "The command to describe. If omitted, all commands are listed.")
+    @Parameters(paramLabel = "COMMAND", description = "The command to describe. If omitted, the commands are listed.")
     private List<String> words = List.of();
 
     @Option(names = "--man", description = "Print the help for all commands as a man page.")

@@ -60,8 +60,9 @@ final class ListCommand extends Subcommand {
             completionCandidates = Kinds.class,
             paramLabel = "TOPIC|WORD",
             arity = "0..*",
-            description = "A topic: scenarios, studies, systems, workloads, checks, faults, measures, profiles, models,"
-                    + " formats or algorithms. Any other words are searched for in names and descriptions.")
+            description =
+                    "A topic: scenarios, studies, systems, workloads, checks, faults, metrics (or measures),"
+                            + " profiles, models, formats or algorithms. Any other words are searched for in names and descriptions.")
     private List<String> arguments = List.of();
 
     @Option(

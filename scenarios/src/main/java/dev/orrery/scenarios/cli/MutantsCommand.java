@@ -32,6 +32,7 @@ import picocli.CommandLine.Option;
 /** {@code orrery mutants}: tests whether the checks find the bugs planted in the algorithms. */
 @Command(
         name = "mutants",
+        hidden = true,
         description = {
             "Plants known bugs, and reports which of them the checks find.",
             "",

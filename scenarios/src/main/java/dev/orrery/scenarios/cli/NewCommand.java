@@ -46,7 +46,7 @@ final class NewCommand extends Subcommand {
     private Path folder = Path.of(".");
 
     /** Accepts the name that {@code --out} had in 0.1.0. */
-    @Option(names = "--dir", hidden = true)
+    @Option(names = "--dir", hidden = true, paramLabel = "DIR", description = "An earlier name of --out.")
     void setFolder(Path path) {
         folder = path;
     }

@@ -215,7 +215,7 @@ public final class Orrery {
 
     private static CommandSpec entry(Command command) {
         CommandSpec entry = CommandSpec.create();
-        entry.usageMessage().description(command.description());
+        entry.usageMessage().description(command.description()).hidden(command.hidden());
         return entry;
     }
 }

@@ -101,6 +101,9 @@ public final class WordExplanation {
         }
         Profile.explain(word).ifPresent(explanations::add);
         ScenarioReference.explain(word).forEach(text -> explanations.add(TextLayout.wrapAll(text, width)));
+        MetricRules.all().stream()
+                .filter(rules -> rules.words().contains(listed))
+                .forEach(rules -> explanations.add(rules.text(width)));
         return explanations;
     }
 
@@ -165,6 +168,7 @@ public final class WordExplanation {
             words.addAll(kind.descriptions().keySet());
         }
         words.addAll(ScenarioReference.paths());
+        MetricRules.all().forEach(rules -> words.addAll(rules.words()));
         return words;
     }
 }

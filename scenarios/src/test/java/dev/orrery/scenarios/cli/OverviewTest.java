@@ -37,13 +37,18 @@ final class OverviewTest {
     }
 
     @Test
-    void helpDescribesEveryCommandInOneLine() {
+    void helpDescribesEveryCommandForUsersInOneLine() {
+        List<String> forDevelopers = List.of("bench", "gallery", "mutants");
         List<String> lines = orrery("--help").out().lines().toList();
         lines.forEach(line -> assertTrue(line.length() <= 80, line));
         CommandLineRun.commands().getSubcommands().forEach((name, command) -> {
             String line = "  %-12s%s"
                     .formatted(name, command.getCommandSpec().usageMessage().description()[0]);
-            assertEquals(1, lines.stream().filter(line::equals).count(), line);
+            assertEquals(
+                    forDevelopers.contains(name) ? 0 : 1,
+                    lines.stream().filter(line::equals).count(),
+                    line);
+            assertTrue(orrery("help", name).out().startsWith("Usage: orrery " + name), name);
         });
     }
 

@@ -37,7 +37,7 @@ public final class OverrideOption {
             paramLabel = "FILE",
             description = "Read the settings of the scenario's product from its configuration file, such as"
                     + " etcd.conf.yml, sentinel.conf or patroni.yml, or from a Kubernetes manifest, Helm values, a"
-                    + " Compose file or a start command. Prints what it took. Can be repeated.")
+                    + " Compose file or a start command. Prints the settings that it uses. Can be repeated.")
     private List<Path> configurations = List.of();
 
     private ProductConfiguration configuration = ProductConfiguration.NONE;

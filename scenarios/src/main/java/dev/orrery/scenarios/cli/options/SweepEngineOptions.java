@@ -65,6 +65,6 @@ public final class SweepEngineOptions {
             }
         }
         throw new UsageException("this build does not include the engine '" + name + "'"
-                + (name.equals("spark") ? ": build with mvn -Pspark (see docs/sweeps.md)" : ""));
+                + (name.equals("spark") ? ": build with mvn -Pspark (see orrery help sweep)" : ""));
     }
 }

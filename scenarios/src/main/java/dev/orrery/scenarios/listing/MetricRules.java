@@ -1,0 +1,31 @@
+package dev.orrery.scenarios.listing;
+
+import dev.orrery.reports.text.TextFile;
+import dev.orrery.reports.text.TextLayout;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The exact counting rules for a group of metrics. They are a resource, so that they do not add to the download of the browser build.
+ *
+ * @param words the metrics and other words for which {@code orrery explain} shows the rules
+ * @param markdown paragraphs and lists
+ */
+public record MetricRules(String title, List<String> words, String markdown) {
+
+    /** Returns all groups, in the order of the reference page. */
+    public static List<MetricRules> all() {
+        String text = TextFile.resource(MetricRules.class, "metric-rules.txt").replace("\r\n", "\n");
+        return Stream.of(text.split("\n## ", -1))
+                .skip(1)
+                .map(section -> section.split("\n", 3))
+                .map(parts -> new MetricRules(parts[0], List.of(parts[1].split(" ", -1)), parts[2].strip()))
+                .toList();
+    }
+
+    /** Returns the rules for a terminal with the given number of columns. */
+    String text(int width) {
+        String unwrapped = markdown.replaceAll("(?<!\n)\n(?!\n|- ) *", " ");
+        return TextLayout.wrapAll(title + ":\n\n" + unwrapped + "\n", width);
+    }
+}

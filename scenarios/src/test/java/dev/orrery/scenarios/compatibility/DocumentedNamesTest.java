@@ -1,0 +1,170 @@
+package dev.orrery.scenarios.compatibility;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.orrery.reports.text.TextFile;
+import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
+import dev.orrery.scenarios.project.ProjectFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The reference has every released command, option, exit code, scenario key and JSON field. */
+final class DocumentedNamesTest {
+    /** Commands that print fields which the lists of the releases do not reach. */
+    private static final List<String> MORE_COMMANDS = List.of(
+            "run shedlock.yaml --seed 1 --out out/ --json",
+            "run slow-server.yaml --seed 1 --out out/ --json",
+            "run raft-reads-locally.yaml --seed 1 --out out/ --json",
+            "run paxos-promise-forgotten.yaml --seed 1 --scheduler exhaustive --timers 0 --out out/ --json",
+            "mutants --mutant P02 --seeds 1 --hunt --out out/ --json",
+            "mutants --family paxos --correct --seeds 1 --coverage --out out/ --json",
+            "report after.log.gz --threshold p99<1s --no-charts --out out/ --json",
+            "compare after.log.gz after.log.gz --out out/ --json",
+            "balance -n a,b,c -k keys.csv --replicas 2 --no-charts --out out/ --json",
+            "balance -n a,b,c -k after.log.gz --simulate --workers 4 --no-charts --out out/ --json");
+
+    private static final List<String> MORE_FILES = List.of(
+            "scenarios/library/locks/shedlock.yaml",
+            "scenarios/library/balancer/slow-server.yaml",
+            "scenarios/library/bugs/raft-reads-locally.yaml",
+            "scenarios/library/bugs/paxos-promise-forgotten.yaml",
+            "examples/latency/after.log.gz");
+
+    @Test
+    void releasedOptionsAndExitCodesAreInTheSectionOfTheirCommand() throws IOException {
+        NavigableMap<String, String> sections = new TreeMap<>();
+        for (String section : read("docs/reference/commands.md").split("\n## ", -1)) {
+            sections.put(section.substring(0, section.indexOf('\n')).replace("`", ""), section);
+        }
+        assertFalse(hasCommandLine(sections, "orrery walk"));
+        assertFalse(hasCommandLine(sections, "orrery run --shard VALUE"));
+        assertFalse(hasCommandLine(sections, "orrery run --color sometimes"));
+        assertFalse(hasCommandLine(sections, "orrery run exits with 5"));
+        assertEquals(
+                List.of(),
+                released("orrery ")
+                        .filter(line -> !hasCommandLine(sections, line))
+                        .toList());
+    }
+
+    @Test
+    void releasedKeysAndValuesAreInTheReference() throws IOException {
+        Set<String> documented = words(read("scenarios/REFERENCE.md")
+                + read("docs/reference/systems.md")
+                + read("docs/reference/checks.md")
+                + read("docs/reference/metrics.md"));
+        Set<String> missing = new TreeSet<>();
+        released("key ").forEach(line -> missing.addAll(words(line)));
+        assertTrue(missing.contains("election-timeout"));
+        missing.removeAll(documented);
+        assertEquals(Set.of(), missing);
+    }
+
+    @Test
+    @Tag("long")
+    void jsonPageHasTheReleasedAndTheCurrentFields(@TempDir Path directory) throws IOException {
+        Map<String, Set<String>> documents = new TreeMap<>();
+        for (Map.Entry<String, Set<String>> command : releasedFields().entrySet()) {
+            String[] words = command.getKey().split(" ", -1);
+            JsonNode json = run(words, Files.createTempDirectory(directory, words[0]));
+            String document =
+                    json.isArray() ? words[0] + " --json" : json.get("format").asString();
+            Set<String> fields = documents.computeIfAbsent(document, first -> new TreeSet<>());
+            fields.addAll(command.getValue());
+            fields.addAll(OfferedWordsTest.fields(json, ""));
+            fields.remove("");
+        }
+        JsonPage page = new JsonPage(read("docs/reference/json.md"));
+        List<String> problems = new ArrayList<>();
+        documents.forEach((document, fields) -> {
+            fields.stream()
+                    .filter(field -> !page.documents(document, field))
+                    .forEach(field -> problems.add(document + ": add " + field + " to json.md"));
+            page.paths(document).stream()
+                    .filter(field -> !fields.contains(field))
+                    .forEach(field -> problems.add(document + ": no command printed " + field));
+        });
+        assertEquals("", String.join("\n", problems));
+    }
+
+    @Test
+    void jsonFieldCountsOnlyInItsOwnDocumentAndRow() throws IOException {
+        JsonPage page = new JsonPage(read("docs/reference/json.md"));
+        assertTrue(page.documents("orrery-result", ".requests.neverSent"));
+        assertTrue(page.documents("orrery-result", ".system.options.anything"));
+        assertFalse(page.documents("orrery-result", ".system.anything"));
+        assertFalse(page.documents("orrery-result", ".operations.neverSent"));
+        assertFalse(page.documents("orrery-replay", ".requests"));
+    }
+
+    /** Returns whether the page has a line of {@code offered-words.txt}. The reverse order finds a subcommand before its parent. */
+    private static boolean hasCommandLine(NavigableMap<String, String> sections, String line) {
+        for (Map.Entry<String, String> section : sections.descendingMap().entrySet()) {
+            if ((line + " ").startsWith(section.getKey() + " ")) {
+                String rest = line.substring(section.getKey().length()).replace(" VALUE", "");
+                Set<String> wanted = words(rest.replace(" exits with", ""));
+                String start = rest.startsWith(" exits") ? "\\| \\d.*" : "\\| `.*";
+                return (section.getValue() + sections.get("Options of every command"))
+                        .lines()
+                        .anyMatch(row -> row.matches(start) && words(row).containsAll(wanted));
+            }
+        }
+        return false;
+    }
+
+    /** Returns the commands to run, each with the fields that it printed in any release. */
+    private static Map<String, Set<String>> releasedFields() {
+        Map<String, Set<String>> commands = new TreeMap<>();
+        MORE_COMMANDS.forEach(command -> commands.put(command, new TreeSet<>()));
+        for (String list : List.of("offered-fields.txt", "offered-fields-0.3.0.txt")) {
+            for (String paragraph : TextFile.resource(OfferedWords.class, list).split("\n\n", -1)) {
+                List<String> lines = paragraph.lines().toList();
+                commands.computeIfAbsent(lines.get(0), first -> new TreeSet<>()).addAll(lines.subList(1, lines.size()));
+            }
+        }
+        return commands;
+    }
+
+    private static JsonNode run(String[] words, Path directory) throws IOException {
+        ReleasedFiles files = ReleasedFiles.copy("v1-bb514a2f", directory);
+        for (String name : MORE_FILES) {
+            Path file = ProjectFiles.root().resolve(name);
+            Files.copy(file, directory.resolve(file.getFileName()));
+        }
+        Outcome outcome = files.run(words);
+        assertFalse(outcome.out().isEmpty(), outcome::err);
+        return JsonMapper.shared().readTree(outcome.out());
+    }
+
+    private static Stream<String> released(String start) {
+        return TextFile.resource(OfferedWords.class, "offered-words.txt")
+                .lines()
+                .filter(line -> line.startsWith(start));
+    }
+
+    private static Set<String> words(String text) {
+        Set<String> words = new TreeSet<>(List.of(text.split("[^\\w-]+", -1)));
+        words.remove("");
+        return words;
+    }
+
+    private static String read(String page) throws IOException {
+        return Files.readString(ProjectFiles.root().resolve(page)).replace("\r\n", "\n");
+    }
+}
