@@ -1,4 +1,4 @@
-// The data of figures. docs/articles.md explains how articles write it.
+// The data of figures. The module's README explains how articles write it.
 type Facts = Record<string, string | number>;
 type Condition = string | number | (string | number)[];
 type Conditions = Record<string, Condition>;

@@ -62,7 +62,7 @@ final class CloneTest {
 
     @Test
     void manualShowsTheTestedInstallCommand() throws IOException {
-        assertTrue(Files.readAllLines(ProjectFiles.root().resolve("docs/install.md"))
+        assertTrue(Files.readAllLines(ProjectFiles.root().resolve("docs/own-system.md"))
                 .contains(INSTALL));
     }
 

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The code of the page {@code testing.md}, which shows parts of this file. {@link TourTest} runs its tests, some of which must fail. */
+/** The code of the page {@code java.md}, which shows parts of this file. {@link TourTest} runs its tests, some of which must fail. */
 final class Tour {
     record Read(long key) implements Message {}
 
@@ -159,6 +159,7 @@ final class Tour {
         }
     }
 
+    /** Fails even without faults, because a client can read from a replica that has not received the write yet. */
     @SimulationTest
     void replicasAgree(Trial trial) {
         trial.servers(3, Replica::new)
@@ -207,6 +208,7 @@ final class Tour {
         }
     }
 
+    /** Fails because the network can deliver a request twice, and the counter does not detect duplicates. */
     @SimulationTest
     void everyVisitCountsOnce(Trial trial) {
         trial.servers(1, host -> new Counter())

@@ -7,50 +7,22 @@ import dev.orrery.junit.Launched;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The code on the page {@code testing.md} is that of {@link Tour}, and its tests pass or fail as the page says. */
+/** The tests of {@link Tour} pass or fail as {@code java.md} says. {@code ProgramsTest} compares the code on that page with its sources. */
 final class TourTest {
-    private static String page() throws IOException {
-        return Files.readString(Path.of("../../docs/testing.md"));
-    }
-
-    private static List<String> blocks(String language) throws IOException {
-        Matcher blocks =
-                Pattern.compile("(?ms)^```" + language + "\\n(.*?)^```").matcher(page());
-        return blocks.results().map(block -> block.group(1)).toList();
-    }
-
-    private static String withoutIndentation(String code) {
-        return code.lines().map(String::strip).collect(Collectors.joining("\n"));
-    }
-
     @Test
-    void theCodeOnThePageIsCompiled() throws IOException {
-        String source = withoutIndentation(Files.readString(Path.of("src/test/java/com/example/tour/Tour.java")));
-        for (String block : blocks("java")) {
-            assertTrue(source.contains(withoutIndentation(block)), () -> "not in Tour.java:\n" + block);
-        }
-    }
-
-    @Test
-    void thePomOnThePageIsThatOfTheExample() throws IOException {
-        assertEquals(
-                Files.readString(Path.of("../../examples/junit-store/pom.xml")),
-                blocks("xml").get(0));
-    }
-
-    @Test
-    void theOutputOnThePageIsThatOfTheFirstTest() throws IOException {
-        String expected = blocks("text").get(0).strip().replace("StoreTest", "Tour");
+    void thePageShowsTheOutputOfTheFirstTest() throws IOException {
+        Matcher block = Pattern.compile("(?s)void aReadSeesTheLastWrite.*?```text\\n(.*?)```")
+                .matcher(Files.readString(Path.of("../../docs/java.md")));
+        assertTrue(block.find(), "the page shows no output");
+        String expected = block.group(1).strip().replace("StoreTest", "Tour");
         String pattern = Pattern.quote(expected).replace("…", "\\E.*?\\Q");
         String printed = Launched.run(Tour.class, "aReadSeesTheLastWrite", "orrery.shrink", "60s")
                 .failure();

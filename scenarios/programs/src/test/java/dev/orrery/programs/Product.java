@@ -92,9 +92,10 @@ record Product(String name, Path source, List<String> artifacts) {
                 .group(1);
     }
 
-    /** Returns the first part of the comment at its class, as a link to the source from a page with this path to the project's root. */
-    String link(String root) throws IOException {
-        return "[" + find("^/\\*\\* (.+?): .+$") + "](" + root + ROOT.relativize(source) + ")";
+    /** Returns the first part of the comment at its class, as a link to the source from a page. */
+    String link(Path page) throws IOException {
+        return "[" + find("^/\\*\\* (.+?): .+$") + "]("
+                + page.resolveSibling("").relativize(source) + ")";
     }
 
     /** Returns the rest of this comment. */

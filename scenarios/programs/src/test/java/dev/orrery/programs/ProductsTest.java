@@ -18,7 +18,6 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -28,7 +27,8 @@ import org.junit.jupiter.api.TestFactory;
 @Tag("long")
 @Tag("programs")
 final class ProductsTest {
-    private static final Path PAGE = Path.of("../../docs/products.md");
+    private static final Path PRODUCTS = Path.of("../../examples/products/README.md");
+    private static final Path BUGS = Path.of("../../examples/known-bugs/README.md");
 
     private static final List<String> SEEDS = List.of("0", "1", "2");
     private static final String FAILED = "failed: ";
@@ -92,7 +92,8 @@ final class ProductsTest {
                     4 * runs.get(runs.size() - 1).classes() < runs.get(0).classes(),
                     () -> "the last seed must reuse most classes: " + runs);
             requireOn(
-                    PAGE, "| %s | %s | %s |".formatted(product.link("../"), product.version(), product.description()));
+                    PRODUCTS,
+                    "| %s | %s | %s |".formatted(product.link(PRODUCTS), product.version(), product.description()));
         });
     }
 
@@ -122,8 +123,8 @@ final class ProductsTest {
 
     /** Returns the fixed version, the seed and the description in a bug's row on the page. */
     private static List<String> row(Product bug) throws IOException {
-        String start = "| %s | %s | ".formatted(bug.link("../"), bug.version());
-        String row = Files.readAllLines(PAGE).stream()
+        String start = "| %s | %s | ".formatted(bug.link(BUGS), bug.version());
+        String row = Files.readAllLines(BUGS).stream()
                 .filter(line -> line.startsWith(start))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("no row starts with " + start));
@@ -137,17 +138,6 @@ final class ProductsTest {
 
     private static void assertPassed(Run run) {
         assertEquals(false, run.outcome().startsWith(FAILED), run::toString);
-    }
-
-    @Test
-    void theCodeOnThePageIsCompiled() throws IOException {
-        ProgramsTest.requireCode(
-                Path.of("../../docs/spring-boot.md"),
-                Path.of("../../examples/spring-boot/src/main/java/shop/Shop.java"),
-                Path.of("../../examples/spring-boot/src/test/java/shop/ShopTest.java"),
-                Path.of("../../examples/spring-boot/src/main/java/orders/Orders.java"),
-                Path.of("../../examples/spring-boot/src/test/java/orders/OrdersTest.java"),
-                Path.of("../../examples/spring-boot/src/main/java/outbox/Outbox.java"));
     }
 
     private static void requireOn(Path page, String row) throws IOException {

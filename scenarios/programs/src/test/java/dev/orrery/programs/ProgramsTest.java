@@ -121,27 +121,26 @@ final class ProgramsTest {
     @Test
     void theCodeOnThePageIsCompiled() throws IOException {
         requireCode(
-                Path.of("../../docs/programs.md"),
+                Path.of("../../docs/java.md"),
                 Path.of("../../examples/shedlock/src/test/java/ShedLockTest.java"),
                 Path.of("../../examples/spring-boot/src/test/java/shop/ShopJarIT.java"),
                 Path.of("src/test/java/com/example/SimTrials.java"),
-                Path.of("src/test/java/com/example/ProgramTrials.java"),
-                Path.of("src/test/java/com/example/KvClient.java"));
+                Path.of("../../examples/spring-boot/src/test/java/shop/ShopTest.java"),
+                Path.of("../junit/src/test/java/com/example/tour/Tour.java"));
     }
 
     @Test
-    void theCodeForRealServersIsCompiled() throws IOException {
-        Path example = Path.of("../../examples/real-servers/src/test/java");
+    void theCodeInTheExamplesIsCompiled() throws IOException {
         requireCode(
-                Path.of("../../docs/real-servers.md"),
-                Path.of("../../examples/shedlock/src/test/java/ShedLockTest.java"),
-                example.resolve("RedissonTest.java"),
-                example.resolve("CacheTest.java"),
-                example.resolve("shop/ShopTest.java"));
+                Path.of("../../examples/real-servers/README.md"),
+                Path.of("../../examples/real-servers/src/test/java/CacheTest.java"));
+        requireCode(
+                Path.of("../../examples/spring-boot/README.md"),
+                Path.of("../../examples/spring-boot/src/test/java/orders/OrdersTest.java"));
     }
 
     /** Checks that the code on a page is from these sources. */
-    static void requireCode(Path page, Path... sources) throws IOException {
+    private static void requireCode(Path page, Path... sources) throws IOException {
         StringBuilder all = new StringBuilder();
         for (Path source : sources) {
             all.append(Files.readString(source));

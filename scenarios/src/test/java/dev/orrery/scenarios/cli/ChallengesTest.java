@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command of each Fly.io challenge with correct nodes. The tutorial's wrong nodes run with the rest of the manual. */
+/** The command of each Fly.io challenge with correct nodes. The tutorial's wrong nodes run with the other examples. */
 @Tag("long")
 @Tag("maelstrom")
 final class ChallengesTest {
@@ -49,7 +49,7 @@ final class ChallengesTest {
 
     private static List<MatchResult> steps() throws IOException {
         List<MatchResult> steps = STEP.matcher(
-                        Files.readString(ProjectFiles.root().resolve("docs/challenges.md")))
+                        Files.readString(ProjectFiles.root().resolve("examples/maelstrom/README.md")))
                 .results()
                 .toList();
         assertEquals(14, steps.size());
@@ -117,7 +117,7 @@ final class ChallengesTest {
                         step.group(1),
                         () -> assertPasses(
                                 step.group(2),
-                                ProjectFiles.root().resolve(step.group(3)),
+                                ProjectFiles.root().resolve("examples/maelstrom/" + step.group(3)),
                                 step.group(4)
                                                 .replaceAll(
                                                         "--time-limit [0-9]+ --rate 1000", "--time-limit 2 --rate 1000")

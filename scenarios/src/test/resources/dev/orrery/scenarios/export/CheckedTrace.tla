@@ -2,6 +2,19 @@
 (* Raft, small: which steps a trace of RaftTrace may hold. It goes through the trace step by step and says at the end that *)
 (* it was accepted, or which step is none of Raft. The network is the set of all messages ever sent, so each may be lost,   *)
 (* late or doubled.                                                                                                          *)
+\*
+\* Trace is a sequence of records with these fields:
+\*   action      the action of raft.tla, such as Timeout or BecomeLeader
+\*   node, peer  the server that takes the step, and the other server involved or "Nil"
+\*   m           the message, with the fields of raft.tla, such as mtype and mterm
+\*   value       the value that a ClientRequest appends
+\*   time        the virtual time
+\*   currentTerm, state, votedFor, logLength, commitIndex: the server's state after the step
+\*
+\* A message carries at most one entry, and each effect of receiving it is a separate step. Configurations are ordinary values,
+\* and pre-vote messages are omitted. These actions are not in raft.tla: InstallSnapshot, StepDown, TimeoutNow, LearnTerm for a
+\* term from a pre-vote message, and Unexplained for any other change. The package algorithms.raft.specification lists the
+\* other differences.
 EXTENDS Integers, Sequences, FiniteSets, TLC, RaftTrace
 
 VARIABLES next, currentTerm, state, votedFor, log, commitIndex, votesGranted, matchIndex, messages, told

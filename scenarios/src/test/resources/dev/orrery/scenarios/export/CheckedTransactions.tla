@@ -1,6 +1,18 @@
 ------------------------- MODULE CheckedTransactions -------------------------
 (* Transaction commit, small: which steps a trace of TransactionTrace may have. It goes through the trace step by step and   *)
 (* prints at the end that it was accepted, or the first illegal step: its number, action, node, transaction and state.        *)
+\*
+\* Each step changes a transaction's state, initially working, at one resource manager. Trace is a sequence of records:
+\*   action       Prepare, Decide (commit or abort), or TMCommit when the coordinator decides to commit
+\*   node         the resource manager or the coordinator: a server, or a Raft group named after its first server
+\*   transaction  its number, in order of start time. Transactions[n] has its id, its start and the participants that it wrote to
+\*   state        the state after the step: prepared, committed or aborted
+\*   keys         the keys that it has written on this node. Each has the prepared transaction that holds the lock, that
+\*                transaction's intent, the committed value and the commit's timestamp. 0 means none
+\*   time         the virtual time
+\*
+\* raft-txn has TMCommit steps only if its time option is locks. The package algorithms.transaction.specification lists the
+\* differences from the published specifications.
 EXTENDS Integers, Sequences, TLC, TransactionTrace
 
 VARIABLES next, rmState, tmState, committedAt, contents
