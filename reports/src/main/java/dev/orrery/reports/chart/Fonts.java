@@ -1,6 +1,7 @@
 package dev.orrery.reports.chart;
 
 import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.sim.runtime.TemporaryFiles;
 import java.awt.Font;
 import java.awt.font.FontRenderContext;
 import java.io.File;
@@ -101,8 +102,7 @@ record Fonts(Font regular, Font strong) {
 
     private static Path temporary(String ending, RunFolder.Bytes content) {
         try {
-            Path file = Files.createTempFile("orrery-font", ending).toAbsolutePath();
-            file.toFile().deleteOnExit();
+            Path file = TemporaryFiles.create("font", ending);
             try (OutputStream out = Files.newOutputStream(file)) {
                 content.writeTo(out);
             }

@@ -15,6 +15,7 @@ final class OneWriterRules {
     /** Classes that write only temporary files, caches, simulated disks or Orrery's own jar. */
     private static final String NO_OUTPUT = String.join(
             "|",
+            "sim.runtime.TemporaryFiles",
             "reports.chart.Fonts",
             "scenarios.keys.KeyStore",
             "scenarios.export.TraceFormat",

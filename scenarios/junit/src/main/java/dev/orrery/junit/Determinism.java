@@ -7,6 +7,7 @@ import dev.orrery.scenarios.run.Recording;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.runtime.TemporaryFiles;
 import java.io.BufferedOutputStream;
 import java.io.OutputStream;
 import java.lang.reflect.Field;
@@ -27,7 +28,7 @@ final class Determinism {
      */
     static void check(TestMethod method, Seed seed, Progress progress) throws Throwable {
         RunOptions options = RunOptions.DEFAULT.paranoid(true).progress(progress);
-        Path trace = Files.createTempFile("orrery-", ".jsonl");
+        Path trace = TemporaryFiles.create("trace", ".jsonl");
         try {
             try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(trace), 1 << 16)) {
                 method.call(method.trial(seed, options.recording(new Recording.Stream(out, false, false))));

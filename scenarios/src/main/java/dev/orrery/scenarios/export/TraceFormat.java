@@ -8,6 +8,7 @@ import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.run.Recording;
 import dev.orrery.scenarios.run.RunOptions;
+import dev.orrery.sim.runtime.TemporaryFiles;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -38,7 +39,7 @@ record TraceFormat(TraceExporter exporter) implements RunFormat {
             write(recorded, run, out);
             return;
         }
-        Path temporary = Files.createTempFile("orrery", ".jsonl");
+        Path temporary = TemporaryFiles.create("trace", ".jsonl");
         try {
             try (OutputStream trace = new BufferedOutputStream(Files.newOutputStream(temporary))) {
                 run.again(RunOptions.DEFAULT.recording(new Recording.Stream(trace, true)));

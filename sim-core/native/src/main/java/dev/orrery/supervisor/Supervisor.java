@@ -1,6 +1,7 @@
 package dev.orrery.supervisor;
 
 import dev.orrery.sim.runtime.OutsideTheClockwork;
+import dev.orrery.sim.runtime.TemporaryFiles;
 import dev.orrery.sim.system.Binary;
 import dev.orrery.sim.system.SetupException;
 import dev.orrery.supervisor.Frame.Kind;
@@ -145,11 +146,10 @@ final class Supervisor implements AutoCloseable {
 
     private static synchronized Path executable() throws IOException {
         if (executable == null) {
-            Path file = Files.createTempFile(
+            Path file = TemporaryFiles.create(
                     "orrery-supervisor",
                     "",
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            file.toFile().deleteOnExit();
             String name = "aarch64".equals(System.getProperty("os.arch")) ? "supervisor-aarch64" : "supervisor-x86_64";
             try (InputStream in = Objects.requireNonNull(Supervisor.class.getResourceAsStream(name))) {
                 Files.write(file, in.readAllBytes());

@@ -1,5 +1,8 @@
 package dev.orrery.scenarios.bench;
 
+import dev.orrery.scenarios.folder.Draft;
+import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.OutputKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -62,16 +65,20 @@ final class ProcessWork implements Work {
     }
 
     private void runOne() {
-        try {
-            Path folder = Files.createTempDirectory("orrery-bench");
-            try {
-                start(folder);
-            } finally {
-                delete(folder);
-            }
+        try (Draft scratch = scratch()) {
+            start(scratch.path());
+        } catch (FolderException failed) {
+            throw new UncheckedIOException(new IOException(failed));
         } catch (IOException failed) {
             throw new UncheckedIOException("cannot run the program", failed);
         }
+    }
+
+    /** Returns a temporary directory that is also deleted after Ctrl-C, and deletes the directories of killed benchmarks. */
+    static Draft scratch() throws FolderException {
+        Draft draft = Draft.begin(Path.of(System.getProperty("java.io.tmpdir"), "orrery-bench"), OutputKind.RUN);
+        draft.check(List.of());
+        return draft;
     }
 
     private void start(Path folder) throws IOException {

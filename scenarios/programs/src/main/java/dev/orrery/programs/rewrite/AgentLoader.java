@@ -46,7 +46,9 @@ final class AgentLoader {
             command.environment().remove("JAVA_TOOL_OPTIONS");
             command.environment().remove("JDK_JAVA_OPTIONS");
             Process loader = command.redirectErrorStream(true).start();
-            return new String(loader.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+            String refusal = new String(loader.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+            ProgramAgent.unlink(jar);
+            return refusal;
         } catch (IOException | URISyntaxException failed) {
             return failed.toString();
         }

@@ -68,7 +68,9 @@ public final class ProgramAgent {
                     "orrery: simulated programs are tested on JDK 21 and 25, and may behave differently on JDK "
                             + Runtime.version().feature());
         }
-        instrumentation.appendToBootstrapClassLoaderSearch(new JarFile(hooks().toFile()));
+        Path jar = hooks();
+        instrumentation.appendToBootstrapClassLoaderSearch(new JarFile(jar.toFile()));
+        unlink(jar);
         // The class is not initialized yet, since it needs the packages that are opened here.
         Module hooks =
                 Class.forName("dev.orrery.programs.hook.Hooks", false, null).getModule();
@@ -139,6 +141,15 @@ public final class ProgramAgent {
                             : "the agent for simulated programs could not be loaded (" + refusal
                                     + "): add -javaagent:…/orrery-programs.jar to the JVM options (in Maven, to"
                                     + " Surefire's argLine)");
+        }
+    }
+
+    /** Deletes a jar that the JVM has already opened, because a test JVM that is halted deletes nothing at exit. */
+    static void unlink(Path jar) {
+        try {
+            Files.delete(jar);
+        } catch (IOException inUse) {
+            // Windows cannot delete an open file.
         }
     }
 
