@@ -7,7 +7,7 @@ public enum StandingCheck {
     /** Runs in scenarios with a heal. */
     AVAILABILITY(
             "availability",
-            "After the heal, operations complete again within 'heal: converge-within', and continue to complete."
+            "After the heal, operations of each type complete again within 'heal: converge-within', and continue to complete."
                     + " Runs in scenarios with a heal. A violation reports how long clients waited and, if the"
                     + " system can determine it, the reason: no leader, a pending request, or a lagging replica."),
     /** Runs in scenarios with a heal, if the system guarantees convergence. */

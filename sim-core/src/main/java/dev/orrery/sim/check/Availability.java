@@ -11,7 +11,8 @@ import java.util.List;
  * Checks that clients are answered within a bound once the faults are healed, and until the end of the run.
  *
  * <p>A system that never answers violates no safety property; this liveness check finds it. Any of the {@link Outages} after the
- * heal that lasts longer than the bound is a violation, reported with the reason that the system itself gives.
+ * heal that lasts longer than the bound is a violation, reported with the reason that the system itself gives. So is an {@link
+ * OperationOutage}, in which only one operation type does not recover.
  */
 public final class Availability implements HistoryCheck {
     private static final String NAME = "availability";
@@ -57,7 +58,11 @@ public final class Availability implements HistoryCheck {
         List<Outage> outages = Outages.between(requests, healedAt, endedAt);
         for (Outage outage : outages) {
             if (outage.length() > convergeWithin) {
-                return stalled(outage);
+                return stalled(
+                        "no client got a response",
+                        outage,
+                        outage.answered() ? "" : " (then clients stopped waiting)",
+                        oldestWaiting(outage));
             }
         }
         String heal = "the heal at " + Durations.format(healedAt);
@@ -70,6 +75,22 @@ public final class Availability implements HistoryCheck {
                     NAME,
                     "no client got a response after " + heal + ", but clients waited for only "
                             + Durations.brief(first.length()) + " of the " + allowed());
+        }
+        List<OperationOutage> partial = OperationOutage.find(requests, history, healedAt, convergeWithin, endedAt);
+        for (OperationOutage each : partial) {
+            if (each.isCertain()) {
+                return stalled(
+                        "no " + each.name() + " operation succeeded",
+                        each.outage(),
+                        "",
+                        List.of(each.missed().get(0).index()));
+            }
+        }
+        if (!partial.isEmpty()) {
+            return CheckResult.inconclusive(
+                    NAME,
+                    "no " + partial.get(0).name() + " operation succeeded after " + heal + ", but its "
+                            + partial.get(0).missed().size() + " failures may be chance");
         }
         List<Outage> later = outages.subList(1, outages.size());
         boolean isQuiet = first.from() - healedAt > convergeWithin;
@@ -86,16 +107,16 @@ public final class Availability implements HistoryCheck {
                         + allowed());
     }
 
-    private CheckResult stalled(Outage outage) {
+    private CheckResult stalled(String what, Outage outage, String ending, List<Integer> operations) {
         String why = reason.between(outage.from(), outage.to());
         return CheckResult.fail(
                 NAME,
-                "no client got a response from " + Durations.format(outage.from()) + " to "
+                what + " from " + Durations.format(outage.from()) + " to "
                         + Durations.format(outage.to())
-                        + (outage.answered() ? "" : " (then clients stopped waiting)")
+                        + ending
                         + ", which is longer than the " + allowed() + " after the heal at "
                         + Durations.format(healedAt) + ": " + (why == null ? "the system gives no reason" : why),
-                oldestWaiting(outage));
+                operations);
     }
 
     private String allowed() {

@@ -6,9 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.orrery.sim.check.CheckResult.Outcome;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.HistoryRequests;
+import dev.orrery.sim.history.Keyword;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AvailabilityTest {
     private static final long MILLI = 1_000_000;
@@ -132,6 +136,64 @@ class AvailabilityTest {
         assertThrows(IllegalArgumentException.class, () -> new Availability(-1, 1, 10, none, List.of()));
         assertThrows(IllegalArgumentException.class, () -> new Availability(5, 1, 4, none, List.of()));
         assertThrows(IllegalArgumentException.class, () -> new Availability(5, 0, 6, none, List.of()));
+    }
+
+    @Test
+    void writesThatDoNotRecoverAreAViolation() {
+        load("write", 1, 100, at -> at >= 50_000);
+
+        assertEquals(
+                CheckResult.fail(
+                        "availability",
+                        "no write operation succeeded from 50s to 59.91s, which is longer than the 5s allowed after the heal at 50s: no leader",
+                        List.of(201)),
+                check());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "write, 100, 54000, PASS",
+        "write, 100, 56000, FAIL",
+        "cas, 100, 60000, PASS",
+        "try, 100, 60000, PASS",
+        "write, 5000, 60000, PASS",
+        "write, 2500, 60000, INCONCLUSIVE"
+    })
+    void verdictDependsOnTheOperationAndItsFailures(
+            String name, int everyMillis, int recoveryMillis, Outcome expected) {
+        load(name, 1, everyMillis, at -> at >= 50_000 && at < recoveryMillis);
+
+        assertEquals(expected, check().outcome());
+    }
+
+    @Test
+    void operationThatUsuallyFailsPasses() {
+        load("transfer", 1, 500, at -> at % 7000 != 2000);
+
+        assertEquals(Outcome.PASS, check().outcome());
+    }
+
+    @Test
+    void readOnlyTransactionsDoNotHideAnOutageOfWrites() {
+        load("txn", List.of(List.of(new Keyword("append"), 1L, 1L)), 100, at -> at >= 50_000);
+
+        assertEquals(Outcome.FAIL, check().outcome());
+    }
+
+    /** Adds successful read-only transactions from 40 s to the end, and another operation that fails at some times in milliseconds. */
+    private void load(String name, Object input, int everyMillis, IntPredicate fails) {
+        for (int at = 40_000; at < 60_000; at += 100) {
+            long now = at * MILLI;
+            history.ok(history.invoke(0, "txn", null, List.of(List.of(new Keyword("r"), 1L, 0L)), now, now), null, now);
+            if (at % everyMillis == 0) {
+                int operation = history.invoke(1, name, "x", input, now, now);
+                if (fails.test(at)) {
+                    history.fail(operation, "rejected", now + 10 * MILLI);
+                } else {
+                    history.ok(operation, null, now + 10 * MILLI);
+                }
+            }
+        }
     }
 
     private CheckResult check() {
