@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param events the faults, crashes, restarts and elections around it, in the order of time
  */
 public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, List<Event> events) {
-    private static final int MAX_OPERATIONS = 3;
+    static final int MAX_OPERATIONS = 3;
 
     /** The maximum number of requests that are listed for an operation: the first ones and the last. */
     private static final int MAX_REQUESTS = 5;
@@ -115,7 +116,15 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
             return new SlowOperations(
                     outage,
                     operations.stream().map(this::waiting).toList(),
-                    events(from, to, outage == null ? List.of() : outage.faults()));
+                    events(from, to, outage == null ? activeAt(from) : outage.faults()));
+        }
+
+        private List<String> activeAt(long time) {
+            return run.result().plan().steps().stream()
+                    .filter(fault ->
+                            fault.at() <= time && Objects.requireNonNullElse(fault.until(), Long.MAX_VALUE) > time)
+                    .map(fault -> fault.id())
+                    .toList();
         }
 
         private long end(Operation operation) {
@@ -160,7 +169,7 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
                 } else if (trace.kind(event) == TraceKind.RECV && isClient) {
                     Long request = unanswered.remove(trace.peer(event));
                     if (request != null) {
-                        results.put(request, answer(event));
+                        results.put(request, answer(request, event));
                     }
                 }
             }
@@ -171,11 +180,11 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
         }
 
         /** Returns a received message as it is described in the trace, without empty fields: {@code ClientReply {"status":"OK"}}. */
-        private String answer(long event) {
+        private String answer(long request, long event) {
             String words = trace.words(event);
             String received = " receives ";
             int begin = words.indexOf(received) + received.length();
-            return "response after " + Durations.brief(trace.time(event) - trace.time(trace.message(event))) + ": "
+            return "response after " + Durations.brief(trace.time(event) - trace.time(request)) + ": "
                     + EMPTY_FIELD
                             .matcher(words.substring(begin, words.lastIndexOf(" from ")))
                             .replaceAll("");

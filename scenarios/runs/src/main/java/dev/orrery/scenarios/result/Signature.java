@@ -60,6 +60,14 @@ public record Signature(String check, String shape) implements Comparable<Signat
         return new Signature(CRASH, MessageShape.of(thrown));
     }
 
+    /** Returns the thresholds that a run missed besides this failure. */
+    public List<Threshold> otherMisses(RunResult result) {
+        return result.thresholds().stream()
+                .filter(threshold -> threshold.verdict() == Verdict.FAIL
+                        && !equals(new Signature(threshold.name(), NOT + threshold.limit())))
+                .toList();
+    }
+
     /** Returns whether an exception ended the run. Its cause need not occur again. */
     public boolean isCrash() {
         return check.equals(CRASH);

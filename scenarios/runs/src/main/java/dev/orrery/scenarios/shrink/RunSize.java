@@ -1,15 +1,15 @@
 package dev.orrery.scenarios.shrink;
 
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.result.ExecutedPlan;
+import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.run.FinishedRun;
-import dev.orrery.sim.fault.PlannedFault;
-import dev.orrery.sim.fault.ProcessFault;
 import dev.orrery.sim.random.Distribution;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
-import dev.orrery.sim.time.DurationRange;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The size of a failing run, in numbers of things that its reader has to understand.
@@ -19,9 +19,9 @@ import java.util.Map;
  * @param servers the number of servers at the beginning
  * @param clients the number of clients
  * @param operations the number of operations
- * @param keys the number of keys
+ * @param keys the number of keys; 0 if the workload ignores that number
  * @param faults the number of executed faults
- * @param faultNanos the total virtual time of all faults that end, in nanoseconds
+ * @param faultNanos the virtual time during which at least one fault was active, in nanoseconds
  * @param explicitDeliveries the number of messages whose delivery the scenario defines
  * @param randomDeliveries the number of messages whose delivery is random
  * @param options the number of options with another value than the default
@@ -56,11 +56,11 @@ public record RunSize(
                 scenario.system().nodes().size(),
                 scenario.workload().load().clients(),
                 run.history().size(),
-                scenario.workload().keys().count(),
+                scenario.workload().provider().ignoredKeys().contains("keys")
+                        ? 0
+                        : scenario.workload().keys().count(),
                 run.executedScenario().faults().faults().size(),
-                run.executedScenario().faults().faults().stream()
-                        .mapToLong(RunSize::nanos)
-                        .sum(),
+                faultNanos(run.result()),
                 explicit.size(),
                 random,
                 chosen(scenario.system().provider().options(), scenario.system().options())
@@ -69,12 +69,16 @@ public record RunSize(
                                 scenario.workload().options()));
     }
 
-    private static long nanos(PlannedFault planned) {
-        DurationRange length =
-                planned.fault().action() instanceof ProcessFault.Shutdown shutdown && shutdown.restartAfter() != null
-                        ? shutdown.restartAfter()
-                        : planned.length();
-        return length == null ? 0 : length.max();
+    private static long faultNanos(RunResult result) {
+        long end = result.extent().virtualNanos();
+        long total = 0;
+        long countedUntil = 0;
+        for (ExecutedPlan.Step fault : result.plan().steps()) {
+            long until = Math.min(end, Objects.requireNonNullElse(fault.until(), end));
+            total += Math.max(0, until - Math.max(countedUntil, fault.at()));
+            countedUntil = Math.max(countedUntil, until);
+        }
+        return total;
     }
 
     /** Returns whether loss, duplicates or latencies are random. */

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.shrink;
 
+import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.Subject;
@@ -21,6 +22,7 @@ import java.util.List;
  * @param atFixedPoint whether no reduction makes the case smaller; false if the budget was spent before this was known
  * @param original the scenario that was shrunk
  * @param originalSeed the seed with which it failed
+ * @param otherMisses the other thresholds that the original run missed, which shrinking does not preserve
  */
 public record ShrinkResult(
         Signature signature,
@@ -33,11 +35,13 @@ public record ShrinkResult(
         int runs,
         boolean atFixedPoint,
         Subject original,
-        Seed originalSeed) {
+        Seed originalSeed,
+        List<RunResult.Threshold> otherMisses) {
 
-    /** Keeps a copy of the list. */
+    /** Keeps copies of the lists. */
     public ShrinkResult {
         steps = List.copyOf(steps);
+        otherMisses = List.copyOf(otherMisses);
     }
 
     /**

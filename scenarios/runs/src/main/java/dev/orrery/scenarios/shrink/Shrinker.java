@@ -203,6 +203,7 @@ public final class Shrinker {
                 oracle.runs(),
                 !oracle.endedEarly(),
                 original,
-                seed);
+                seed,
+                oracle.wanted().otherMisses(first.result()));
     }
 }

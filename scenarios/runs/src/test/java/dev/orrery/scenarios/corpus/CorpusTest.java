@@ -68,7 +68,8 @@ final class CorpusTest {
                 one.runs(),
                 one.atFixedPoint(),
                 one.original(),
-                one.originalSeed());
+                one.originalSeed(),
+                one.otherMisses());
         corpus.save(one, "brittle");
         corpus.save(other, "brittle");
         assertEquals(2, corpus.files().size());

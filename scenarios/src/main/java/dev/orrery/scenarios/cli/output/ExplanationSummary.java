@@ -119,6 +119,11 @@ public final class ExplanationSummary {
         TextLayout.wrapAll(verbose || verdict == null ? explanation.meaning() : "", width - 6)
                 .lines()
                 .forEach(line -> lines.add(INDENT.repeat(3) + symbols.faint(line)));
+        for (RunResult.Threshold other : explanation.signature().otherMisses(result)) {
+            lines.add(INDENT + symbols.fail() + " " + other.name() + "  " + RunWording.measured(other));
+            lines.add(INDENT.repeat(3) + "also missed, but not explained here"
+                    + (verdict == null ? ": to explain it, list it first under thresholds" : ""));
+        }
     }
 
     /** Returns the value of a missed threshold, or the duration of the outage. */
@@ -133,8 +138,8 @@ public final class ExplanationSummary {
                         + (outage.reason().isEmpty() ? "" : ":\n" + outage.reason())
                         + (outage.end().isEmpty() ? "" : "\nended " + outage.end());
         return result.thresholds().stream()
-                .filter(threshold ->
-                        threshold.name().equals(explanation.signature().check()))
+                .filter(threshold -> threshold.verdict() == Verdict.FAIL
+                        && threshold.name().equals(explanation.signature().check()))
                 .findFirst()
                 .map(threshold -> RunWording.measured(threshold) + "\n" + unavailable)
                 .orElse(unavailable);

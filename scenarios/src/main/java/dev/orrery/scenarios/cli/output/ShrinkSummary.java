@@ -4,6 +4,8 @@ import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
+import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.shrink.RunSize;
 import dev.orrery.scenarios.shrink.ShrinkResult;
 import dev.orrery.sim.random.Seed;
@@ -35,6 +37,11 @@ public record ShrinkSummary(String scenario, ShrinkResult shrunk, Path file) {
         lines.add(symbols.strong(scenario) + "  seed " + seed.brief()
                 + (seed.equals(shrunk.seed()) ? "" : "; the smallest case has a different seed"));
         lines.add("  " + symbols.fail() + " " + shrunk.signature());
+        for (RunResult.Threshold other : shrunk.otherMisses()) {
+            boolean isKept = Signature.fails(shrunk.run().result(), other.name());
+            lines.add("  " + symbols.fail() + " " + other.name() + ": also misses the limit " + other.limit()
+                    + (isKept ? ", before and after shrinking" : ", but only before shrinking"));
+        }
         lines.addAll(
                 shrunk.run().result().hasServices()
                         ? ScenarioWriter.faults(shrunk.subject().scenario().faults())
@@ -50,6 +57,13 @@ public record ShrinkSummary(String scenario, ShrinkResult shrunk, Path file) {
     }
 
     private String reduction() {
+        RunSize before = shrunk.before();
+        RunSize after = shrunk.after();
+        // With fewer faults, clients can complete more operations, and each operation is a decision.
+        if (after.decisions() > before.decisions() && !shrunk.run().result().hasServices()) {
+            return Format.count(before.faults(), "fault") + " in " + Durations.brief(before.durationNanos()) + " to "
+                    + after.faults() + " in " + Durations.brief(after.durationNanos());
+        }
         return shrunk.run().result().hasServices()
                 ? Format.count(shrunk.before().faults(), "fault") + " to "
                         + shrunk.after().faults()
@@ -58,7 +72,8 @@ public record ShrinkSummary(String scenario, ShrinkResult shrunk, Path file) {
     }
 
     private List<String> table(StatusSymbols symbols) {
-        List<List<String>> rows = rows();
+        List<List<String>> rows = new ArrayList<>(rows());
+        rows.remove(row("keys", 0, 0));
         List<String> lines = new ArrayList<>(TextLayout.table(List.of("", "before", "after"), rows, 1));
         for (int i = 0; i < rows.size(); i++) {
             if (rows.get(i).get(1).equals(rows.get(i).get(2))) {

@@ -1,0 +1,90 @@
+package dev.orrery.scenarios.cli;
+
+import static dev.orrery.scenarios.cli.CommandLineRun.orrery;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests with seed 1 what {@code explain} and {@code shrink} say about missed thresholds. */
+final class MissedThresholdsTest {
+
+    /** The kill causes the slowest requests, and the delay raises the median. */
+    private static final String TWO_CAUSES = """
+            name: causes
+            system: {name: raft-kv, nodes: 3}
+            duration: 15s
+            warm-up: 1s
+            workload: {name: register, clients: 20, rate: 30/s}
+            faults:
+              - {kill: {target: {role: leader}, restart-after: 1s}, at: 2s}
+              - {delay: 20ms, at: 5s, for: 10s}
+            """;
+
+    private static final String BOTH = "thresholds: {op-latency.p50: '< 30ms', op-latency.p99: '< 300ms'}";
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    @Test
+    void medianIsExplainedByTypicalRequests() throws IOException {
+        String out = orrery("explain", file(TWO_CAUSES + BOTH), "--seed", "1").out();
+        assertTrue(out.contains("to n3: response after 57.3ms"), out);
+        assertTrue(out.contains("5s  fault f2, delay"), out);
+        assertFalse(out.contains("lost: down"), out);
+        assertTrue(out.contains("limit < 300ms\n      also missed"), out);
+    }
+
+    @Test
+    void tailIsExplainedBySlowRequests() throws IOException {
+        String out = orrery("explain", file(TWO_CAUSES + BOTH.replace("30ms", "1s")), "--seed", "1")
+                .out();
+        assertTrue(out.contains("lost: down"), out);
+        assertFalse(out.contains("also missed"), out);
+    }
+
+    @Test
+    void shrinkReportsTheMissThatItLost() throws IOException {
+        String out = shrink(TWO_CAUSES + BOTH);
+        assertTrue(out.contains("op-latency.p99: also misses the limit < 300ms, but only before shrinking"), out);
+        assertTrue(out.contains("keys 16 16"), out);
+    }
+
+    @Test
+    void sizeOfALockRunCountsAPermanentKillAndNoKeys() throws IOException {
+        String out = shrink("""
+                name: lock
+                system: {name: raft-lock, nodes: 3}
+                duration: 20s
+                warm-up: 1s
+                workload: {name: critical-section, clients: 3}
+                faults:
+                  - {kill: {target: {mode: all}, restart-after: 5s}, at: 2s}
+                  - {kill: {target: {mode: all}}, at: 17s}
+                thresholds: {unavailable: {limit: "< 2s", from: 15s, until: 20s}}
+                """);
+        assertTrue(out.contains("time with faults 8s 2s"), out);
+        assertTrue(out.contains("SHRUNK 2 faults in 20s to 1 in 19s"), out);
+        assertFalse(out.contains("keys"), out);
+    }
+
+    private String shrink(String scenario) throws IOException {
+        return orrery(
+                        "shrink",
+                        file(scenario),
+                        "--seed",
+                        "1",
+                        "--out",
+                        directory.resolve("small.yaml").toString())
+                .out()
+                .replaceAll(" +", " ");
+    }
+
+    private String file(String scenario) throws IOException {
+        return Files.writeString(directory.resolve("s.yaml"), scenario).toString();
+    }
+}
