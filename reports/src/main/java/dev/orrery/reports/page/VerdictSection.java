@@ -15,6 +15,7 @@ import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.result.ZoneOutages;
 import dev.orrery.sim.history.Operation;
+import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.time.Durations;
 import java.util.Comparator;
 import java.util.List;
@@ -209,13 +210,7 @@ final class VerdictSection {
                     Format.count(requests.counts().due()),
                     (requests.from() > 0 ? "after the warm-up: " : "") + RequestFigures.describe(requests.counts()));
         }
-        requests.latency(LatencyFigures.ALL)
-                .ifPresent(all -> tile(
-                        page,
-                        "median latency",
-                        Format.duration(all.p50()),
-                        "p99 " + Format.duration(all.p99())
-                                + (requests.isComplete() ? "" : ", of successful requests")));
+        requests.latency(LatencyFigures.ALL).ifPresent(all -> latencyTile(page, result, all));
         tile(
                 page,
                 "faults",
@@ -230,6 +225,22 @@ final class VerdictSection {
                 .close()
                 .close();
         page.close().line();
+    }
+
+    private static void latencyTile(Markup page, RunResult result, LatencyFigures all) {
+        if (result.latency().isEmpty()) {
+            tile(page, "median latency", "–", "no request succeeded");
+            return;
+        }
+        RequestCounts counts = result.requests().counts();
+        String caveat =
+                2 * (counts.ok() + counts.late()) < counts.decided() ? ", but most requests did not succeed" : "";
+        tile(
+                page,
+                "median latency",
+                Format.duration(all.p50()),
+                "p99 " + Format.duration(all.p99())
+                        + (result.requests().isComplete() ? caveat : ", of successful requests"));
     }
 
     private static String nodes(RunResult result) {

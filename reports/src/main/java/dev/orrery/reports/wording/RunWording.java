@@ -12,7 +12,6 @@ import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.result.ZoneFigures;
 import dev.orrery.sim.exhibit.JobRuns;
-import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -143,21 +142,28 @@ public final class RunWording {
 
     /** Returns a table of what the clients of each zone experienced. */
     public static Table zones(RunResult result) {
+        List<String> outcomes = new ArrayList<>(List.of("ok", "late", "failed", "unknown", "never sent"));
+        for (String rare : List.of("late", "never sent")) {
+            if (result.requests().counts().byOutcome().getOrDefault(rare, 0L) == 0) {
+                outcomes.remove(rare);
+            }
+        }
         List<List<String>> rows = new ArrayList<>();
         for (ZoneFigures zone : result.zones()) {
             LatencyFigures latency = zone.requests().latency(LatencyFigures.ALL).orElse(null);
-            RequestCounts counts = zone.requests().counts();
-            rows.add(List.of(
+            Map<String, Long> counts = zone.requests().counts().byOutcome();
+            List<String> row = new ArrayList<>(List.of(
                     zone.zone(),
                     Format.count(zone.clients()),
                     latency == null ? "-" : Durations.brief(latency.p50()),
-                    latency == null ? "-" : Durations.brief(latency.p99()),
-                    Format.count(counts.ok()),
-                    Format.count(counts.failedOrLate()),
-                    Format.count(counts.unknown()),
-                    zone.longestOutage() == 0 ? "-" : Durations.brief(zone.longestOutage())));
+                    latency == null ? "-" : Durations.brief(latency.p99())));
+            outcomes.forEach(outcome -> row.add(Format.count(counts.getOrDefault(outcome, 0L))));
+            row.add(zone.longestOutage() == 0 ? "-" : Durations.brief(zone.longestOutage()));
+            rows.add(row);
         }
-        List<String> heading = List.of("zone", "clients", "p50", "p99", "ok", "failed", "unknown", "unavailable");
+        List<String> heading = new ArrayList<>(List.of("zone", "clients", "p50", "p99"));
+        heading.addAll(outcomes);
+        heading.add("unavailable");
         return new Table("zones", "By client zone", heading, rows);
     }
 }

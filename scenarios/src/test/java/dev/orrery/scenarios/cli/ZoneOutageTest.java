@@ -55,6 +55,26 @@ final class ZoneOutageTest {
                 report("  - {kill: {target: {mode: majority}}, at: 1500ms}\n").contains("did not recover"));
     }
 
+    @Test
+    void summaryDescribesTheOutageOfTheZoneAndItsLateRequests() throws IOException {
+        Path scenario = Files.writeString(directory.resolve("s.yaml"), SCENARIO);
+        String summary = orrery("run", scenario.toString(), "--out", directory.toString())
+                .out();
+        assertTrue(summary.contains("unavailable 1.6s starting at 2s for clients in zone a, during f1"), summary);
+        assertTrue(summary.contains("ok  late  failed  unknown"), summary);
+    }
+
+    @Test
+    void longerOutageAtAnotherTimeDoesNotHideTheOutageOfTheZone() throws IOException {
+        assertTrue(report("  - {kill: {target: {mode: all}}, at: 4100ms}\n").contains("at 2s for clients in zone a"));
+    }
+
+    @Test
+    void deadClusterHasNoMedianLatency() throws IOException {
+        assertFalse(report("").contains(">no request succeeded<"));
+        assertTrue(report("  - {kill: {target: {mode: all}}, at: 0s}\n").contains(">no request succeeded<"));
+    }
+
     private String report(String more) throws IOException {
         return Files.readString(run(more).resolve("report.html"));
     }

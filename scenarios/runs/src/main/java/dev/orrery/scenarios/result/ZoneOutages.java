@@ -22,12 +22,17 @@ public final class ZoneOutages {
                         outage.operations()));
     }
 
-    /** Returns the outages of a run, and those outages of zones that were noticeably longer than all of these. */
+    /** Returns the outages of a run, and each zone outage that was noticeably longer than the run's outages at that time. */
     public static List<Outage> andOverall(RunResult result) {
-        long longest = result.outages().stream().mapToLong(Outage::length).max().orElse(0);
         Stream<Outage> longer = result.zones().stream()
                 .flatMap(zone -> in(result, zone.zone()))
-                .filter(outage -> outage.length() >= longest + ZoneFigures.MIN_OUTAGE_NANOS);
+                .filter(outage -> result.outages().stream().noneMatch(overall -> covers(overall, outage)));
         return Stream.concat(result.outages().stream(), longer).toList();
+    }
+
+    private static boolean covers(Outage overall, Outage ofZone) {
+        return overall.from() < ofZone.to()
+                && ofZone.from() < overall.to()
+                && ofZone.length() < overall.length() + ZoneFigures.MIN_OUTAGE_NANOS;
     }
 }

@@ -18,6 +18,7 @@ import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.RunResult.Extent;
 import dev.orrery.scenarios.result.RunResult.Goal;
 import dev.orrery.scenarios.result.ZoneFigures;
+import dev.orrery.scenarios.result.ZoneOutages;
 import dev.orrery.sim.exhibit.LoadBalance;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.time.Durations;
@@ -75,24 +76,27 @@ final class MetricSummary {
     }
 
     private void addOutages() {
-        List<Outage> longest = result.outages().stream()
+        List<Outage> longest = ZoneOutages.andOverall(result).stream()
                 .sorted(Comparator.comparingLong(Outage::length).reversed())
                 .toList();
-        longest.stream()
-                .limit(MAX_LISTED)
-                .sorted(Comparator.comparingLong(Outage::from))
-                .forEach(outage -> {
-                    addFigure(
-                            "unavailable", Durations.brief(outage.length()) + RunWording.circumstances(result, outage));
-                    if (outage.equals(longest.get(0)) && !outage.reason().isEmpty()) {
-                        addFigure("", outage.reason());
-                    }
-                });
-        if (longest.size() > MAX_LISTED) {
+        List<Outage> listed = new ArrayList<>(longest.subList(0, Math.min(MAX_LISTED, longest.size())));
+        // The verdict reports this outage, so the outages of zones must not displace it.
+        Optional<Outage> overall = result.outages().stream().max(Comparator.comparingLong(Outage::length));
+        overall.filter(outage -> !listed.contains(outage)).ifPresent(listed::add);
+        List<Outage> others =
+                longest.stream().filter(outage -> !listed.contains(outage)).toList();
+        listed.stream().sorted(Comparator.comparingLong(Outage::from)).forEach(outage -> {
+            addFigure("unavailable", Durations.brief(outage.length()) + RunWording.circumstances(result, outage));
+            if ((outage.equals(longest.get(0)) || overall.equals(Optional.of(outage)))
+                    && !outage.reason().isEmpty()) {
+                addFigure("", outage.reason());
+            }
+        });
+        if (!others.isEmpty()) {
             addFigure(
                     "",
-                    "and " + Format.count(longest.size() - MAX_LISTED, "more outage") + " of at most "
-                            + Durations.brief(longest.get(MAX_LISTED).length()));
+                    "and " + Format.count(others.size(), "more outage") + " of at most "
+                            + Durations.brief(others.get(0).length()));
         }
     }
 
@@ -104,7 +108,8 @@ final class MetricSummary {
                         + (requests.from() > 0 ? " due after the warm-up: " : " due: ")
                         + RequestFigures.describe(requests.counts()));
         Optional<String> latency = requests.latency(LatencyFigures.ALL).map(MetricSummary::percentiles);
-        latency.ifPresent(all -> addFigure("latency", all));
+        latency.ifPresent(all -> addFigure(
+                "latency", all + (result.latency().isEmpty() ? "  (time waited: no request succeeded)" : "")));
         result.capacity().latencyRemarks().forEach(remark -> addFigure("", remark));
         result.latency().stream()
                 .limit(1)
