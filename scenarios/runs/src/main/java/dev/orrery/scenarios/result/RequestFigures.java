@@ -56,6 +56,7 @@ public record RequestFigures(
     }
 
     /** Returns what a result from before version 0.4.0 knows about its requests. */
+    @API(status = INTERNAL)
     public static RequestFigures ofSent(OperationCounts sent, List<LatencyFigures> successful) {
         return new RequestFigures(
                 -1,
