@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.JobsOption;
 import dev.orrery.scenarios.cli.options.LogFormatOption;
@@ -155,7 +156,8 @@ final class CompareCommand extends Subcommand {
                     .forEach(note -> output.printField("input", note));
         }
         if (seeds.count() < MIN_SEEDS) {
-            output.report("fewer than " + MIN_SEEDS + " seeds are usually too few to find a difference");
+            // The exact minimum depends on the metrics that the runs have, so only the result states it.
+            output.report(Format.count(seeds.count(), "seed") + " may be too few to find a difference");
         }
         Path baseline = out.resolve(variants.values().iterator().next().folder());
         ComparisonFolder folder = ComparisonFolder.in(baseline, compared, seeds);

@@ -59,7 +59,7 @@ final class MaelstromCommand extends Subcommand {
     @Option(
             names = "--trace",
             description =
-                    "Record all messages and log lines. This is the default for a run that fails or has at most 1,000 requests.")
+                    "Record all messages and log lines. This is the default for a run that fails or has at most 1,000 requests. With --seeds, only the saved failures are recorded.")
     private boolean trace;
 
     @Option(names = "--resume", description = "With --seeds, resume an interrupted sweep.")
@@ -102,6 +102,10 @@ final class MaelstromCommand extends Subcommand {
         }
         if (resume && seeds == null) {
             throw new UsageException("--resume continues a sweep; add the same --seeds as before");
+        }
+        if (trace && seeds != null) {
+            report(
+                    "warning: with --seeds, only the saved failures have a trace. To trace another run, use --seed SEED --trace.");
         }
         Path file = out.resolve(scenario.name() + ".yaml");
         OutputFile.write(file, OutputKind.CASE, scenario.text());

@@ -86,7 +86,7 @@ final class CompareCommandTest {
     @Test
     void tooFewSeedsAreReportedBeforeTheRunAndAsTheResult() {
         Outcome outcome = compare("--set", "network.latency=2ms", "--seeds", "3");
-        assertTrue(outcome.err().startsWith("fewer than 12 seeds are usually too few"), outcome::err);
+        assertTrue(outcome.err().startsWith("3 seeds may be too few"), outcome::err);
         assertTrue(outcome.out().contains("TOO FEW SEEDS  network.latency=2ms, in 3 seeds\n"), outcome::out);
         assertTrue(outcome.out().contains("note        3 seeds are too few to detect a difference"), outcome::out);
     }

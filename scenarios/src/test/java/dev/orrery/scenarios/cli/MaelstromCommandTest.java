@@ -358,6 +358,13 @@ final class MaelstromCommandTest {
     }
 
     @Test
+    void sweepSaysWhichRunsHaveATrace() throws IOException {
+        usePython("#!/usr/bin/python3\nimport node\nnode.run()\n");
+        Outcome outcome = maelstrom("echo", "--time-limit", "1", "--nodes", "n1", "--seeds", "1", "--trace");
+        assertTrue(outcome.err().contains("with --seeds, only the saved failures have a trace"), outcome::toString);
+    }
+
+    @Test
     void commandsOfMaelstromNameTheirCounterparts() {
         assertTrue(orrery("test", "-w", "echo").err().contains("orrery maelstrom test"));
         assertTrue(orrery("maelstrom", "serve").err().contains("orrery view runs/latest"));

@@ -1,16 +1,20 @@
 package dev.orrery.scenarios.bench;
 
+import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.language.ProjectDirectory;
 import dev.orrery.scenarios.language.form.Flow;
+import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.SimulationConfig;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.ProcessExit;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.SetupException;
 import dev.orrery.supervisor.NativeProgram;
@@ -64,8 +68,8 @@ final class RealBenchmarks {
 
     static List<BenchmarkCase> all() {
         return List.of(
-                row("real: three etcd, 20 s", () -> SweepBenchmarks.runs(ETCD), TWO_SECONDS),
-                row("real: Sentinel failover, 20 s", () -> SweepBenchmarks.runs(FAILOVER), null),
+                row("real: three etcd, 20 s", () -> served(ETCD), TWO_SECONDS),
+                row("real: Sentinel failover, 20 s", () -> served(FAILOVER), null),
                 row("real: PostgreSQL, 20 s", () -> postgres(Duration.ofSeconds(22)), TWO_SECONDS),
                 row(
                         "real: boot of a fresh PostgreSQL",
@@ -83,10 +87,36 @@ final class RealBenchmarks {
                 goal);
     }
 
+    /** Returns runs of a scenario that stop the benchmark if its servers do not work, because such runs would look fast. */
+    static Work served(String scenario) {
+        Subject subject = SweepBenchmarks.subject(scenario);
+        long[] seed = {0};
+        return runs -> {
+            for (long i = 0; i < runs; i++) {
+                RunResult result =
+                        Runs.run(subject, new Seed(seed[0]++), RunOptions.LEAN).result();
+                for (CheckVerdict check : result.checks()) {
+                    if (check.name().equals(StandingCheck.PROGRAMS_RUN.text()) && check.verdict() != Verdict.PASS) {
+                        throw notWorking(result.system().name(), check.message());
+                    }
+                }
+                if (result.operations().ok() == 0) {
+                    throw notWorking(result.system().name(), "no request succeeded");
+                }
+            }
+            return runs;
+        };
+    }
+
+    private static SetupException notWorking(String system, String reason) {
+        return new SetupException(
+                "cannot measure " + system + ", so check its installation: " + reason, /* isUnsupported= */ false);
+    }
+
     /** Runs the fixed example from a draft, which is deleted when the program exits. */
     private static Work services() {
         try {
-            Draft project = Draft.begin(Path.of(System.getProperty("java.io.tmpdir"), "orrery-bench"), OutputKind.RUN);
+            Draft project = ProcessWork.scratch();
             for (String name :
                     List.of("shop.py", "schema.sql", "pytest.ini", "tests/place_orders.py", "tests/invariants.py")) {
                 project.write(name, example(name));
@@ -127,6 +157,11 @@ final class RealBenchmarks {
                 simulation.add("client", host -> client.create(host, nodes));
                 simulation.runUntil(duration);
                 simulation.end();
+                for (ProcessExit exit : simulation.exits()) {
+                    if (exit.status() != 0 || exit.node().name().equals("db")) {
+                        throw notWorking("PostgreSQL", exit.node().name() + " exited " + exit.reason());
+                    }
+                }
             }
             return runs;
         };

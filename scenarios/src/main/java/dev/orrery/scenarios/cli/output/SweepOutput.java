@@ -50,9 +50,18 @@ public record SweepOutput(CommandOutput output) {
         }
         if (pace != null && !output.quiet()) {
             output.report(Format.count(pace.seeds(), "seed") + " in " + Format.wallTime(pace.nanos()) + " on "
-                    + Format.count(pace.jobs(), "thread") + ", " + Format.count(Math.round(pace.perSecond()))
-                    + "/s");
+                    + Format.count(pace.jobs(), "thread") + rate(pace));
         }
+    }
+
+    /** Returns the seeds per second, or the time per seed for a slow sweep. */
+    static String rate(Pace pace) {
+        if (pace.seeds() == 0) {
+            return "";
+        }
+        return pace.perSecond() < 2
+                ? ", " + Format.wallTime(pace.nanos() / pace.seeds()) + " per seed"
+                : ", " + Format.count(Math.round(pace.perSecond())) + "/s";
     }
 
     /** Prints the command that reproduces the first failure, and the way to resume a sweep that is not complete. */
