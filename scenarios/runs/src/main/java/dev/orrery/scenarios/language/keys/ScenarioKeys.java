@@ -222,12 +222,8 @@ public final class ScenarioKeys {
                     "thresholds",
                     new ThresholdsForm(),
                     scenario -> scenario.thresholds().isEmpty() ? null : scenario.thresholds(),
-                    "Limits on metrics that a run must meet in addition to its checks. The metrics are"
-                            + " op-latency.p99 and other percentiles (p999 is 99.9%), max and mean (also per"
-                            + " operation, such as read-latency.p99), unavailable (the longest outage), replica-lag"
-                            + " (the longest time for which a running server lacked a committed command), throughput"
-                            + " (completed operations per second), failed and unknown (percentages of all"
-                            + " operations), and the count of any system event, such as leader-changed.")
+                    "Limits on metrics that a run must meet in addition to its checks. `orrery list metrics`"
+                            + " defines them. You can also limit the count of an event, such as leader-changed.")
             .defaultDescription("none")
             .allowEmpty()
             .examples("{op-latency.p99: \"< 500ms\"}", "{unavailable: \"< 8s\", throughput: \"> 20/s\"}");
