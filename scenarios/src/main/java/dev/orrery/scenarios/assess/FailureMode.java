@@ -18,7 +18,7 @@ public record FailureMode(String name, @Nullable Subject subject, long faultEnd,
         REAL("real servers"),
         /** The model agrees with measurements of the real product in this failure mode. */
         VALIDATED("validated"),
-        /** The model has not been compared with a real product in this failure mode. */
+        /** The model has not been shown to agree with the real product in this failure mode. */
         MODELLED("modelled only"),
         /** The result depends on behaviour that the model omits. */
         CANNOT_SAY("cannot say"),

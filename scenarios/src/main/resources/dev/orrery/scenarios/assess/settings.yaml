@@ -29,6 +29,7 @@ consul-1.20:
 zookeeper-3.9:
   settings: ["tickTime=2000, syncLimit=2"]   # the default tickTime, because initLimit and the session limits are also counted in ticks
   validated: [the leader loses power]
+  assumes: With tickTime=1000 and syncLimit=2, a real ensemble took 4 s to replace a leader that lost power, and the model takes 2 s.
   cannot-say:
     "the leader crashes and restarts in 1 s": a real ensemble took 2.2 s to recover, and the model takes 0.2 s
     all servers lose power: a restarted ZooKeeper server starts an election immediately, but the model waits for syncLimit
@@ -81,7 +82,9 @@ mongodb-7:
 
 kafka-3.9:
   settings: ["broker.session.timeout.ms=4000, broker.heartbeat.interval.ms=1000", "acks=all", "min.insync.replicas=2", "unclean.leader.election.enable=false", "log.flush.interval.messages=1"]
-  assumes: The topic is assumed to be replicated to all simulated brokers, although Kafka's default replication factor is 1.
+  assumes: >-
+    The topic is assumed to be replicated to all simulated brokers, although Kafka's default replication factor is 1.
+    After a leader lost power, real brokers took 16.8 s to recover, and the model takes 8.7 s.
   cannot-say:
     "the leader's disk is full": a broker takes its log directory offline, which is not simulated
     "the leader's disk is 100 times slower": the throttling of dirty pages is not simulated

@@ -134,9 +134,6 @@ public final class CalibrationStudy implements StudyProvider {
                 .map(failover -> failover.product() + ": " + failover.source())
                 .distinct()
                 .forEach(notes::add);
-        failovers.stream()
-                .filter(failover -> !failover.open().isEmpty())
-                .forEach(failover -> notes.add(failover + ": open, since " + failover.open()));
         notes.add(
                 "Outages and lost writes are medians. They agree if they differ by at most 30%, or outages by at most one second.");
         return new Study(

@@ -23,10 +23,9 @@ import java.util.function.ToLongFunction;
  *
  * @param outage the measured outage in nanoseconds
  * @param lost the measured number of lost writes, or {@code all}
- * @param open the reason why the measurement is not reliable; empty if it is
  * @param scenario the same experiment with the product's profile
  */
-record Failover(String product, String name, String source, long outage, String lost, String open, String scenario) {
+record Failover(String product, String name, String source, long outage, String lost, String scenario) {
     /** The number of seeds whose median is compared. */
     static final int RUNS = 7;
 
@@ -75,7 +74,6 @@ record Failover(String product, String name, String source, long outage, String 
                 CalibrationStudy.text(shared, "source", ""),
                 Durations.parse(CalibrationStudy.text(row, "outage", "")),
                 CalibrationStudy.text(row, "lost", "0"),
-                CalibrationStudy.text(row, "open", ""),
                 scenario);
     }
 
@@ -106,7 +104,7 @@ record Failover(String product, String name, String source, long outage, String 
                 outage == 0 ? "none" : Durations.brief(outage),
                 Durations.brief(simulated.outage()),
                 lost + " / " + (lost.equals(ALL) && simulated.lost() >= simulated.before() ? ALL : simulated.lost()),
-                !open.isEmpty() ? "open" : agreesWith(simulated) ? "agrees" : "differs");
+                agreesWith(simulated) ? "agrees" : "differs");
     }
 
     @Override

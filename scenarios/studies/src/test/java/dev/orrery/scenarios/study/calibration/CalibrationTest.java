@@ -14,11 +14,15 @@ import org.junit.jupiter.api.Test;
 final class CalibrationTest {
 
     @Test
-    void profilesAgreeWithAllButOneMeasurementForTheSeeds0To6() {
+    void profilesAgreeWithAllButFiveMeasurementsForTheSeeds0To6() {
         assertEquals(
-                List.of("redis-sentinel: rolling restart"),
+                List.of(
+                        "zookeeper-3.9: the same, tickTime 1000, syncLimit 2",
+                        "zookeeper-3.9: the leader is killed",
+                        "redis-sentinel: rolling restart",
+                        "postgres-patroni: rolling restart",
+                        "kafka-3.9: the leader loses power"),
                 Failover.all().stream()
-                        .filter(failover -> failover.open().isEmpty())
                         .filter(failover ->
                                 !failover.agreesWith(Failover.Result.median(LongStream.range(0, Failover.RUNS)
                                         .mapToObj(seed -> failover.simulate(new Seed(seed)))
