@@ -89,6 +89,9 @@
       <resource>
         <directory>${project.basedir}/../library</directory>
         <targetPath>dev/orrery/scenarios/library</targetPath>
+        <excludes>
+          <exclude>README.md</exclude>
+        </excludes>
       </resource>
       <resource>
         <directory>${root.directory}</directory>

@@ -11,11 +11,12 @@ import java.util.List;
  */
 public record GalleryItem(String name, String scenario, String seed, String file) {
 
-    /** All pictures; the first one is at the top of the README. */
+    /** All pictures. */
     public static final List<GalleryItem> ALL = List.of(
             new GalleryItem("viewer", "bugs/raft-vote-without-log-check-shrunk", "0x1", ""),
             new GalleryItem("timeline", "raft-leader-isolated", "0x2A", "charts/timeline"),
             new GalleryItem("latency", "raft-leader-isolated", "0x2A", "charts/latency"),
+            new GalleryItem("lease", "locks/kubernetes-lease", "0x1", "charts/timeline"),
             new GalleryItem("vnodes", "vnode-sweep", "0x1", "shares"),
             new GalleryItem("dilemma", "vnode-dilemma", "0x1", "risks"));
 

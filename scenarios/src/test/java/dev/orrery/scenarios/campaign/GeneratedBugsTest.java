@@ -13,7 +13,10 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The first rounds of one family's campaign. They are the only test for the bugs that PIT generates; {@code docs/sweeps.md} has the command. */
+/**
+ * The first rounds of one family's campaign. They are the only test for the bugs that PIT generates; {@code scenarios/README.md} has the command.
+ * The resource {@code survivors.txt} lists the bugs of a sample that no campaign detects.
+ */
 @Tag("long")
 final class GeneratedBugsTest {
     private static final long SEEDS_PER_SCENARIO = Long.getLong("mutation.seeds", 20);

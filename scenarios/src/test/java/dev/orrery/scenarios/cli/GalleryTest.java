@@ -8,11 +8,13 @@ import dev.orrery.scenarios.gallery.GalleryItem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +36,11 @@ final class GalleryTest {
         Set<String> made = new TreeSet<>();
         GalleryItem.ALL.forEach(picture -> made.addAll(List.of(picture.name(), picture.name() + "-dark")));
         Set<String> shown = new TreeSet<>();
-        for (Path page : List.of(Path.of("..", "README.md"), Path.of("..", "docs", "runs.md"))) {
+        List<Path> pages = new ArrayList<>(List.of(Path.of("..", "README.md"), Path.of("library", "README.md")));
+        try (Stream<Path> files = Files.list(Path.of("..", "docs"))) {
+            files.filter(file -> file.toString().endsWith(".md")).forEach(pages::add);
+        }
+        for (Path page : pages) {
             Matcher image = SHOWN.matcher(Files.readString(page));
             while (image.find()) {
                 shown.add(image.group(1));
