@@ -191,7 +191,7 @@ public record AssessmentText(Assessment assessment) {
         }
         return product.name()
                 + (product.validated().isEmpty()
-                        ? " is unvalidated: it has not been measured against the real product. "
+                        ? " is unvalidated: it has not been shown to agree with the real product. "
                         : " is a model. In validated failure modes, it agreed with the real product within 30% or 1 s. ")
                 + (product.assumption().isEmpty() ? "" : product.assumption() + " ")
                 + product.omissions();
