@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.project.LinksTest;
 import dev.orrery.scenarios.project.ProjectFiles;
-import dev.orrery.scenarios.project.ReadmeIT;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,10 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,18 +33,26 @@ final class ArchiveTest {
     private Path folder = Path.of("");
 
     @Test
-void installationOfTheTutorialWorks() throws Exception {
-Files.copy(Release.file(Release.NAME + ".tar.gz"), folder.resolve(Release.NAME + ".tar.gz"));
-String page = Files.readString(ProjectFiles.root().resolve("docs/getting-started.md"));
-String firstBlock = page.split("```(sh)?\n", -1)[1];
+    void installationOfTheTutorialWorks() throws Exception {
+        Files.copy(Release.file(Release.NAME + ".tar.gz"), folder.resolve(Release.NAME + ".tar.gz"));
+        String page = Files.readString(ProjectFiles.root().resolve("docs/getting-started.md"));
+        String firstBlock = page.split("```(sh)?\n", -1)[1];
 
-String out = Release.succeeds(folder, Map.of("XDG_CACHE_HOME", Release.file("SHA256SUMS").toString()), firstBlock + "java -jar \"$NAME/lib/orrery.jar\" --version");
+        String out = Release.succeeds(
+                folder,
+                Map.of("XDG_CACHE_HOME", Release.file("SHA256SUMS").toString()),
+                firstBlock + "java -jar \"$NAME/lib/orrery.jar\" --version");
 
-assertEquals(2, out.lines().filter(line -> line.startsWith(Release.NAME.replace('-', ' '))).count(), out);
-}
+        assertEquals(
+                2,
+                out.lines()
+                        .filter(line -> line.startsWith(Release.NAME.replace('-', ' ')))
+                        .count(),
+                out);
+    }
 
-@Test
-void allLinksInTheManualOfTheArchiveWork() throws Exception {
+    @Test
+    void allLinksInTheManualOfTheArchiveWork() throws Exception {
         Release.succeeds(folder, Map.of(), "tar -xzf \"$RELEASE/$NAME.tar.gz\"");
 
         Path manual = folder.resolve(Release.NAME).resolve("share/doc/orrery");

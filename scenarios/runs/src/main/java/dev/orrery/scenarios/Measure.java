@@ -51,7 +51,7 @@ public enum Measure {
             "unavailable",
             Unit.NANOSECONDS,
             -1,
-            "The longest outage, which is a period in which clients sent requests and no operation completed."),
+            "The longest outage, which is a period in which clients sent requests and no operation succeeded."),
     WRITES_LOST(
             "writes-lost",
             Unit.COUNT,
