@@ -6,7 +6,10 @@ import dev.orrery.scenarios.folder.OutputFile;
 import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.maelstrom.MaelstromScenario;
+import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.scenarios.source.ScenarioSource;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +62,7 @@ final class MaelstromCommand extends Subcommand {
     @Option(
             names = "--trace",
             description =
-                    "Record all messages and log lines. This is the default for a run that fails or has at most 1,000 requests. With --seeds, only the saved failures are recorded.")
+                    "Record all messages and log lines. This is the default for a run that fails or has at most 1,000 requests. With --seeds, each seed runs again after the sweep, to write its run directory.")
     private boolean trace;
 
     @Option(names = "--resume", description = "With --seeds, resume an interrupted sweep.")
@@ -103,20 +106,41 @@ final class MaelstromCommand extends Subcommand {
         if (resume && seeds == null) {
             throw new UsageException("--resume continues a sweep; add the same --seeds as before");
         }
-        if (trace && seeds != null) {
-            report(
-                    "warning: with --seeds, only the saved failures have a trace. To trace another run, use --seed SEED --trace.");
-        }
         Path file = out.resolve(scenario.name() + ".yaml");
         OutputFile.write(file, OutputKind.CASE, scenario.text());
-        String[] arguments = command(file).toArray(String[]::new);
-        return ScenarioSource.withText(
-                file,
-                scenario.text(),
-                () -> Orrery.commandLine(arguments)
-                        .setOut(out())
-                        .setErr(spec.commandLine().getErr())
-                        .execute(arguments));
+        return ScenarioSource.withText(file, scenario.text(), () -> run(file));
+    }
+
+    private int run(Path file) {
+        int result = orrery(out(), command(file).toArray(String[]::new));
+        if (!trace || seeds == null || !isVerdict(result)) {
+            return result;
+        }
+        SeedRange range = SeedRange.parse(seeds);
+        if (!quiet) {
+            report("tracing the seeds " + range + " into " + out);
+        }
+        PrintWriter hidden = new PrintWriter(Writer.nullWriter());
+        for (long i = 0; i < range.count(); i++) {
+            String each = "0x" + Long.toHexString(range.first() + i);
+            int traced = orrery(
+                    hidden, "run", file.toString(), "--seed", each, "--out", out.toString(), "--trace", "--quiet");
+            if (!isVerdict(traced)) {
+                return traced;
+            }
+        }
+        return result;
+    }
+
+    private static boolean isVerdict(int exitCode) {
+        return exitCode == ExitCode.OK || exitCode == ExitCode.FAILED || exitCode == ExitCode.INCONCLUSIVE;
+    }
+
+    private int orrery(PrintWriter output, String... arguments) {
+        return Orrery.commandLine(arguments)
+                .setOut(output)
+                .setErr(spec.commandLine().getErr())
+                .execute(arguments);
     }
 
     /** Returns the command line that runs the scenario. */

@@ -358,10 +358,11 @@ final class MaelstromCommandTest {
     }
 
     @Test
-    void sweepSaysWhichRunsHaveATrace() throws IOException {
-        usePython("#!/usr/bin/python3\nimport node\nnode.run()\n");
-        Outcome outcome = maelstrom("echo", "--time-limit", "1", "--nodes", "n1", "--seeds", "1", "--trace");
-        assertTrue(outcome.err().contains("with --seeds, only the saved failures have a trace"), outcome::toString);
+    void sweepTracesEachSeedOnRequest() throws IOException {
+        Outcome outcome = maelstrom("broadcast", "--time-limit", "2", "--rate", "10", "--seeds", "1..2", "--trace");
+        assertEquals(0, outcome.exitCode(), outcome::toString);
+        assertTrue(Files.size(folder.resolve("maelstrom-broadcast/0x1/trace.jsonl")) > 0);
+        assertTrue(Files.size(folder.resolve("maelstrom-broadcast/0x2/trace.jsonl")) > 0);
     }
 
     @Test
