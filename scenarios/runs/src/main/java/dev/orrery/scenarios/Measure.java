@@ -101,7 +101,7 @@ public enum Measure {
             "throughput",
             Unit.PER_SECOND,
             1,
-            "Successful responses per second after the warm-up, including late responses. A critical section counts once."),
+            "Successful responses per second after the warm-up, including late responses, up to the rate at which requests were due. A critical section counts once."),
     FAILED(
             "failed",
             Unit.PERCENT,

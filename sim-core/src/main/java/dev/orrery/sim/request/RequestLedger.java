@@ -142,12 +142,16 @@ public final class RequestLedger {
         return new RequestCounts(ok, late, failed, unknown, neverSent, inProgress, cancelled);
     }
 
-    /** Returns the number of successful responses that arrived in the measured period, whenever their requests were due. */
+    /**
+     * Returns the number of successful responses that arrived in the measured period, whenever their requests were due. It is at most the
+     * number of requests that were due, so that the backlog of an earlier outage is not a gain.
+     */
     public long responses() {
-        return all.stream()
+        long responses = all.stream()
                 .filter(request -> request.succeeded() && request.endedAt() >= from && request.endedAt() <= until)
                 .mapToLong(Request::count)
                 .sum();
+        return Math.min(responses, arrived().stream().mapToLong(Request::count).sum());
     }
 
     /**

@@ -31,6 +31,14 @@ final class RequestLedgerTest {
         assertEquals(List.of("read", "scan"), List.copyOf(ledger.timedByName().keySet()));
     }
 
+    @Test
+    void earlierBacklogDoesNotRaiseTheThroughputAboveTheLoad() {
+        Request onTime = new Request(2, "c", "read", null, 15, 15, 16, Long.MAX_VALUE, 0, Outcome.OK, 1);
+        List<Request> requests = List.of(request("read", 11, Outcome.LATE), request("read", 12, Outcome.LATE), onTime);
+        assertEquals(1, RequestLedger.of(requests, 20).between(10, 20).responses());
+        assertEquals(3, RequestLedger.of(requests, 20).responses());
+    }
+
     private static Request request(String name, long latency, Outcome outcome) {
         return new Request(0, "c", name, null, 0, 0, latency, Long.MAX_VALUE, 0, outcome, 1);
     }
