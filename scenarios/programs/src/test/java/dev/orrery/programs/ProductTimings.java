@@ -5,7 +5,7 @@ import java.util.LongSummaryStatistics;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Measurements for the page on performance. They run only on request, since times depend on the machine. */
+/** Timings of the first and later seeds of two products. They run only on request, since times depend on the machine. */
 final class ProductTimings {
     @Test
     void springBootStarts() throws Exception {

@@ -46,7 +46,7 @@ public final class ReadmeIT {
 
     /** Returns the pages of the manual that show commands. */
     public static List<String> manual() throws IOException {
-        List<String> pages = new ArrayList<>();
+        List<String> pages = new ArrayList<>(List.of("algorithms/README.md"));
         for (Path page : ManualSizeTest.pages()) {
             if (!ReadmeCommands.of(Files.readAllLines(page)).isEmpty()) {
                 pages.add("docs/" + page.getFileName());
