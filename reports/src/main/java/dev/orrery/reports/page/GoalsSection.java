@@ -53,7 +53,7 @@ final class GoalsSection {
     private static String kept(Verdict verdict) {
         return switch (verdict) {
             case PASS -> "met";
-            case FAIL -> "exceeded";
+            case FAIL -> "missed";
             case INCONCLUSIVE -> "unknown";
         };
     }

@@ -81,7 +81,7 @@ final class NoteCounter implements Observer {
     @Override
     public void role(NodeId node, String role, long at) {
         if (lag != null) {
-            lag.booted(node, at);
+            lag.role(node, role, at);
         }
         overlaps.values().forEach(overlap -> overlap.role(node, role, at));
     }
@@ -103,6 +103,15 @@ final class NoteCounter implements Observer {
     long overlap(Measure measure, long from, long until) {
         RoleOverlap measured = overlaps.get(measure);
         return measured == null ? 0 : measured.longest(from, until);
+    }
+
+    /** Returns whether a lag or an overlap was still growing at the end of the run. */
+    boolean isGrowing(Measure measure, long end) {
+        if (measure == Measure.REPLICA_LAG) {
+            return lag != null && lag.isStalled(end);
+        }
+        RoleOverlap measured = overlaps.get(measure);
+        return measured != null && measured.isOngoing();
     }
 
     /** Returns whether any node had the role whose overlaps are measured. */

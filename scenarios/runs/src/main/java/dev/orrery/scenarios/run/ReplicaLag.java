@@ -1,6 +1,8 @@
 package dev.orrery.scenarios.run;
 
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.request.LatencyDistribution;
+import dev.orrery.sim.request.Outages;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,7 +30,11 @@ final class ReplicaLag {
     /** The lag of a server just before it caught up by some commands. */
     private record Sample(long at, long lag) {}
 
-    void booted(NodeId node, long at) {
+    void role(NodeId node, String role, long at) {
+        // A follower that is partitioned from the start never reports a commit.
+        if (role.equals("follower") && !replicas.containsKey(node)) {
+            replicas.computeIfAbsent(node, first -> new Replica()).upSince = at;
+        }
         Replica replica = replicas.get(node);
         if (replica != null && !replica.isUp) {
             replica.isUp = true;
@@ -71,18 +77,24 @@ final class ReplicaLag {
     }
 
     boolean isEmpty() {
-        return replicas.isEmpty();
+        return committed == 0;
     }
 
     /** Returns the longest lag between two times, in nanoseconds; the run must have ended at the later one, or after it. */
     long longest(long from, long until) {
-        long atEnd = replicas.values().stream()
-                .mapToLong(replica -> lag(replica, until))
-                .max()
-                .orElse(0);
         return samples.stream()
-                .filter(sample -> sample.at() >= from && sample.at() <= until)
-                .mapToLong(sample -> Math.min(sample.lag(), sample.at() - from))
-                .reduce(Math.min(atEnd, until - from), Math::max);
+                .mapToLong(sample -> Math.min(sample.at(), until) - Math.max(sample.at() - sample.lag(), from))
+                .reduce(Math.min(unfinished(until), until - from), Math::max);
+    }
+
+    /** Returns whether a replica was unusually far behind at the end of the run. Healthy replicas are always slightly behind. */
+    boolean isStalled(long end) {
+        long median =
+                LatencyDistribution.of(samples.stream().mapToLong(Sample::lag)).median();
+        return unfinished(end) > Math.max(Outages.MIN_NANOS, Outages.MIN_MEDIANS * median);
+    }
+
+    private long unfinished(long at) {
+        return replicas.values().stream().mapToLong(replica -> lag(replica, at)).reduce(0, Math::max);
     }
 }

@@ -66,6 +66,11 @@ final class RoleOverlap implements Observer {
         return !latest.isEmpty();
     }
 
+    /** Returns whether several nodes currently have the role. */
+    boolean isOngoing() {
+        return nodes.size() > 1;
+    }
+
     private void change(NodeId node, long at) {
         if (nodes.remove(node)) {
             if (nodes.size() == 1) {

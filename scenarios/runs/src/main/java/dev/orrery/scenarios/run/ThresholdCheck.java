@@ -104,17 +104,11 @@ final class ThresholdCheck {
             case UNAVAILABLE ->
                 lock instanceof JobRuns ? "not measured for a scheduled job: use missed-periods" : nothing;
             case WRITES_LOST -> "the system does not count lost writes";
-            case SEVERAL_HOLDERS -> hasTwoLeadersAt(endedAt) ? "the run ended with two leaders" : nothing;
+
             case DUPLICATE_RUNS, MISSED_PERIODS ->
                 lock instanceof JobRuns ? nothing : "needs the scheduled-job workload";
             default -> measure.isBalance() && balance == null ? "no hash ring to measure" : nothing;
         };
-    }
-
-    /** Returns whether an overlap of two leaders that lasted until the end of the run had started at a time. */
-    private boolean hasTwoLeadersAt(long time) {
-        return lock instanceof Leadership leaders
-                && leaders.twoLeadersSince().filter(since -> since <= time).isPresent();
     }
 
     /** The measurement for one threshold. Requests count if they were due in the measured period. */
@@ -151,8 +145,8 @@ final class ThresholdCheck {
                 case UNAVAILABLE, THROUGHPUT, ANSWERED, FAILED, UNKNOWN -> measured.value(threshold.measure());
                 case WRITES_LOST -> counts.apply(Measure.WRITES_LOST);
                 case REPLICA_LAG -> events.replicaLag(from, until).map(BigDecimal::valueOf);
-                case SEVERAL_LEADERS -> overlap();
-                case SEVERAL_HOLDERS -> overlap().filter(longest -> !isCutShort(longest));
+                case SEVERAL_LEADERS, SEVERAL_HOLDERS ->
+                    Optional.of(BigDecimal.valueOf(events.overlap(threshold.measure(), from, until)));
                 case EVENT -> Optional.of(BigDecimal.valueOf(events.count(threshold.name(), from, until)));
                 case MESSAGES, MAELSTROM_MESSAGES -> counts.apply(threshold.measure());
                 case OWNERSHIP_BALANCE, KEY_BALANCE, REQUEST_BALANCE, MOVED_KEYS ->
@@ -161,15 +155,6 @@ final class ThresholdCheck {
                 case NEEDLESS_LOSSES, DUPLICATE_RUNS, MISSED_PERIODS -> ofLock();
                 case FAILED_RUNS -> Optional.empty();
             };
-        }
-
-        private Optional<BigDecimal> overlap() {
-            return Optional.of(BigDecimal.valueOf(events.overlap(threshold.measure(), from, until)));
-        }
-
-        /** Returns whether an overlap may meet its limit only because the run ended. */
-        private boolean isCutShort(BigDecimal longest) {
-            return until == endedAt && hasTwoLeadersAt(until) && threshold.isUpperLimit() && threshold.holds(longest);
         }
 
         private Optional<BigDecimal> ofLock() {
@@ -205,12 +190,15 @@ final class ThresholdCheck {
             };
         }
 
-        /** Returns why a limit that is met may be met only because clients stopped waiting; otherwise null. */
+        /** Returns why a limit that is met may be met only because clients stopped waiting or the run ended; otherwise null. */
         @Nullable
         String doubt(BigDecimal value) {
             Measure measure = threshold.measure();
             if (measure == Measure.UNAVAILABLE) {
                 return threshold.isUpperLimit() ? doubtAboutOutage(value.longValue()) : null;
+            }
+            if (until == endedAt && threshold.isUpperLimit() && events.isGrowing(measure, endedAt)) {
+                return "still growing at the end of the run: use a longer duration";
             }
             if (measure.isShare()) {
                 RequestCounts atWorst =

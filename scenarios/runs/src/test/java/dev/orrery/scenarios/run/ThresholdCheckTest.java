@@ -13,6 +13,8 @@ import dev.orrery.sim.time.Durations;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Five seconds of three servers in two zones. The leader crashes after two seconds. */
 final class ThresholdCheckTest {
@@ -119,6 +121,26 @@ final class ThresholdCheckTest {
                 List.of(Verdict.PASS, Verdict.FAIL),
                 leaders.stream().map(Threshold::verdict).toList(),
                 leaders::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            pause: {target: leader}, at: 4s, for: 5s        | several-leaders: "< 2s"                 | INCONCLUSIVE
+            partition: {target: leader}, at: 2s, for: 1s    | several-leaders: "< 2s"                 | PASS
+            partition: {target: follower}, at: 4s, for: 5s  | replica-lag: "< 2s"                     | INCONCLUSIVE
+            partition: {target: follower}, at: 2s, for: 1s  | replica-lag: "< 2s"                     | PASS
+            partition: {target: follower}, at: 1s, for: 3s  | replica-lag: {limit: "< 1s", until: 3s} | FAIL
+            partition: {target: follower}, at: 3s, for: 2s  | replica-lag: {limit: "< 1s", until: 3s} | PASS
+            partition: {target: n1}, at: 0s, for: 9s        | replica-lag: "< 2s"                     | FAIL
+            add-node: {}, at: 3s                            | replica-lag: "< 1s"                     | PASS
+            """)
+    void lagAndOverlapCountAtTheEdgesOfTheMeasuredPeriod(String fault, String limit, Verdict expected) {
+        for (String system : fault.startsWith("add-node") ? List.of("raft-kv") : List.of("raft-kv", "multi-paxos-kv")) {
+            List<Threshold> found = run(
+                    "{name: edge, system: {name: %s, nodes: 3}, duration: 5s, workload: register, faults: [{%s}], thresholds: {%s}}"
+                            .formatted(system, fault, limit));
+            assertEquals(expected, found.get(0).verdict(), () -> system + ", seed 1: " + found);
+        }
     }
 
     @Test
