@@ -125,7 +125,7 @@ public final class PlacementChooser {
                     && group.members().size() < firstGroup.members().size()) {
                 warnings.add(origin + ": Kafka cannot remove partitions, so this change needs a new topic");
             }
-            return first.placement().with(group.members());
+            return group.namedAsIn(firstGroup, first.placement().with(group.members()));
         }
         Choice next = choose(group, algorithm, same ? first.settings() : null);
         report(origin, group, next, !next.description().equals(first.description()));

@@ -271,6 +271,21 @@ final class BalanceCommandTest {
         assertEquals(exitCode, outcome.exitCode(), outcome.toString());
     }
 
+    @ParameterizedTest
+    @CsvSource({"h, h:80, 0", "H:80, h, 0", "[::1], [::1]:80, 0", "h, h:8080, 20000", "unix:/a, unix:/A, 20000"})
+    void anotherSpellingOfAnAddressIsTheSameServer(String before, String after, int moved) throws IOException {
+        String upstream = "upstream u { hash $request_uri consistent; server %s; }";
+        JsonNode report = json(UNIFORM, files(upstream.formatted(before), upstream.formatted(after)));
+        assertEquals(moved, report.at("/moved/keys").asInt());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"h:80, 0", "h:81, 20000"})
+    void aListAfterAnUpstreamHasTheSameDefaultPort(String list, int moved) throws IOException {
+        JsonNode report = json(UNIFORM, files("upstream u { hash $request_uri; server h; }", list));
+        assertEquals(moved, report.at("/moved/keys").asInt());
+    }
+
     private String files(String nodes, String then) throws IOException {
         return "-n @" + Files.writeString(directory.resolve("nodes"), nodes.replace('~', '\n')) + " --then @"
                 + Files.writeString(directory.resolve("then"), then.replace('~', '\n'));

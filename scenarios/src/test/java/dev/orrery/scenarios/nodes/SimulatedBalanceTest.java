@@ -54,6 +54,14 @@ final class SimulatedBalanceTest {
                         .asBoolean());
     }
 
+    @ParameterizedTest
+    @CsvSource({"baseline, 1", "dead server, 2"})
+    void loadWithADeadServerIsMeasuredAfterItsFailure(String condition, double load) throws IOException {
+        assertEquals(
+                load,
+                own(simulate(PAIR, log(40, 200)), condition).get("maxOverMean").asDouble());
+    }
+
     @Test
     void fitIsUnknownWithoutDurations() throws IOException {
         List<String> log = lines(3, i -> "192.0.2.1 - - [03/Mar/2026:10:00:00 +0000] \"GET / HTTP/1.1\" 200 9");

@@ -47,7 +47,7 @@ public final class PolicyComparison {
      * The result of one run.
      *
      * @param set the values for {@code orrery run --set} that reproduce it
-     * @param responses the number of responses from each server
+     * @param responses the number of responses from each server; with a dead server, only since its failure
      * @param hitRate the fraction of responses whose server had seen their key before; null without responses
      */
     record Result(
@@ -286,7 +286,7 @@ public final class PolicyComparison {
                 replay.set(),
                 latency(run),
                 counts.decided() - counts.ok(),
-                responses(servers, loads),
+                responses(servers, condition.equals(DEAD) ? run.backendsSince(scenario.failureTime()) : loads),
                 hitRate);
     }
 

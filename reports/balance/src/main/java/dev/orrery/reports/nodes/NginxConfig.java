@@ -5,6 +5,7 @@ import dev.orrery.algorithms.hashing.Server;
 import dev.orrery.reports.nodes.BalancerSettings.HashKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -198,6 +199,14 @@ final class NginxConfig {
         down += up ? 0 : 1;
         hostNames |= !address.matches("(?i)unix:.*|\\[.*|[\\d.:]+");
         group.add(line, new Server(address, weight, up));
+        group.addresses.put(address, normalized(address));
+    }
+
+    /** Returns the same string for each spelling of an address: the default port is 80, and host names ignore case. */
+    static String normalized(String address) {
+        return address.matches("(?i)unix:.*")
+                ? address
+                : address.toLowerCase(Locale.ROOT) + (address.matches(".*:\\d+") ? "" : ":80");
     }
 
     private List<String> failureSettings(Line line, List<String> parameters) {

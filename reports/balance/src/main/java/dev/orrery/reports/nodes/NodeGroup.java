@@ -54,7 +54,7 @@ public final class NodeGroup {
     Router router = (url, status) -> Reach.YES;
     String source = "";
 
-    /** The address of each server by its name, if the format has both. */
+    /** The address of each server by its name, if the format has addresses. */
     final Map<String, String> addresses = new TreeMap<>();
 
     /** A directive with which requests reach the servers without a line in the log. */
@@ -182,19 +182,30 @@ public final class NodeGroup {
      * exactly if its machine changes. Returns the argument if all names agree, or if addresses do not identify the servers.
      */
     public Placement namedAsIn(NodeGroup earlier, Placement placement) {
+        Map<String, String> before = earlier.addressesBeside(this);
+        Map<String, String> after = addressesBeside(earlier);
         Map<String, String> earlierNames = new TreeMap<>();
-        earlier.addresses.forEach((server, address) -> earlierNames.put(address, server));
-        if (earlierNames.size() < earlier.addresses.size()
-                || addresses.values().stream().distinct().count() < addresses.size()) {
+        before.forEach((server, address) -> earlierNames.put(address, server));
+        if (earlierNames.size() < before.size()
+                || after.values().stream().distinct().count() < after.size()) {
             return placement;
         }
         Map<String, String> names = new TreeMap<>();
-        addresses.forEach((server, address) -> names.put(
+        after.forEach((server, address) -> names.put(
                 server,
                 earlierNames.getOrDefault(
-                        address, earlier.addresses.containsKey(server) ? server + " (" + address + ")" : server)));
+                        address, before.containsKey(server) ? server + " (" + address + ")" : server)));
         names.entrySet().removeIf(entry -> entry.getKey().equals(entry.getValue()));
         return names.isEmpty() ? placement : new Renamed(placement, names);
+    }
+
+    /** Returns the address of each server. A plain list that is compared with an nginx upstream has addresses as its names. */
+    private Map<String, String> addressesBeside(NodeGroup other) {
+        Map<String, String> all = new TreeMap<>(addresses);
+        if (product == null && other.product == Algorithm.NGINX) {
+            members().list().forEach(node -> all.put(node.name(), NginxConfig.normalized(node.name())));
+        }
+        return all;
     }
 
     /** Returns the actual slots of a Redis cluster, or null for any other source. */

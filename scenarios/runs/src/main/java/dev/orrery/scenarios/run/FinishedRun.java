@@ -166,7 +166,13 @@ public final class FinishedRun {
     /** Measures the requests to each server of a load balancer after the warm-up; empty for other systems. */
     @API(status = API.Status.INTERNAL)
     public List<BackendLoad> backends() {
-        return cluster.backends(scenario.warmUp());
+        return backendsSince(scenario.warmUp());
+    }
+
+    /** Measures the requests that a load balancer sent to each server since a virtual time in nanoseconds. */
+    @API(status = API.Status.INTERNAL)
+    public List<BackendLoad> backendsSince(long from) {
+        return cluster.backends(from);
     }
 
     /** Measures the load balance of the ring, even in a run without {@link RunOptions#reports}; null if the system has no ring. */
