@@ -47,6 +47,12 @@ public final class LogAnalysis {
     /** The number of requests that ended in each window. */
     final long[] completions;
 
+    /** The rates of each window. */
+    final List<WindowRates> rates = new ArrayList<>();
+
+    /** A sentence for each file that seems to be a copy of another file. */
+    final List<String> duplicates;
+
     final List<Spectrum.Point> percentiles = new ArrayList<>();
 
     /** One request from each {@link #stride} consecutive requests, if it has a duration. */
@@ -73,6 +79,7 @@ public final class LogAnalysis {
     public LogAnalysis(RequestTable table, List<Threshold> thresholds) {
         this.thresholds = List.copyOf(thresholds);
         sources = List.copyOf(table.sources);
+        duplicates = List.copyOf(table.duplicates);
         timeline = new Timeline(table);
         Grouping grouping = new Grouping(table);
         endpoints = grouping.by(List.copyOf(table.endpoints.keySet()), table::endpoint, this::measure).stream()
@@ -99,6 +106,11 @@ public final class LogAnalysis {
         completions = new long[concurrency.length];
         byte[] windowOf = addIntervals(table);
         windows = grouping.by(Collections.nCopies(concurrency.length, ""), request -> windowOf[request]);
+        for (int i = 0; i + 1 < windows.size(); i++) {
+            RequestGroup window = windows.get(i);
+            rates.add(WindowRates.of(timeline, window.counts().ok(), window.errors(), completions[i], concurrency[i]));
+        }
+        rates.add(WindowRates.atEnd(timeline, table));
         stride = (table.size() + MAX_SAMPLE - 1) / MAX_SAMPLE;
         addSample(table);
     }
@@ -208,7 +220,7 @@ public final class LogAnalysis {
 
     /** Returns what was skipped, assumed or missing. */
     List<String> notes() {
-        List<String> notes = new ArrayList<>();
+        List<String> notes = new ArrayList<>(duplicates);
         sources.forEach(source ->
                 source.notes().forEach(note -> notes.add(sources.size() > 1 ? source.name() + ": " + note : note)));
         long quick = total.requests()

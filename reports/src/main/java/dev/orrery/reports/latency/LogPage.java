@@ -4,6 +4,7 @@ import dev.orrery.reports.figure.Figure;
 import dev.orrery.reports.page.PlainPage;
 import dev.orrery.reports.text.Markup;
 import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.sim.time.Durations;
 
 /** The HTML form of a {@link LogReport}. */
 final class LogPage {
@@ -20,7 +21,8 @@ final class LogPage {
             String verdict = threshold.verdict().word();
             markup.open("p")
                     .element("span", verdict, "class", "badge " + verdict)
-                    .text(" " + threshold.name() + " " + threshold.limit() + ": " + threshold.value())
+                    .text(" " + threshold.name() + " " + threshold.limit() + ": "
+                            + Durations.brief(threshold.value(), threshold.limit()))
                     .close();
         }
         markup.open("dl", "class", "tiles");

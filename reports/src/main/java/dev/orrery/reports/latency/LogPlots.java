@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.IntToLongFunction;
+import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -56,20 +56,16 @@ record LogPlots(LogAnalysis log) {
 
     private Plot throughput() {
         Stream<Line> lines = Stream.of(
-                rate(
-                        "started and succeeded",
-                        Stroke.STACKED,
-                        i -> log.windows.get(i).counts().ok(),
-                        Style.Area.plain(Hue.BLUE, 0.55)),
+                rate("started and succeeded", Stroke.STACKED, WindowRates::ok, Style.Area.plain(Hue.BLUE, 0.55)),
                 rate(
                         "started and did not succeed",
                         Stroke.STACKED,
-                        i -> log.windows.get(i).errors(),
+                        WindowRates::errors,
                         Style.Area.plain(Hue.VERMILION, 1)),
                 rate(
                         "ended",
                         Stroke.STEPS,
-                        i -> log.completions[i],
+                        WindowRates::ended,
                         new Style.Pen(Hue.INK, Style.Dashes.SOLID, Style.Mark.NONE)));
         return overTime(
                 "throughput",
@@ -79,9 +75,9 @@ record LogPlots(LogAnalysis log) {
                         .toList());
     }
 
-    private Line rate(String name, Stroke stroke, IntToLongFunction count, Style style) {
+    private Line rate(String name, Stroke stroke, ToDoubleFunction<WindowRates> rate, Style style) {
         TimeWindows windows = log.timeline.windows;
-        return new Line(name, stroke, windows.steps(i -> windows.perSecond(i, count.applyAsLong(i))), style);
+        return new Line(name, stroke, windows.steps(i -> rate.applyAsDouble(log.rates.get(i))), style);
     }
 
     private Plot concurrency() {
@@ -89,7 +85,10 @@ record LogPlots(LogAnalysis log) {
                 "concurrency",
                 "Concurrency",
                 Axis.linear("requests in progress"),
-                List.of(new Line("mean", Stroke.STEPS, log.timeline.windows.steps(i -> log.concurrency[i]))));
+                List.of(new Line(
+                        "mean",
+                        Stroke.STEPS,
+                        log.timeline.windows.steps(i -> log.rates.get(i).concurrency()))));
     }
 
     private Plot overTime(String name, String title, Axis y, List<Line> lines) {

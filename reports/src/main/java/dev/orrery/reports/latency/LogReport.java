@@ -18,12 +18,10 @@ import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.time.Durations;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -68,10 +66,7 @@ public record LogReport(
     private static List<Fact> facts(LogAnalysis log) {
         RequestCounts counts = log.total.counts();
         TimeWindows windows = log.timeline.windows;
-        double peak = IntStream.range(0, windows.count())
-                .mapToDouble(i -> windows.perSecond(i, log.windows.get(i).requests()))
-                .max()
-                .orElseThrow();
+        double peak = log.rates.stream().mapToDouble(WindowRates::started).max().orElseThrow();
         String busiest = " in the busiest " + Durations.format(windows.width());
         List<Fact> facts = new ArrayList<>();
         facts.add(new Fact("period", log.timeline.length(), log.timeline.period()));
@@ -89,7 +84,11 @@ public record LogReport(
             facts.add(new Fact(
                     "concurrency",
                     LogTables.number(log.concurrency(log.total)),
-                    LogTables.number(Arrays.stream(log.concurrency).max().orElseThrow()) + busiest));
+                    LogTables.number(log.rates.stream()
+                                    .mapToDouble(WindowRates::concurrency)
+                                    .max()
+                                    .orElseThrow())
+                            + busiest));
             facts.add(new Fact(
                     "p99",
                     log.total.text(LatencyFigures::p99),

@@ -7,6 +7,7 @@ import dev.orrery.scenarios.language.keys.ThresholdsForm;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.request.RequestCounts;
+import dev.orrery.sim.time.Durations;
 import java.math.BigDecimal;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -83,12 +84,22 @@ public final class LogThresholds {
             return result(threshold, text, Verdict.FAIL);
         }
         String doubt = doubt(threshold, group.counts(), log);
+        if (doubt == null && measure.isLatency() && log.sources.stream().anyMatch(LogSource::omitsTimeouts)) {
+            // A single timeout would decide the maximum.
+            return result(
+                    threshold,
+                    Durations.brief(text, threshold.bound()) + ", but hey does not log timeouts",
+                    measure == Measure.MAX ? Verdict.INCONCLUSIVE : Verdict.PASS);
+        }
         return doubt == null ? result(threshold, text, Verdict.PASS) : result(threshold, doubt, Verdict.INCONCLUSIVE);
     }
 
     /** Returns why a limit may be met only because of what the log lacks; otherwise null. */
     private static @Nullable String doubt(Threshold threshold, RequestCounts counts, LogAnalysis log) {
         Measure measure = threshold.measure();
+        if (!log.duplicates.isEmpty()) {
+            return log.duplicates.get(0);
+        }
         long tolerated = measure == Measure.MAX ? 0 : counts.due() / REQUESTS_PER_GAP;
         long unreadable = log.sources.stream().mapToLong(LogSource::unreadable).sum();
         if (unreadable > tolerated) {
@@ -112,12 +123,26 @@ public final class LogThresholds {
         if (measure == Measure.THROUGHPUT && log.total.requests() < LogFindings.MIN_REQUESTS) {
             return "a rate needs at least " + LogFindings.MIN_REQUESTS + " requests";
         }
-        if (measure == Measure.FAILED
-                && !threshold.holds(Measure.ratio(counts.due() - counts.ok(), 100, counts.due())
-                        .orElseThrow())) {
+        if (measure == Measure.FAILED && !threshold.holds(unsuccessful(counts))) {
             return "depends on " + Format.count(counts.unknown(), "request") + " with an unknown outcome";
         }
+        // The total includes the dropped iterations, but the log does not say which endpoints they would have called.
+        long dropped = log.total.counts().neverSent() - counts.neverSent();
+        RequestCounts worst = counts.plus(new RequestCounts(0, 0, 0, 0, dropped, 0, 0));
+        if (measure.isShare()
+                && dropped > 0
+                && !threshold.holds(
+                        measure == Measure.FAILED
+                                ? unsuccessful(worst)
+                                : measure.of(worst).orElseThrow())) {
+            return "depends on " + Format.count(dropped, "dropped iteration") + " with an unknown endpoint";
+        }
         return measure.isShare() && !log.hasAllFailures() ? "the log may not show every failure; see the notes" : null;
+    }
+
+    /** Returns the percentage of requests that are not known to have succeeded. */
+    private static BigDecimal unsuccessful(RequestCounts counts) {
+        return Measure.ratio(counts.due() - counts.ok(), 100, counts.due()).orElseThrow();
     }
 
     private static RunResult.Threshold result(Threshold threshold, String value, Verdict verdict) {

@@ -43,7 +43,7 @@ final class Timeline {
         span = span == 1 ? resolution : span;
         // A small log gets fewer windows, so that each has enough requests for percentiles.
         int count = Math.max(MIN_WINDOWS, Math.min(MAX_WINDOWS, (int) Math.sqrt(2.5 * table.size())));
-        windows = new TimeWindows(Math.max(resolution, step(span, count)), span);
+        windows = new TimeWindows(Math.max(resolution, step(span, count)), span, true);
     }
 
     /** Returns the shortest round duration that divides a span into at most a number of parts. */
@@ -65,6 +65,11 @@ final class Timeline {
     /** Returns the offset at which a window ends. */
     long end(int window) {
         return window + 1 < windows.count() ? windows.start(window + 1) : windows.end();
+    }
+
+    /** Returns the nanoseconds over which each window's rates are measured. */
+    long fullWidth() {
+        return Math.min(windows.width(), windows.end());
     }
 
     /** Returns the length of the period with its unit. */

@@ -6,13 +6,19 @@ import java.util.List;
 import java.util.function.IntToDoubleFunction;
 
 /**
- * The time from 0 to an end, divided into windows. The last window is between half and one and a half times as wide as the
+ * The time from 0 to an end, divided into windows. By default, the last window is between half and one and a half times as wide as the
  * others, because a count in a sliver of time says little about the rate.
  *
  * @param width the width of a window in nanoseconds
  * @param end the end of the last window in nanoseconds, at least 1
+ * @param keepsSliver whether even a short remainder is a separate window
  */
-public record TimeWindows(long width, long end) {
+public record TimeWindows(long width, long end, boolean keepsSliver) {
+
+    /** Creates windows in which a short remainder belongs to the window before it. */
+    public TimeWindows(long width, long end) {
+        this(width, end, false);
+    }
 
     /**
      * Returns at most {@code max} windows whose width is 1, 2 or 5 times a power of ten, and as small as possible.
@@ -34,7 +40,7 @@ public record TimeWindows(long width, long end) {
 
     /** Returns the number of windows, at least 1. */
     public int count() {
-        return (int) Math.max(1, (end + width / 2) / width);
+        return (int) Math.max(1, (end + (keepsSliver ? width - 1 : width / 2)) / width);
     }
 
     /** Returns the index of the window that contains a moment; the last one for later moments. */

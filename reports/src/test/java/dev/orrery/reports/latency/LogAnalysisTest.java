@@ -83,6 +83,50 @@ final class LogAnalysisTest {
                 log.windows.stream().map(RequestGroup::requests).toList());
     }
 
+    @ParameterizedTest
+    @CsvSource({"6, 6/s", "9, 9/s"})
+    void burstInAPartialWindowIsNeitherMergedNorExaggerated(int last, String peak) throws IOException {
+        LogAnalysis log = analysis(HEADER + rows(48 + last, i -> Math.min(8, i / 6) * 1000 + ",10,200,a,s"));
+
+        assertEquals(
+                peak + " in the busiest 1s", LogReport.of(log).facts().get(2).detail());
+        assertEquals(last * 0.01, log.rates.get(8).concurrency(), 1e-9);
+    }
+
+    @Test
+    void steadyRateDoesNotDropInAPartialWindow() throws IOException {
+        assertEquals(
+                List.of(10.0),
+                analysis(1003, i -> "100,200,a,s").rates.stream()
+                        .map(WindowRates::started)
+                        .distinct()
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            p99<1s         | http_req_duration,1,0,0,a   | INCONCLUSIVE
+            p99<1s         | http_req_duration,1,0,200,a | PASS
+            p99<1s         | http_req_duration,1,0,500,a | PASS
+            a:failed<1%    | dropped_iterations,1,4,,    | INCONCLUSIVE
+            a:answered>99% | dropped_iterations,1,4,,    | INCONCLUSIVE
+            a:failed<=80%  | dropped_iterations,1,4,,    | PASS
+            """)
+    void whatK6DidNotMeasureIsNotAPass(String threshold, String row, Verdict verdict) throws IOException {
+        String log = "metric_name,timestamp_s,metric_value,status,name\nhttp_req_duration,1,9,200,a\n" + row;
+
+        assertEquals(verdict, LogReport.of(analysis(log, threshold)).verdict());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"max<1s, INCONCLUSIVE, true", "p99<1s, PASS, true", "max<9ms, FAIL, false"})
+    void limitThatHeyMeetsMentionsTimeouts(String threshold, Verdict verdict, boolean mentions) throws IOException {
+        LogReport report = LogReport.of(analysis("response-time,status-code,offset\n0.1,200,0.1", threshold));
+
+        assertEquals(verdict, report.verdict());
+        assertEquals(mentions, report.thresholds().get(0).value().contains("timeouts"));
+    }
+
     @Test
     void timeAxisHasTheLogsTimeOfDay() throws IOException {
         LogAnalysis log = analysis("start,latency_ms\n2026-03-04T09:50:00+05:30,1\n2026-03-04T15:30:00+05:30,1");

@@ -32,6 +32,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -129,6 +131,7 @@ final class ReportCommand extends Subcommand {
             open.show(reportRuns(first));
             return ExitCode.OK;
         }
+        rejectDuplicates();
         LogOptions options = LogFile.options(logFormat, timeUnit, words.size());
         CommandOutput output = outputOptions.of(json);
         Path target = directory != null ? directory : Path.of("runs", "history", LogFile.directoryName(words.get(0)));
@@ -166,6 +169,21 @@ final class ReportCommand extends Subcommand {
         }
         open.show(page);
         return ExitCode.of(report.verdict());
+    }
+
+    private void rejectDuplicates() throws FolderException {
+        Set<Path> seen = new TreeSet<>();
+        for (String word : words) {
+            Path file = Path.of(word);
+            try {
+                if (words.size() > 1 && Files.isRegularFile(file) && !seen.add(file.toRealPath())) {
+                    throw new UsageException(
+                            word + " is listed twice, so its requests would count twice; list each file once");
+                }
+            } catch (IOException failed) {
+                throw FolderException.of("read", file, failed);
+            }
+        }
     }
 
     private void rejectLogOptions(String input) {

@@ -90,6 +90,25 @@ final class LogReportTest {
         assertTrue(outcome.err().contains("--log-format"), outcome::err);
     }
 
+    @ParameterizedTest
+    @CsvSource({"./a.csv, 8, 2, listed twice", "b.csv, 8, 3, the same requests", "b.csv, 14311, 0, '20s: 14.3s'"})
+    void requestsThatCountTwiceDoNotPass(String name, int end, int exitCode, String text) throws IOException {
+        Path first = Files.writeString(folder.resolve("a.csv"), "start_ms,end_ms\n0,8\n");
+        Path second = Files.writeString(folder.resolve(name), "start_ms,end_ms\n0," + end + "\n");
+        Outcome outcome = orrery(
+                "report", first.toString(), second.toString(), "--threshold=max<20s", "--out=" + folder.resolve("out"));
+
+        assertEquals(exitCode, outcome.exitCode());
+        assertTrue((outcome.out() + outcome.err()).contains(text), outcome.toString());
+    }
+
+    @Test
+    void summaryOfK6IsRejectedWithAdvice() throws IOException {
+        Outcome outcome = report("{/\"metrics\": {\"http_req_duration\": {\"p(95)\": 3}}/}");
+
+        assertTrue(outcome.exitCode() == 2 && outcome.err().contains("k6 run --out json"), outcome.toString());
+    }
+
     @Test
     void historyDoesNotIgnoreAThreshold() throws IOException {
         assertEquals(

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,9 @@ public final class LogDetector {
             "give its nginx or Apache format with --log-format 'STRING' or --log-format @nginx.conf, or name the"
                     + " fields of a CSV or JSON file, as in --log-format start=ts,duration=took:ms. Orrery detects "
                     + String.join(", ", Dialect.tools());
+
+    private static final Pattern K6_SUMMARY =
+            Pattern.compile("\\s*\\{\\s*\"(?:metrics|root_group|options|state|setup_data)\"\\s*:");
 
     private LogDetector() {}
 
@@ -91,6 +95,9 @@ public final class LogDetector {
     private static @Nullable String conversion(TextStream input) {
         if (input.head().startsWith("<") && input.head().contains("<testResults")) {
             return "this is JMeter's XML format; run JMeter with -Jjmeter.save.saveservice.output_format=csv";
+        }
+        if (K6_SUMMARY.matcher(input.head()).lookingAt() && input.head().contains("\"p(9")) {
+            return "this is k6's summary, which has no single requests; record them with k6 run --out json=FILE";
         }
         return input.whyNotText() != null && input.head().contains("BytesOut")
                 ? "this is vegeta's binary format; convert it with vegeta encode"

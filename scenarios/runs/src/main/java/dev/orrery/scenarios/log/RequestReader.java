@@ -4,6 +4,7 @@ import dev.orrery.scenarios.input.Anomalies;
 import dev.orrery.scenarios.input.InvalidLineException;
 import dev.orrery.scenarios.input.Lines;
 import dev.orrery.scenarios.input.TextStream;
+import dev.orrery.sim.request.Request.Outcome;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -110,7 +111,7 @@ public final class RequestReader {
         RowOutcome.Result result = outcomes.read(isFinished, filter.isGrpc(), line);
         return new LoggedRequest(
                 clock.start(),
-                clock.duration(),
+                isUnmeasured(result) ? LoggedRequest.UNKNOWN : clock.duration(),
                 fields.label(),
                 result.status(),
                 result.outcome(),
@@ -121,6 +122,13 @@ public final class RequestReader {
                 Lines.decoded(fields.server()),
                 Lines.decoded(fields.retriedAfter()),
                 fields.bytes());
+    }
+
+    /** Returns whether k6 got no connection. Its durations exclude connecting, so it logs 0 however long it waited. */
+    private boolean isUnmeasured(RowOutcome.Result result) {
+        return clock.duration() == 0
+                && (columns.dialect == Dialect.K6_CSV || columns.dialect == Dialect.K6_JSON)
+                && (result.status().equals("0") || (result.status().isEmpty() && result.outcome() != Outcome.OK));
     }
 
     /** Rejects a row in which a spreadsheet has added up the times, because it would count as a very slow request. */
@@ -169,7 +177,12 @@ public final class RequestReader {
 
     /** Returns whether the log has every request that failed. */
     public boolean hasAllFailures() {
-        return has(LogField.STATUS) && columns.dialect != Dialect.HEY && !filter.hasPartialDurations();
+        return has(LogField.STATUS) && !omitsTimeouts() && !filter.hasPartialDurations();
+    }
+
+    /** Returns whether the log lacks the requests that got no response. */
+    public boolean omitsTimeouts() {
+        return columns.dialect == Dialect.HEY;
     }
 
     /** Returns the meaning of the log's times. */

@@ -4,6 +4,7 @@ import dev.orrery.reports.latency.LogReport;
 import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.sim.time.Durations;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -37,7 +38,7 @@ public final class LogSummary {
         }
         for (RunResult.Threshold threshold : report.thresholds()) {
             output.print(List.of(TextLayout.INDENT + output.symbols().of(threshold.verdict()) + " " + threshold.name()
-                    + " " + threshold.limit() + ": " + threshold.value()));
+                    + " " + threshold.limit() + ": " + Durations.brief(threshold.value(), threshold.limit())));
         }
         output.printPath("report", page);
     }
