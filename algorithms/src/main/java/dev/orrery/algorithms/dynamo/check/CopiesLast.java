@@ -1,5 +1,6 @@
 package dev.orrery.algorithms.dynamo.check;
 
+import dev.orrery.algorithms.dynamo.DynamoOptions;
 import dev.orrery.algorithms.dynamo.DynamoServer;
 import dev.orrery.algorithms.dynamo.client.ClientOperation;
 import dev.orrery.algorithms.dynamo.client.ClientOperation.Outcome;
@@ -13,30 +14,53 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.ClientProcess;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** An acknowledged write is stored on W servers, even after crashes. */
+/** An acknowledged write is stored on W servers, even after crashes. After a membership change, at least one server must keep it. */
 final class CopiesLast implements Invariant {
     static final String NAME = "replicas-durable";
 
     /** The last incarnation of each server that recovered its disk; the next one should have the same data. */
     private final Map<NodeId, DynamoServer> servers = new TreeMap<>();
 
+    /** The servers that have crashed and not recovered, so it is unknown what their disks contain. */
+    private final Set<NodeId> down = new TreeSet<>();
+
     private final Map<NodeId, Long> epochs = new TreeMap<>();
     private final Map<NodeId, Long> lastCounted = new TreeMap<>();
 
     /** By client, the number of its latest operation. */
     private final Map<NodeId, Long> latest = new TreeMap<>();
-    /** By key: the writes that were acknowledged under the current view and may not have been replaced. */
-    private final Map<String, List<Dot>> acknowledged = new TreeMap<>();
+    /** By client, the number of its latest operation when the membership last changed. */
+    private final Map<NodeId, Long> latestAtChange = new TreeMap<>();
+    /** By key: the acknowledged writes that may not have been replaced. */
+    private final Map<String, List<Write>> acknowledged = new TreeMap<>();
 
     private long writes;
     private long recounts;
+    private long weakerRecounts;
+
+    private static final class Write {
+        final String key;
+        final Dot dot;
+        /** The oldest view among the servers that had the write when it was acknowledged. */
+        long epoch = Long.MAX_VALUE;
+        /** The number of servers that must have the write. */
+        int needed = 1;
+
+        boolean lostAReplica;
+
+        Write(String key, Dot dot) {
+            this.key = key;
+            this.dot = dot;
+        }
+    }
 
     @Override
     public String name() {
@@ -53,6 +77,12 @@ final class CopiesLast implements Invariant {
     public void booted(NodeId node, Process process) {
         lastCounted.remove(node);
         latest.remove(node);
+        latestAtChange.remove(node);
+    }
+
+    @Override
+    public void crashed(NodeId node) {
+        down.add(node);
     }
 
     @Override
@@ -69,27 +99,35 @@ final class CopiesLast implements Invariant {
     private @Nullable String touched(NodeId node, DynamoServer server) {
         long epoch = server.storage().ownership().epoch();
         Long before = epochs.put(node, epoch);
-        if (before == null || before != epoch) {
-            // Copies now move to other servers, and former owners drop theirs.
-            acknowledged.clear();
-            // An open write may count on a disk that is lost.
-            lastCounted.putAll(latest);
-        }
         DynamoServer earlier = servers.put(node, server);
-        return earlier == null || earlier == server ? null : checkRestarted(node, earlier);
+        down.remove(node);
+        boolean wiped =
+                earlier != null && earlier.storage().disk() != server.storage().disk();
+        // An older epoch is no membership change: the server has lost its latest view in a crash.
+        if (wiped || before == null || before < epoch) {
+            // Replicas now move to other servers, and former owners drop theirs.
+            for (Write write : tracked()) {
+                if (wiped || write.epoch < epoch) {
+                    write.needed = 1;
+                }
+            }
+            // An open write may count on a disk that is lost.
+            latestAtChange.putAll(latest);
+        }
+        // NoLostWrites reports the writes that a wipe destroys.
+        return earlier == null || earlier == server || wiped ? null : checkRestarted(node, earlier, server);
     }
 
-    private @Nullable String checkRestarted(NodeId node, DynamoServer earlier) {
-        for (Map.Entry<String, List<Dot>> each : acknowledged.entrySet()) {
-            for (Dot dot : each.getValue()) {
-                // The others may have dropped the tombstone of a deletion whose client did not live to see the answer.
-                if (holds(earlier, each.getKey(), dot)
-                        && !known(earlier, each.getKey()).versions().isEmpty()) {
-                    recounts++;
-                    String message = count(each.getKey(), dot);
-                    if (message != null) {
-                        return "after " + node + " restarted, " + message;
-                    }
+    private @Nullable String checkRestarted(NodeId node, DynamoServer earlier, DynamoServer server) {
+        for (Write write : tracked()) {
+            // The others may have dropped the tombstone of a deletion whose client did not live to see the answer.
+            if (holds(earlier, write) && !known(earlier, write.key).versions().isEmpty()) {
+                recounts++;
+                weakerRecounts += write.needed < options().writeQuorum() ? 1 : 0;
+                write.lostAReplica |= !holds(server, write);
+                String message = count(write);
+                if (message != null) {
+                    return "after " + node + " restarted, " + message;
                 }
             }
         }
@@ -109,11 +147,51 @@ final class CopiesLast implements Invariant {
         if (dot == null) {
             return null;
         }
-        writes++;
-        List<Dot> all = acknowledged.computeIfAbsent(request.key(), key -> new ArrayList<>());
-        all.removeIf(old -> servers.values().stream().noneMatch(server -> isAlive(server, request.key(), old)));
-        all.add(dot);
-        return count(request.key(), dot);
+        Write write = new Write(request.key(), dot);
+        if (request.number() > latestAtChange.getOrDefault(client, 0L)) {
+            writes++;
+            write.needed = options().writeQuorum();
+        }
+        for (NodeId holder : holders(write)) {
+            write.epoch = Math.min(write.epoch, epochs.getOrDefault(holder, 0L));
+        }
+        List<Write> all = acknowledged.computeIfAbsent(write.key, key -> new ArrayList<>());
+        all.removeIf(old -> servers.values().stream().noneMatch(server -> isAlive(server, old.key, old.dot)));
+        all.add(write);
+        return count(write);
+    }
+
+    /** Finds a write that the members lost in crashes, and that was still counted on a server that has since been removed. */
+    @Override
+    public @Nullable String ended() {
+        for (Write write : unverified()) {
+            if (write.lostAReplica && holders(write).stream().noneMatch(this::isMember)) {
+                return describe(write) + ", which left the cluster";
+            }
+        }
+        return null;
+    }
+
+    /** Returns the writes that may never have been synced, and that only crashed servers had. */
+    private List<Write> unverified() {
+        return tracked().stream()
+                .filter(write -> !options().durable() && !holders(write).isEmpty() && down.containsAll(holders(write)))
+                .toList();
+    }
+
+    private boolean isMember(NodeId node) {
+        long newest = epochs.values().stream().mapToLong(epoch -> epoch).max().orElse(0);
+        return servers.values().stream()
+                .map(server -> server.storage().ownership().latest().view())
+                .anyMatch(view -> view.epoch() >= newest && view.diskOf(node) > 0);
+    }
+
+    private List<Write> tracked() {
+        return acknowledged.values().stream().flatMap(List::stream).toList();
+    }
+
+    private DynamoOptions options() {
+        return servers.values().iterator().next().options();
     }
 
     /** Returns the identifier of a write, from any server that still has its value; null if it was replaced already. */
@@ -128,18 +206,25 @@ final class CopiesLast implements Invariant {
         return null;
     }
 
-    private @Nullable String count(String key, Dot dot) {
-        Map<NodeId, DynamoServer> holders = new LinkedHashMap<>(servers);
-        holders.values().removeIf(server -> !holds(server, key, dot));
-        int needed = servers.values().iterator().next().options().writeQuorum();
-        return holders.size() >= needed
+    private @Nullable String count(Write write) {
+        return holders(write).size() >= write.needed
                 ? null
-                : "an acknowledged write of key " + key + " is only on " + holders.keySet() + ", but should be on "
-                        + Counted.of(needed, "server");
+                : describe(write) + ", but should be on " + Counted.of(write.needed, "server");
     }
 
-    private static boolean holds(DynamoServer server, String key, Dot dot) {
-        return known(server, key).seen().includes(dot);
+    private String describe(Write write) {
+        return "an acknowledged write of key " + write.key + " is only on " + holders(write);
+    }
+
+    private List<NodeId> holders(Write write) {
+        return servers.entrySet().stream()
+                .filter(server -> holds(server.getValue(), write))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static boolean holds(DynamoServer server, Write write) {
+        return known(server, write.key).seen().includes(write.dot);
     }
 
     private static boolean isAlive(DynamoServer server, String key, Dot dot) {
@@ -154,11 +239,18 @@ final class CopiesLast implements Invariant {
     @Override
     public String evidence() {
         return Counted.of(writes, "acknowledged write") + "; replicas recounted after restarts "
-                + Counted.times(recounts);
+                + Counted.times(recounts)
+                + (weakerRecounts == 0
+                        ? ""
+                        : " (" + Counted.grouped(weakerRecounts)
+                                + " required only 1 replica after a membership change)");
     }
 
     @Override
     public @Nullable String notExercised() {
+        if (!unverified().isEmpty()) {
+            return "some writes were only on servers that did not restart";
+        }
         return writes == 0 ? "no write was acknowledged" : null;
     }
 }

@@ -32,8 +32,8 @@ public final class DynamoChecks {
                         CopiesLast.NAME,
                         "An acknowledged write is stored on W different servers, including hints, even after some of"
                                 + " them have crashed (DeCandia et al., 2007, §4.5 and §4.6). This is checked when"
-                                + " the write is acknowledged and after each restart, as long as the membership is"
-                                + " unchanged. A violation means that fewer than W crashes may destroy the write.",
+                                + " the write is acknowledged and after each restart. After a membership change, earlier writes need"
+                                + " only one replica. A violation means that fewer than W crashes may destroy the write.",
                         CopiesLast::new),
                 new Check.OnNodes(
                         BalancedRing.NAME,
