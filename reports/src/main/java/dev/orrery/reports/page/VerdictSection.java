@@ -63,6 +63,7 @@ final class VerdictSection {
         faultWarnings(page, result.plan().warnings());
         unsuccessful(page, run);
         outages(page, result, hasViewer);
+        RunCaveats.ofStaleReads(result).ifPresent(caveat -> because(page, "Warning: " + caveat + "."));
         RunCaveats.ofFinalOutage(result, Long.MAX_VALUE).ifPresent(caveat -> because(page, "Warning: " + caveat + "."));
         result.atOnce().stream()
                 .map(RunWording::overlap)

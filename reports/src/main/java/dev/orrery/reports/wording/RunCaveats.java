@@ -43,19 +43,23 @@ public final class RunCaveats {
                     "with 'think', clients send nothing while they wait, so percentages and percentiles understate an outage:"
                             + " use 'rate', or a threshold on 'unavailable'");
         }
-        if (result.outcome().verdict() == Verdict.PASS) {
-            if (scenario.system().isNative()) {
-                result.notices().stream()
-                        .filter(notice -> CRASH.matcher(notice).find())
-                        .forEach(notice -> warnings.add("a program crashed after a fault: " + notice));
-            }
-            if (result.checks().stream().anyMatch(RunCaveats::onlyMeasures)) {
-                warnings.add(
-                        "these quorums allow stale reads: to fail on them, list read-your-writes and monotonic-reads under 'checks'");
-            }
+        if (result.outcome().verdict() == Verdict.PASS && scenario.system().isNative()) {
+            result.notices().stream()
+                    .filter(notice -> CRASH.matcher(notice).find())
+                    .forEach(notice -> warnings.add("a program crashed after a fault: " + notice));
         }
+        ofStaleReads(result).ifPresent(warnings::add);
         ofFinalOutage(result, scenario.workload().timeout()).ifPresent(warnings::add);
         return warnings;
+    }
+
+    /** Returns a warning if a run passed with quorums that allow stale reads. */
+    public static Optional<String> ofStaleReads(RunResult result) {
+        return result.outcome().verdict() == Verdict.PASS
+                        && result.checks().stream().anyMatch(RunCaveats::onlyMeasures)
+                ? Optional.of(
+                        "these quorums allow stale reads: to fail on them, list read-your-writes and monotonic-reads under 'checks'")
+                : Optional.empty();
     }
 
     /**

@@ -179,6 +179,8 @@ public final class Summary {
     public Map<String, String> notExercised() {
         Map<String, String> untested = new TreeMap<>(tally().exercise);
         untested.values().removeIf(Tally.EXERCISED::equals);
+        // The measurements after the colon describe a single run.
+        untested.replaceAll((check, reason) -> reason.replaceFirst("^(not guaranteed[^:]*): .*", "$1"));
         return untested;
     }
 

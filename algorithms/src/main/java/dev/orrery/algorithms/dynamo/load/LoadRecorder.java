@@ -134,8 +134,19 @@ public final class LoadRecorder implements Observer {
 
     /** Returns the number of keys of a partition, even if its only owner is down or has just given it up. */
     private long stored(int partition) {
+        List<DynamoServer> owners = new ArrayList<>();
+        boolean isServed = false;
+        for (NodeId node : latest().owners(partition)) {
+            DynamoServer owner = incarnations.get(node);
+            if (owner != null) {
+                owners.add(owner);
+                isServed |= owner.storage().ownership().serves(partition);
+            }
+        }
         long count = 0;
-        for (DynamoServer server : incarnations.values()) {
+        // Former owners still have the keys that were deleted later, so they count only until an owner has the
+        // partition.
+        for (DynamoServer server : isServed ? owners : incarnations.values()) {
             count = Math.max(count, server.storage().keysBeforeHandOff(partition));
         }
         return count;
