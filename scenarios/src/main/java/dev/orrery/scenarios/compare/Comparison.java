@@ -63,6 +63,8 @@ public record Comparison(
 
     /** The certainty of a difference. */
     public enum Certainty {
+        /** The end of a run cut the metric short, so the true difference is unknown. */
+        CUT_SHORT,
         /** All figures are equal. */
         EQUAL,
         /** Chance alone often leads to such a difference. */
@@ -75,8 +77,46 @@ public record Comparison(
         FOUND
     }
 
-    /** The difference of a variant to the baseline in one measure. */
-    public record Difference(Variant variant, ComparedMeasure measure, PairedDifference figures, Certainty certainty) {
+    /**
+     * The difference of a variant to the baseline in one measure.
+     *
+     * @param isBaselineCutShort whether the baseline's value is only a lower bound, because a run ended first
+     * @param isVariantCutShort whether the variant's value is only a lower bound
+     */
+    public record Difference(
+            Variant variant,
+            ComparedMeasure measure,
+            PairedDifference figures,
+            Certainty certainty,
+            boolean isBaselineCutShort,
+            boolean isVariantCutShort) {
+
+        /** Returns the judged difference. A lower bound can only show that its side has the larger value. */
+        private Difference judged(PairedDifference measured, Certainty statistical) {
+            boolean isSmallerCutShort = measured.difference() > 0 ? isBaselineCutShort : isVariantCutShort;
+            boolean isUnknown = statistical.compareTo(Certainty.POSSIBLE) < 0 ? isCutShort() : isSmallerCutShort;
+            return new Difference(
+                    variant,
+                    measure,
+                    measured,
+                    isUnknown ? Certainty.CUT_SHORT : statistical,
+                    isBaselineCutShort,
+                    isVariantCutShort);
+        }
+
+        private boolean isCutShort() {
+            return isBaselineCutShort || isVariantCutShort;
+        }
+
+        /** Returns the baseline's mean, such as {@code 12s}, or {@code >= 12s} for a lower bound. */
+        public String baselineValue() {
+            return (isBaselineCutShort ? ">= " : "") + measure.format(figures.baseline());
+        }
+
+        /** Returns the variant's mean, written like the baseline's. */
+        public String variantValue() {
+            return (isVariantCutShort ? ">= " : "") + measure.format(figures.variant());
+        }
 
         /** Returns whether the variant was found to be better than the baseline. */
         public boolean isBetter() {
@@ -95,6 +135,7 @@ public record Comparison(
                     ? "better"
                     : measure.isWorse(difference) ? "worse" : difference > 0 ? "more" : "fewer";
             return switch (certainty) {
+                case CUT_SHORT -> "cannot be compared";
                 case EQUAL -> "equal";
                 case NOT_FOUND -> "no difference found";
                 case POSSIBLE -> "perhaps " + word;
@@ -108,6 +149,9 @@ public record Comparison(
          * {@code -12.1%}; otherwise in the unit of the measure.
          */
         public String size() {
+            if (certainty == Certainty.CUT_SHORT) {
+                return "-";
+            }
             return isRelative()
                     ? ComparedMeasure.formatShare(figures.difference() / figures.baseline())
                     : measure.formatDifference(figures.difference());
@@ -115,6 +159,9 @@ public record Comparison(
 
         /** Returns the 95 % interval of the difference, written like its size. */
         public String interval() {
+            if (isCutShort()) {
+                return "-";
+            }
             Interval interval = isRelative() ? figures.relative() : figures.interval();
             return Stream.of(interval.low(), interval.high())
                     .map(end -> isRelative() ? ComparedMeasure.formatShare(end) : measure.formatDifference(end))
@@ -133,9 +180,15 @@ public record Comparison(
      * @param worse the measures in which it was found to be worse
      * @param other the measures in which it was found to differ, which clients do not notice; and differences that only one run shows
      * @param isKnown whether there were enough seeds to find a difference
+     * @param isCutShort whether the end of a run left the difference in a main metric unknown
      */
     public record Result(
-            Variant variant, List<Difference> better, List<Difference> worse, List<Difference> other, boolean isKnown) {
+            Variant variant,
+            List<Difference> better,
+            List<Difference> worse,
+            List<Difference> other,
+            boolean isKnown,
+            boolean isCutShort) {
 
         /**
          * Returns the result in words, such as {@code better}, {@code mixed} or {@code no difference found}. Checks decide before thresholds, and
@@ -156,6 +209,9 @@ public record Comparison(
             }
             if (!worse.isEmpty()) {
                 return "worse";
+            }
+            if (isCutShort) {
+                return "inconclusive";
             }
             if (!isKnown) {
                 return "too few seeds";
@@ -197,7 +253,13 @@ public record Comparison(
                         variants.get(i).name() + " " + measure.name());
                 if (difference.seeds() > 0) {
                     (isOneRun(bySeed, i) ? ofOneRun : differences)
-                            .add(new Difference(variants.get(i), measure, difference, Certainty.EQUAL));
+                            .add(new Difference(
+                                    variants.get(i),
+                                    measure,
+                                    difference,
+                                    Certainty.EQUAL,
+                                    isCutShort(bySeed, 0, measure),
+                                    isCutShort(bySeed, i, measure)));
                 }
             }
         }
@@ -223,6 +285,12 @@ public record Comparison(
                 .toArray();
     }
 
+    private static boolean isCutShort(List<List<RunFigures>> bySeed, int variant, ComparedMeasure measure) {
+        return bySeed.stream()
+                .map(runs -> runs.get(variant))
+                .anyMatch(run -> run.isComplete() && run.cutShort().contains(measure.name()));
+    }
+
     /** Returns whether a variant and the baseline have the same figures with each of several seeds. */
     private static boolean isOneRun(List<List<RunFigures>> bySeed, int variant) {
         return bySeed.size() > 1
@@ -235,11 +303,7 @@ public record Comparison(
     private static Difference plain(Difference difference) {
         boolean differs = difference.figures().differs();
         Certainty certainty = difference.measure().kind().isShareOfRuns() ? Certainty.FOUND : Certainty.ONE_RUN;
-        return new Difference(
-                difference.variant(),
-                difference.measure(),
-                difference.figures().withoutChance(),
-                differs ? certainty : Certainty.EQUAL);
+        return difference.judged(difference.figures().withoutChance(), differs ? certainty : Certainty.EQUAL);
     }
 
     /** Decides how certain the differences are, by Holm's method: the least probable one must pass the strictest limit. */
@@ -254,8 +318,7 @@ public record Comparison(
         }
         List<Difference> certain = ranked.subList(0, found);
         return differences.stream()
-                .map(each -> new Difference(
-                        each.variant(), each.measure(), each.figures(), certainty(each, certain.contains(each))))
+                .map(each -> each.judged(each.figures(), certainty(each, certain.contains(each))))
                 .toList();
     }
 
@@ -388,6 +451,15 @@ public record Comparison(
             notes.add("all seeds gave the same run, because nothing in it is random; the difference may be larger or"
                     + " smaller in other runs");
         }
+        String cutShort = differences.stream()
+                .filter(Difference::isCutShort)
+                .map(each -> each.measure().name())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        if (!cutShort.isEmpty()) {
+            notes.add("the end of a run cut " + cutShort
+                    + " short, so values with >= are lower bounds: use a longer duration");
+        }
         return notes;
     }
 
@@ -417,7 +489,10 @@ public record Comparison(
                             main.stream()
                                     .filter(each -> !each.isBetter() && !each.isWorse())
                                     .toList(),
-                            done >= minSeeds() || of(variant).stream().allMatch(each -> isCertain(each.certainty())));
+                            done >= minSeeds() || of(variant).stream().allMatch(each -> isCertain(each.certainty())),
+                            of(variant).stream()
+                                    .anyMatch(each -> each.certainty() == Certainty.CUT_SHORT
+                                            && each.measure().kind().isMain()));
                 })
                 .toList();
     }

@@ -89,8 +89,8 @@ public final class ComparisonPage {
         new HtmlTable<>(comparison.of(variant))
                 .name("Metric", row -> row.measure().name())
                 .text("Result", Difference::words)
-                .number("Baseline", row -> row.measure().format(row.figures().baseline()))
-                .number("Variant", row -> row.measure().format(row.figures().variant()))
+                .number("Baseline", Difference::baselineValue)
+                .number("Variant", Difference::variantValue)
                 .number("Difference", Difference::size)
                 .number("95% interval", Difference::interval)
                 .write(page.markup());

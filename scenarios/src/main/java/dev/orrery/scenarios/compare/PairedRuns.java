@@ -62,7 +62,10 @@ public final class PairedRuns {
                 if (run.result().outcome().interrupted()) {
                     return;
                 }
-                found.add(RunFigures.of(run, events.counts));
+                found.add(RunFigures.of(
+                        run,
+                        events.counts,
+                        variant.subject().scenario().workload().timeout()));
                 ledgers.add(run.broken() == null ? run.requests().ledger() : null);
             } catch (OutOfMemoryError full) {
                 throw new FullHeapException(seed, full);

@@ -11,11 +11,14 @@ import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.RequestMetrics;
 import dev.orrery.sim.exhibit.BackendLoad;
+import dev.orrery.sim.exhibit.Leadership;
 import dev.orrery.sim.exhibit.LoadBalance;
 import dev.orrery.sim.exhibit.LockUsage;
 import dev.orrery.sim.history.History;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -24,8 +27,9 @@ import java.util.TreeMap;
  * @param isComplete whether the run reached its end; if not, only its checks count
  * @param verdict the verdict; a failure that the scenario expects counts as passed
  * @param values the figures
+ * @param cutShort the names of the metrics that are only lower bounds, because the run ended first
  */
-record RunFigures(boolean isComplete, Verdict verdict, Map<ComparedMeasure, Double> values) {
+record RunFigures(boolean isComplete, Verdict verdict, Map<ComparedMeasure, Double> values, List<String> cutShort) {
 
     private static final double PERCENT = 100;
 
@@ -36,7 +40,13 @@ record RunFigures(boolean isComplete, Verdict verdict, Map<ComparedMeasure, Doub
             keys.key(
                     "values",
                     RunFigures::values,
-                    Codec.list(Codec.list(Codec.CELL)).as(RunFigures::rows, RunFigures::values))));
+                    Codec.list(Codec.list(Codec.CELL)).as(RunFigures::rows, RunFigures::values)),
+            Objects.requireNonNullElse(
+                    keys.optional(
+                            "cutShort",
+                            run -> run.cutShort().isEmpty() ? null : run.cutShort(),
+                            Codec.list(Codec.TEXT)),
+                    List.of())));
 
     /** The name of the check that an exception of the program fails. */
     private static final String CRASH = "crash";
@@ -45,8 +55,9 @@ record RunFigures(boolean isComplete, Verdict verdict, Map<ComparedMeasure, Doub
      * Measures a run.
      *
      * @param events the number of times that the system reported each event
+     * @param timeout the timeout of a request in nanoseconds
      */
-    static RunFigures of(FinishedRun run, Map<String, Integer> events) {
+    static RunFigures of(FinishedRun run, Map<String, Integer> events, long timeout) {
         RunResult result = run.result();
         Map<ComparedMeasure, Double> values = new TreeMap<>();
         History history = run.history();
@@ -62,12 +73,19 @@ record RunFigures(boolean isComplete, Verdict verdict, Map<ComparedMeasure, Doub
                     .filter(value -> !result.hasServices())
                     .ifPresent(value -> values.put(ComparedMeasure.of(kind), value.doubleValue()));
         }
+        List<String> cutShort = new ArrayList<>();
+        if (requests.endsInOutage(timeout)) {
+            cutShort.add(Measure.UNAVAILABLE.word());
+        }
         for (String zone : history.zones().size() > 1 ? history.zones() : List.<String>of()) {
             RequestMetrics here = requests.inZone(zone);
             String where = " in zone " + zone;
             LatencyFigures.of(here.ledger()).stream()
                     .limit(1)
                     .forEach(latency -> addLatency(values, latency, Kind.ZONE_LATENCY, where));
+            if (here.endsInOutage(timeout)) {
+                cutShort.add(Measure.UNAVAILABLE.word() + where);
+            }
             here.value(Measure.UNAVAILABLE)
                     .ifPresent(outage -> values.put(
                             new ComparedMeasure(Kind.ZONE_UNAVAILABLE, "unavailable" + where), outage.doubleValue()));
@@ -84,11 +102,17 @@ record RunFigures(boolean isComplete, Verdict verdict, Map<ComparedMeasure, Doub
         if (lock != null) {
             addLock(values, lock, run.warmUp(), end);
         }
+        if (lock instanceof Leadership leaders) {
+            if (leaders.takeovers(run.warmUp(), end).stream().anyMatch(each -> each.successor() == null)) {
+                cutShort.add(Measure.TAKEOVER.word());
+            }
+            leaders.twoLeadersSince().ifPresent(since -> cutShort.add(Measure.SEVERAL_HOLDERS.word()));
+        }
         events.forEach((event, count) -> values.put(new ComparedMeasure(Kind.EVENT, event), (double) count));
         addFailures(result, values);
         boolean isExpected = result.outcome().expected() || hasExpectedFailure(result);
         Verdict verdict = isExpected ? Verdict.PASS : result.outcome().verdict();
-        return new RunFigures(run.broken() == null, verdict, values);
+        return new RunFigures(run.broken() == null, verdict, values, cutShort);
     }
 
     private static void addBalance(Map<ComparedMeasure, Double> values, LoadBalance balance) {
@@ -155,7 +179,8 @@ record RunFigures(boolean isComplete, Verdict verdict, Map<ComparedMeasure, Doub
         return new RunFigures(
                 false,
                 Verdict.FAIL,
-                Map.of(ComparedMeasure.of(Kind.FAILED_RUNS), PERCENT, new ComparedMeasure(Kind.CHECK, CRASH), PERCENT));
+                Map.of(ComparedMeasure.of(Kind.FAILED_RUNS), PERCENT, new ComparedMeasure(Kind.CHECK, CRASH), PERCENT),
+                List.of());
     }
 
     private static List<List<Object>> rows(Map<ComparedMeasure, Double> values) {

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -182,6 +183,35 @@ final class LeaderElectionTest {
                 .get(0);
         assertTrue(
                 result.worse().stream().anyMatch(each -> each.measure().name().equals("takeover")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20s, 60s, cannot be compared, true", "3s, 60s, worse, false", "60s, 3s, better, false"})
+    void comparisonTreatsAnUnfinishedTakeoverAsALowerBound(
+            String first, String second, String metric, boolean isInconclusive) {
+        String text = "name: lease\nsystem: {name: " + CENTRAL
+                + "}\nnetwork: {latency: 1ms..5ms}\nduration: 15s\nworkload: {name: leader-election}\n" + KILL;
+        List<Variant> variants = List.of(
+                new Variant(first, subject(text.replace("3s", first))),
+                new Variant(second, subject(text.replace("3s", second))));
+        ComparisonState state = new ComparisonState(variants, SeedRange.parse("12"));
+        Comparison comparison = PairedRuns.compare(state, 1, Long.MAX_VALUE, Progress.NONE, () -> {});
+        assertEquals(
+                List.of(metric, metric),
+                comparison.differences().stream()
+                        .filter(each -> List.of("takeover", "unavailable")
+                                .contains(each.measure().name()))
+                        .map(Comparison.Difference::words)
+                        .toList());
+        assertEquals(isInconclusive, comparison.results().get(0).words().equals("inconclusive"));
+        assertEquals(state.text(), ComparisonState.read(state.text(), state).text());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kill, 0", "pause, 1"})
+    void lossIsNeedlessOnlyIfTheLockServersAreUp(String fault, int needless) {
+        RunResult result = elect(CENTRAL, "faults: [{" + fault + ": {node: n1}, at: 5500ms, for: 6s}]");
+        assertEquals(needless, leaders(result).needlessLosses(0, ALWAYS).size());
     }
 
     @ParameterizedTest

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The runs of a scheduled job.
  *
- * @param periods the periods in which the job ran, and those that ended without a run, in order
+ * @param periods the periods in which the job ran, and those in which it can no longer run, in order
  */
 public record JobRuns(List<Period> periods) implements LockUsage {
     /** Copies the list. */
@@ -33,6 +33,17 @@ public record JobRuns(List<Period> periods) implements LockUsage {
         return new JobRuns(periods.stream()
                 .filter(period -> period.dueAt() >= from && period.dueAt() <= until)
                 .toList());
+    }
+
+    /** Returns the time at which the last period of a whole run was due, if a client might still have started its job; otherwise -1. */
+    public long undecidedSince(long endedAt) {
+        for (Period first : periods) {
+            if (first.dueAt() > 0) {
+                long last = endedAt / first.dueAt() * first.dueAt();
+                return last > 0 && last < endedAt && between(last, last).periods.isEmpty() ? last : -1;
+            }
+        }
+        return -1;
     }
 
     /** Returns the number of runs that started. */

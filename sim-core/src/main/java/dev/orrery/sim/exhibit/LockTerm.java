@@ -28,7 +28,7 @@ public record LockTerm(String client, long from, long until, End end, long claim
         /** The holder could not reach the protected resource. */
         PARTITIONED("was partitioned"),
         /** The holder lost its lease while it could reach the protected resource but not a majority of the lock servers. */
-        DISCONNECTED("was partitioned from the lock service"),
+        DISCONNECTED("could not reach the lock service"),
         /** The lease expired although the holder was running and not partitioned. */
         EXPIRED("lost its lease");
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.apiguardian.api.API;
@@ -50,10 +51,15 @@ public final class RequestLedger {
 
     /** Returns the ledger as it would be if the matching requests in progress missed their deadlines. */
     public RequestLedger assumingOverdue(Predicate<Request> condition) {
-        List<Request> changed = new ArrayList<>(all);
-        changed.replaceAll(request -> request.outcome() == Outcome.IN_PROGRESS && condition.test(request)
+        return map(request -> request.outcome() == Outcome.IN_PROGRESS && condition.test(request)
                 ? request.ending(request.endedAt(), Outcome.OVERDUE, request.workNanos())
                 : request);
+    }
+
+    /** Returns the ledger with a change applied to each request. */
+    public RequestLedger map(UnaryOperator<Request> change) {
+        List<Request> changed = new ArrayList<>(all);
+        changed.replaceAll(change);
         return new RequestLedger(changed, from, until, end);
     }
 

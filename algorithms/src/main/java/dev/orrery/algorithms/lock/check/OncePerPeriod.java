@@ -35,13 +35,15 @@ public final class OncePerPeriod implements HistoryCheck {
         return NAME;
     }
 
-    /** Returns the runs in a history. A period without a run is included only if it was over at the end. Times are nanoseconds. */
+    /** Returns the runs in a history. A period without a run is included if it was over, or every client had skipped it. Times are nanoseconds. */
     public JobRuns runs(History history, List<LockTerm> terms, long endedAt) {
         Map<Long, JobRuns.Period> periods = new TreeMap<>();
         for (long number = 1; number < endedAt / period; number++) {
             periods.put(number * period, new JobRuns.Period(number * period, List.of(), 0, 0));
         }
         Map<Integer, Operation> jobs = successors(history, "job");
+        long allClients =
+                history.operations().stream().map(Operation::client).distinct().count();
         attempts(history).forEach((dueAt, attempts) -> {
             List<String> clients = new ArrayList<>();
             long completed = 0;
@@ -55,7 +57,13 @@ public final class OncePerPeriod implements HistoryCheck {
                     running++;
                 }
             }
-            if (!clients.isEmpty()) {
+            long finished = attempts.stream()
+                    .filter(each -> each.outcome() != Outcome.OPEN)
+                    .map(Operation::client)
+                    .distinct()
+                    .count();
+            // In the first period, a client whose clock is behind may not be in the history yet.
+            if (!clients.isEmpty() || (dueAt > period && finished == allClients)) {
                 periods.put(dueAt, new JobRuns.Period(dueAt, clients, completed, running));
             }
         });

@@ -189,6 +189,11 @@ public final class ScheduledJob implements WorkloadProvider {
         }
 
         @Override
+        public boolean invokesNextAtOnce(int client) {
+            return schedulers[client].step != Step.TRY;
+        }
+
+        @Override
         public long workNanos(Invocation invocation) {
             return invocation.f().equals("try") ? 0 : SectionClient.nanos(invocation, 0);
         }

@@ -33,7 +33,7 @@ final class TermRecorder implements Observer {
 
         long blockedAt = NEVER;
         long recoveredAt = -1;
-        /** The start of the current partition from the lock's servers. */
+        /** The time since which a majority of the lock's servers has been down or partitioned from the holder. */
         long disconnectedAt = NEVER;
 
         OpenTerm(int index) {
@@ -87,6 +87,12 @@ final class TermRecorder implements Observer {
     public void down(NodeId node, long at) {
         close(node, End.KILLED, at);
         endClaim(node, at);
+        // The simulation still has the node's process at this point.
+        open.forEach((holder, term) -> {
+            if (!reachesMajority(holder, node)) {
+                term.disconnectedAt = Math.min(term.disconnectedAt, at);
+            }
+        });
     }
 
     private void endClaim(NodeId node, long at) {
@@ -100,7 +106,7 @@ final class TermRecorder implements Observer {
     @Override
     public void conditionsChanged(long at) {
         open.forEach((node, term) -> {
-            term.disconnectedAt = reachesMajority(node) ? NEVER : Math.min(term.disconnectedAt, at);
+            term.disconnectedAt = reachesMajority(node, null) ? NEVER : Math.min(term.disconnectedAt, at);
             End obstacle = obstacle(node);
             if (obstacle == End.NONE) {
                 term.recoveredAt = Math.min(term.recoveredAt, at);
@@ -125,12 +131,17 @@ final class TermRecorder implements Observer {
         return isConnected(holder, resource) ? End.NONE : End.PARTITIONED;
     }
 
-    private boolean reachesMajority(NodeId holder) {
+    private boolean reachesMajority(NodeId holder, @Nullable NodeId dying) {
         return 2
                         * servers.stream()
-                                .filter(server -> isConnected(holder, server))
+                                .filter(server -> !server.equals(dying) && isUp(server) && isConnected(holder, server))
                                 .count()
                 > servers.size();
+    }
+
+    /** A paused server counts as up: it can be reached, and is only slow. */
+    private boolean isUp(NodeId server) {
+        return simulation == null || simulation.process(server) != null;
     }
 
     private boolean isConnected(NodeId holder, NodeId other) {

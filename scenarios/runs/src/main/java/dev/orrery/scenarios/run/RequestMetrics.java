@@ -155,6 +155,12 @@ public final class RequestMetrics {
                 .sum();
     }
 
+    /** Returns whether the measured period ended during an outage, given the timeout of a request in nanoseconds. */
+    public boolean endsInOutage(long timeout) {
+        long unfinished = unfinishedOutage();
+        return unfinished > timeout || isUnusuallyLong(unfinished);
+    }
+
     /** Returns the unrounded throughput, longest outage or percentage of requests; empty if there is nothing to measure. */
     public Optional<BigDecimal> value(Measure measure) {
         return switch (measure) {

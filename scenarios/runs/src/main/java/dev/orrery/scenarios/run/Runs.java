@@ -111,8 +111,13 @@ public final class Runs {
                         simulation.history(),
                         stage.cluster().lockTerms(),
                         simulation.now());
-        RequestMetrics requests =
-                new RequestMetrics(stage.closeLedger(), simulation.history(), stage.waiting(), lock instanceof JobRuns);
+        RequestMetrics requests = new RequestMetrics(
+                lock instanceof JobRuns
+                        ? JobSkips.asSuccesses(stage.closeLedger(), simulation.history())
+                        : stage.closeLedger(),
+                simulation.history(),
+                stage.waiting(),
+                lock instanceof JobRuns);
         RunResult result = result(end, began, requests, lock);
         if (options.recording() instanceof Recording.Stream) {
             simulation.endTrace();

@@ -197,6 +197,11 @@ final class ThresholdCheck {
             if (measure == Measure.UNAVAILABLE) {
                 return threshold.isUpperLimit() ? doubtAboutOutage(value.longValue()) : null;
             }
+            if (measure == Measure.MISSED_PERIODS
+                    && !threshold.holds(value.add(BigDecimal.ONE))
+                    && mayMissLastPeriod()) {
+                return "the last job has not started: use a longer duration";
+            }
             if (until == endedAt && threshold.isUpperLimit() && events.isGrowing(measure, endedAt)) {
                 return "still growing at the end of the run: use a longer duration";
             }
@@ -230,12 +235,24 @@ final class ThresholdCheck {
                     : null;
         }
 
+        /** Returns whether the last job has not started, and a fault or a skip may be the reason. Otherwise, it is about to start. */
+        private boolean mayMissLastPeriod() {
+            long dueAt = lock instanceof JobRuns job ? job.undecidedSince(endedAt) : -1;
+            List<Operation> tries = history.operations().stream()
+                    .filter(each -> each.f().equals("try") && Objects.equals(each.input(), dueAt))
+                    .toList();
+            boolean isSkipped =
+                    !tries.isEmpty() && tries.stream().noneMatch(each -> each.outcome() == Operation.Outcome.OPEN);
+            return dueAt >= from
+                    && dueAt <= until
+                    && (isSkipped || !history.faults().isEmpty());
+        }
+
         private @Nullable String doubtAboutOutage(long longest) {
             if (until > from && longest >= 0.9 * (until - from)) {
                 return "the outage fills the measured period: make that period longer than the limit";
             }
-            long unfinished = until == endedAt ? measured.unfinishedOutage() : 0;
-            if (unfinished > scenario.workload().timeout() || measured.isUnusuallyLong(unfinished)) {
+            if (until == endedAt && measured.endsInOutage(scenario.workload().timeout())) {
                 return "the run ended during an outage: use a longer duration";
             }
             return measured.mayHideOutage(threshold.limit().longValue())

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The runs of scheduled jobs with seed 1. */
@@ -145,6 +146,46 @@ final class ScheduledJobTest {
         assertEquals(2, job(result).missed());
         assertEquals(List.of(), result.outages());
         assertEquals(List.of(Verdict.INCONCLUSIVE), thresholds(result));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            48s     | {kill: {node: n1}, at: 38s}         | FAIL
+            48s     | {kill: {nodes: [c1, c2]}, at: 38s}  | INCONCLUSIVE
+            40500ms | {pause: {node: n1}, at: 38s, for: 9s} | INCONCLUSIVE
+            48s     | {kill: {node: c1}, at: 38s}         | PASS
+            40s     | {kill: {node: n1}, at: 38s}         | PASS
+            40001ms | ''                                  | PASS
+            40050ms | ''                                  | PASS
+            """)
+    void lastPeriodCannotPassIfAFaultStopsItsJob(String duration, String fault, Verdict expected) {
+        assertEquals(List.of(expected), thresholds(run("""
+                name: cron
+                system: {name: %s}
+                duration: %s
+                workload: {name: scheduled-job, clients: 2, options: {period: 10s, min-hold: 2s}}
+                faults: [%s]
+                thresholds: {missed-periods: "<= 0"}
+                """.formatted(CENTRAL, duration, fault))));
+    }
+
+    private static List<Long> okAndDecided(RunResult result) {
+        return List.of(
+                result.requests().counts().ok(), result.requests().counts().decided());
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.orrery.scenarios.run.LockRuns#systems")
+    void runAndSkipAreOneSuccessfulRequestEach(String system) {
+        assertEquals(List.of(12L, 12L), okAndDecided(schedule(system, 3, "min-hold: 4s", SKEW)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kill: {node: n1}, 4", "partition: {node: c2}, 6"})
+    void attemptThatCannotReachTheLockIsNoSkip(String fault, long ok) {
+        assertEquals(
+                List.of(ok, 8L),
+                okAndDecided(schedule(CENTRAL, 2, "min-hold: 4s", "faults: [{" + fault + ", at: 28s}]")));
     }
 
     @Test

@@ -74,8 +74,8 @@ public record ComparisonSummary(Comparison comparison, StatusSymbols symbols) {
         return List.of(
                 difference.measure().name(),
                 difference.words(),
-                difference.measure().format(difference.figures().baseline()),
-                difference.measure().format(difference.figures().variant()),
+                difference.baselineValue(),
+                difference.variantValue(),
                 difference.size(),
                 difference.interval());
     }
