@@ -25,7 +25,9 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -154,10 +156,14 @@ public record BalanceRequest(
         if (simulation != null) {
             warnings.addAll(simulation.warnings());
         }
+        // A log can confirm only the configuration that wrote it.
+        Set<String> caveats = new LinkedHashSet<>(traffic.confirmsPlacement() ? List.of() : chosen.caveats());
+        caveats.addAll(chosen.thenCaveats());
         return new BalanceReport.Origin(
                 command,
                 notes,
                 warnings,
-                traffic.doubts().stream().map(ControlCharacters::escape).toList());
+                traffic.doubts().stream().map(ControlCharacters::escape).toList(),
+                List.copyOf(caveats));
     }
 }

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param then the placement for the nodes of {@code --then}, which may use another hash function
  * @param notes what was detected in the node files
  * @param warnings reasons why the result may not be what the user meant
+ * @param caveats the reasons why the product may not place keys as {@code placement} does
+ * @param thenCaveats the same for {@code then}
  * @param keyField what the configuration hashes, as a field of an access log, such as {@code url}. If there is no such field, this is
  *     the expression from the configuration. It is null if the configuration does not say.
  * @param hashedPart a function from a key to the part that decides its node, such as a hash tag
@@ -35,6 +37,8 @@ public record ChosenPlacement(
         @Nullable Placement then,
         List<String> notes,
         List<String> warnings,
+        List<String> caveats,
+        List<String> thenCaveats,
         @Nullable String keyField,
         UnaryOperator<byte[]> hashedPart,
         boolean assumed,
@@ -46,6 +50,8 @@ public record ChosenPlacement(
     public ChosenPlacement {
         notes = List.copyOf(notes);
         warnings = List.copyOf(warnings);
+        caveats = List.copyOf(caveats);
+        thenCaveats = List.copyOf(thenCaveats);
     }
 
     /** Rejects a number of nodes per key that this placement cannot provide. */

@@ -42,6 +42,8 @@ public final class PlacementChooser {
     private final List<String> notes = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final List<String> ambiguities = new ArrayList<>();
+    private List<String> caveats = List.of();
+    private List<String> thenCaveats = List.of();
     private @Nullable String keyField;
     private boolean assumed;
 
@@ -110,6 +112,7 @@ public final class PlacementChooser {
 
         Choice choice = choose(group, algorithm(group, Algorithm.RING), null);
         report(origin, group, choice, !simulatesOwnPolicy(group));
+        caveats = caveats(origin, group, choice);
         keyField = choice.keyField();
         assumed = requested == null && (group.unhashed() != null || group.unsupported() != null);
         return choice;
@@ -121,6 +124,7 @@ public final class PlacementChooser {
         boolean same = algorithm == first.algorithm();
         if (same && algorithm != group.product()) {
             report(origin, group, first, false);
+            thenCaveats = caveats;
             if (algorithm == Algorithm.KAFKA
                     && group.members().size() < firstGroup.members().size()) {
                 warnings.add(origin + ": Kafka cannot remove partitions, so this change needs a new topic");
@@ -128,6 +132,7 @@ public final class PlacementChooser {
             return group.namedAsIn(firstGroup, first.placement().with(group.members()));
         }
         Choice next = choose(group, algorithm, same ? first.settings() : null);
+        thenCaveats = caveats(origin, group, next);
         report(origin, group, next, !next.description().equals(first.description()));
         if (requested == null && (group.unhashed() != null || group.unsupported() != null) && !assumed) {
             ambiguities.add(
@@ -148,10 +153,26 @@ public final class PlacementChooser {
         }
         Placement renamed = group.namedAsIn(firstGroup, next.placement());
         if (!renamed.equals(next.placement())) {
-            notes.add(origin
-                    + ": some names and addresses have changed; each address keeps the name that it has in --nodes");
+            notes.add(
+                    origin
+                            + (group.slots() != null
+                                    ? ": a promoted replica already has the keys of its former master, and is shown under that name"
+                                    : ": some names and addresses have changed; each address keeps the name that it has in --nodes"));
         }
         return renamed;
+    }
+
+    private static List<String> caveats(String origin, NodeGroup group, Choice choice) {
+        if (choice.algorithm() != group.product()) {
+            return List.of();
+        }
+        // With --algorithm, hashing replaces a policy such as least_conn, but an unknown setting may still apply.
+        Stream<String> unknown = Stream.ofNullable(group.unsupported())
+                .filter(reason -> !reason.endsWith("does not hash"))
+                .map(reason -> group.title() + " uses " + reason);
+        return Stream.concat(group.caveats().stream(), unknown)
+                .map(caveat -> ControlCharacters.escape(origin + ": " + caveat))
+                .toList();
     }
 
     private ChosenPlacement result(Choice first, NodeGroup group, @Nullable Placement then) {
@@ -165,6 +186,8 @@ public final class PlacementChooser {
                 Stream.concat(ambiguities.stream(), warnings.stream())
                         .map(ControlCharacters::escape)
                         .toList(),
+                caveats,
+                thenCaveats,
                 keyField,
                 first.algorithm() == Algorithm.REDIS
                         ? RedisSlots::hashed

@@ -263,7 +263,7 @@ final class BalanceCommandTest {
         "'', '', 2"
     })
     void aThresholdOnMovesPassesOnlyIfTheyWereComputed(String before, String after, int exitCode) throws IOException {
-        String upstream = "upstream u { %s server a; server b; }";
+        String upstream = "upstream u { %s server 192.0.2.1; server 192.0.2.2; }";
         Outcome outcome = balance(
                 lines(100, key -> "/a?" + key),
                 files(upstream.formatted(before), upstream.formatted(after))

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -98,7 +99,8 @@ final class ConfiguredBalanceTest {
     void forbiddenRequestMayNotHaveReachedAServer(String guard, int exitCode) throws IOException {
         BalanceRun run = new BalanceRun(
                 directory,
-                "upstream u { hash $uri; server a; } server { location / { " + guard + " proxy_pass http://u; } }",
+                "upstream u { hash $uri; server 192.0.2.1; } server { location / { " + guard
+                        + " proxy_pass http://u; } }",
                 lines(5, i -> NGINX_LINE.formatted(i).replace(" 200 ", " 403 ")));
         assertEquals(exitCode, run.outcome("--threshold=2").exitCode());
     }
@@ -109,7 +111,7 @@ final class ConfiguredBalanceTest {
         List<String> log = lines(100, i -> NGINX_LINE.formatted(i).replace(i < keyless ? "user" : "none", "page"));
         assertEquals(
                 exitCode,
-                new BalanceRun(directory, "upstream u { hash $arg_user; server a; }", log)
+                new BalanceRun(directory, "upstream u { hash $arg_user; server 192.0.2.1; }", log)
                         .outcome("--threshold=2")
                         .exitCode());
     }
@@ -172,9 +174,110 @@ final class ConfiguredBalanceTest {
         List<String> log = lines(100, i -> i < 100 - broken ? NGINX_LINE.formatted(i) : "GET /a");
         assertEquals(
                 exitCode,
-                new BalanceRun(directory, "upstream u { ip_hash; server a:1; }", log)
+                new BalanceRun(directory, "upstream u { ip_hash; server 192.0.2.1; }", log)
                         .outcome("--threshold=2")
                         .exitCode());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            retries 2                                    | 2 | 0
+            hash-balance-factor 150                      | 2 | 0
+            hash-type consistent~hash-balance-factor 150 | 2 | 3
+            hash-type consistent~default-server hash-key addr | 2 | 3
+            http-request set-path /                      | 2 | 3
+            use-server a if TRUE                         | 2 | 3
+            use-server a if TRUE                         | 1 | 1
+            """)
+    void unmodelledSettingPreventsAPassButNotAFailure(String setting, int limit, int exitCode) throws IOException {
+        BalanceRun run =
+                new BalanceRun(directory, "backend u~balance uri~" + setting + SERVERS, lines(51, i -> "/" + i));
+        assertEquals(
+                exitCode,
+                run.outcome("-a=haproxy", "--threshold=keys=2", "--threshold=" + limit)
+                        .exitCode());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"192.0.2.1, /static/i, 0", "192.0.2.1, /app, 3", "cache, /static/i, 3"})
+    void nginxFallbackOrHostNameCanPreventAPass(String server, String fallback, int exitCode) throws IOException {
+        String text = "upstream u { hash $uri; server " + server + "; } server { location / { proxy_pass http://u; }"
+                + " location /static { try_files $uri " + fallback + "; } }";
+        assertEquals(
+                exitCode,
+                new BalanceRun(directory, text, List.of("/a"))
+                        .outcome("--threshold=2")
+                        .exitCode());
+    }
+
+    @Test
+    void logConfirmsOnlyTheConfigurationThatWroteIt() throws IOException {
+        String plain = "upstream u { hash $uri consistent; server a:1; }";
+        String rewriting = plain + " server { location / { rewrite ^/x /y break; proxy_pass http://u; } }";
+        BalanceRun run = new BalanceRun(directory, rewriting, lines(9, i -> NGINX_LINE.formatted(i) + " ua=\"a:1\""));
+        assertEquals(0, run.outcome("--threshold=2", then(plain)).exitCode());
+        assertEquals(3, run.outcome("--threshold=2", then(rewriting)).exitCode());
+        assertEquals(3, run.outcome("--threshold=2", "--then=a:1,b:1").exitCode());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', false", "server b:1;, true"})
+    void contradictedLoadIsNotStatedAsAFact(String other, boolean contradicted) throws IOException {
+        report(
+                "upstream u { hash $arg_user consistent; server a:1; " + other + " }",
+                lines(50, i -> NGINX_LINE.formatted(i) + " ua=\"a:1\""));
+        String page = Files.readString(directory.resolve("report/report.html"));
+        assertEquals(contradicted, page.contains("In the model, the most loaded node"));
+        assertEquals(contradicted, page.contains("In the log, a:1 gets 2.00x"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"master, 0, Keep this setup", "'master,fail', 3, Restore or fail over h:1"})
+    void failedRedisMasterPreventsAPass(String flags, int exitCode, String advice) throws IOException {
+        String cluster = redis(1, flags + " -", "0-8191") + redis(2, "master -", "8192-16383");
+        Outcome outcome = new BalanceRun(directory, cluster, lines(1000, i -> "k" + i)).outcome("--threshold=2");
+        assertEquals(exitCode, outcome.exitCode());
+        assertTrue(outcome.out().contains(advice), outcome.out());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0", "2, 1"})
+    void keysStayOnlyIfTheMastersOwnReplicaTakesOver(String master, int exitCode) throws IOException {
+        String other = redis(2, "master -", "8192-16383");
+        String before = other + redis(1, "master -", "0-8191") + redis(3, "slave " + master.repeat(40), "");
+        BalanceRun run = new BalanceRun(directory, before, lines(100, i -> "k" + i));
+        assertEquals(
+                exitCode,
+                run.outcome("--threshold=moved=0%", then(other + redis(3, "master -", "0-8191")))
+                        .exitCode());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"djb2, true", "djb2 avalanche, false"})
+    void avalancheIsAdvisedIfItIsMissing(String hash, boolean advised) throws IOException {
+        String advice = report(
+                        "backend u~balance uri~hash-type consistent " + hash + SERVERS,
+                        lines(900, i -> "/" + (100 + i)))
+                .get("recommendation")
+                .asString();
+        assertEquals(advised, advice.startsWith("Set 'hash-type consistent djb2 avalanche'"), advice);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kafka, null, 1, records without a key", "kafka, hot, 0, with a suffix", "ring, null, 0, cache or"})
+    void hotKeyAdviceSuitsKafka(String algorithm, String key, int assumptions, String advice) throws IOException {
+        JsonNode report =
+                new BalanceRun(directory, "0~1~2", lines(900, i -> i < 300 ? "k" + i : key)).json("-a=" + algorithm);
+        assertEquals(assumptions, report.get("assumptions").size());
+        assertTrue(report.get("recommendation").asString().contains(advice), report.toString());
+    }
+
+    private static String redis(int node, String role, String slots) {
+        return String.valueOf(node).repeat(40) + " h:" + node + " " + role + " 0 0 1 connected " + slots + "\n";
+    }
+
+    private String then(String configuration) throws IOException {
+        return "--then=@" + Files.writeString(directory.resolve("then"), configuration);
     }
 
     private JsonNode report(String configuration, List<String> keys) throws IOException {

@@ -26,6 +26,8 @@ public final class BackendFilter {
     private final Set<String> servers;
     private final @Nullable Placement placement;
     private final boolean keepsAll;
+    private final long maxCompared;
+    private final long[] logged;
     private long kept;
     private long skipped;
     private long unknown;
@@ -44,6 +46,9 @@ public final class BackendFilter {
         this.group = group;
         this.placement = placement;
         this.keepsAll = keepsAll;
+        // A rule that is not modelled may apply only late in the log.
+        maxCompared = group.caveats().isEmpty() ? MAX_COMPARED : Long.MAX_VALUE;
+        logged = new long[placement == null ? 0 : placement.members().size()];
         servers = group.rules().backends().stream()
                 .map(backend -> backend.server().name())
                 .collect(Collectors.toSet());
@@ -70,8 +75,12 @@ public final class BackendFilter {
         unrouted += reach == Reach.MAYBE ? 1 : 0;
         if (!servers.contains(server)) {
             unknown += hasPool || isBlind ? 0 : 1;
-        } else if (placement != null && !key.isEmpty() && compared < MAX_COMPARED) {
+        } else if (placement != null && !key.isEmpty() && compared < maxCompared) {
             compared++;
+            int node = placement.members().indexOf(server);
+            if (node >= 0) {
+                logged[node]++;
+            }
             long hash = placement.hash(key.getBytes(StandardCharsets.ISO_8859_1));
             predicted += placement.owner(hash).name().equals(server) ? 1 : 0;
         }
@@ -81,6 +90,11 @@ public final class BackendFilter {
     /** Returns whether the log has requests, but only for other servers. */
     public boolean rejectedAll() {
         return skipped > 0 && kept == 0;
+    }
+
+    /** Returns whether nearly all requests were compared, and each went to the predicted server. */
+    boolean confirmsPlacement() {
+        return compared > 0 && predicted == compared && compared >= MIN_AGREEMENT * kept;
     }
 
     List<String> notes() {
@@ -128,11 +142,19 @@ public final class BackendFilter {
                     + " If they belong to another upstream, filter the log");
         }
         if (predicted < MIN_AGREEMENT * compared) {
-            warnings.add(agreement()
+            warnings.add(agreement() + loggedLoad()
                     + ". Look for a rewrite or a server that was down. If the configuration has changed since,"
                     + " give the old file with --nodes and the new file with --then");
         }
         return warnings;
+    }
+
+    private String loggedLoad() {
+        Load load = placement == null ? null : new Load(placement.members(), logged);
+        return load == null || load.total() == 0
+                ? ""
+                : ". In the log, " + load.mostLoaded() + " gets " + Format.times(load.maxOverMean())
+                        + " its fair share";
     }
 
     private String agreement() {

@@ -68,6 +68,11 @@ public final class BalanceAnalysis {
         return groups.size() < input.keys().size();
     }
 
+    /** Returns whether one of the {@link #groups} may stand for Kafka records without a key. */
+    boolean isKafkaNull(int group) {
+        return input.algorithm() == Algorithm.KAFKA && groups.text(group).equals("null");
+    }
+
     Usage usage() {
         return current.usage();
     }

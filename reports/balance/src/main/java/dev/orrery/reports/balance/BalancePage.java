@@ -96,7 +96,7 @@ final class BalancePage {
         if (report.simulation() == null) {
             warnings();
         }
-        markup.element("p", findings.balance(), "class", "headline");
+        markup.element("p", report.headline(), "class", "headline");
         paragraphs(findings.otherImbalances());
         markup.open("p")
                 .element("strong", "Recommendation: ")

@@ -30,8 +30,15 @@ public final class BalanceReport {
      * @param notes what was detected in the input files
      * @param warnings what was skipped or assumed
      * @param doubts the warnings that say that the real servers got other requests
+     * @param caveats the unmodelled settings and failed nodes with which a threshold can fail, but cannot pass
      */
-    public record Origin(String command, List<String> notes, List<String> warnings, List<String> doubts) {}
+    public record Origin(
+            String command, List<String> notes, List<String> warnings, List<String> doubts, List<String> caveats) {
+        /** Returns all reasons why no threshold can pass. */
+        public List<String> uncertainties() {
+            return Stream.concat(doubts.stream(), caveats.stream()).toList();
+        }
+    }
 
     private final BalanceAnalysis analysis;
     private final Origin origin;
@@ -66,7 +73,8 @@ public final class BalanceReport {
                                 .mapToDouble(Threshold::limit)
                                 .min()
                                 .orElse(Recommendation.DEFAULT_TARGET),
-                        verdicts);
+                        verdicts,
+                        !origin.caveats().isEmpty());
     }
 
     /** Returns the source of the report. */
@@ -91,7 +99,7 @@ public final class BalanceReport {
 
     /** Returns the main result, in one sentence. */
     public String headline() {
-        return findings.balance();
+        return findings.balance(!origin.uncertainties().isEmpty());
     }
 
     /** Returns the advice, in one sentence. */
@@ -108,14 +116,15 @@ public final class BalanceReport {
     public Verdict verdict() {
         return verdicts.stream()
                 .map(this::verdict)
-                .filter(verdict -> verdict != Verdict.PASS)
-                .findFirst()
-                .orElse(Verdict.PASS);
+                .reduce(Verdict.PASS, (worst, next) -> worst == Verdict.PASS || next == Verdict.FAIL ? next : worst);
     }
 
     /** Returns the verdict on a threshold. Its value proves nothing if the input is in doubt. */
     public Verdict verdict(Threshold.Verdict threshold) {
-        return !origin.doubts().isEmpty() ? Verdict.INCONCLUSIVE : threshold.passed() ? Verdict.PASS : Verdict.FAIL;
+        if (threshold.passed()) {
+            return origin.uncertainties().isEmpty() ? Verdict.PASS : Verdict.INCONCLUSIVE;
+        }
+        return origin.doubts().isEmpty() ? Verdict.FAIL : Verdict.INCONCLUSIVE;
     }
 
     /** Returns the number of nodes. */
@@ -173,7 +182,7 @@ public final class BalanceReport {
         json.put("recommendation", recommendation);
         json.put("thresholds", thresholds().json());
         json.put("passed", verdict() == Verdict.PASS);
-        json.put("doubts", origin.doubts());
+        json.put("doubts", origin.uncertainties());
         json.put("simulation", simulation == null ? null : simulation.json());
         json.put("assumptions", assumptions());
         json.put("notes", origin.notes());

@@ -8,6 +8,7 @@ import dev.orrery.reports.balance.BalanceAnalysis.WhatIf;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.keys.KeyCounts;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,12 +22,14 @@ record Findings(BalanceAnalysis analysis) {
                 + Format.count(keys.requests(), "request") + " for " + Format.count(keys.size(), "key");
     }
 
-    String balance() {
+    String balance(boolean uncertain) {
         Load requests = analysis.usage().requests();
-        return (analysis.input.assumed() ? "If these nodes used hashing, the" : "The") + " most loaded node, "
+        return (analysis.input.assumed() ? "If these nodes used hashing, the" : uncertain ? "In the model, the" : "The")
+                + " most loaded node, "
                 + requests.mostLoaded() + (analysis.input.assumed() ? ", would get " : ", gets ")
                 + times(requests.maxOverMean())
-                + " its fair share of requests.";
+                + " its fair share of requests."
+                + (uncertain && !analysis.input.assumed() ? " The real load may differ: see the warning." : "");
     }
 
     /** Points out imbalances of bytes and replicas that the headline would hide. */
@@ -92,6 +95,10 @@ record Findings(BalanceAnalysis analysis) {
         if (input.algorithm() == Algorithm.HAPROXY && input.hasRing()) {
             lines.add(
                     "the ring is the same as in HAProxy 2.6; versions 3.0.0 and 3.2.0 build another ring, which was fixed in October 2025");
+        }
+        if (Arrays.stream(analysis.groups.hottest(10)).anyMatch(analysis::isKafkaNull)) {
+            lines.add(
+                    "'null' is a real key, although Kafka's console consumer also prints it for a record without a key");
         }
         if (input.assumed()) {
             lines.add("results for hashing are hypothetical, and use " + input.description());

@@ -8,6 +8,7 @@ import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.algorithms.hashing.TwemproxyHash;
 import dev.orrery.reports.balance.BalanceAnalysis.WhatIf;
+import dev.orrery.reports.nodes.BalancerSettings;
 import dev.orrery.reports.nodes.ProxyRules;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.keys.KeyCounts;
@@ -42,11 +43,13 @@ final class Recommendation {
     private final Members nodes;
     private final double target;
     private final double now;
+    private final boolean hasCaveats;
 
     /** The max/mean that a better placement should reach. */
     private final double reachable;
 
-    private Recommendation(BalanceAnalysis analysis, double target) {
+    private Recommendation(BalanceAnalysis analysis, double target, boolean hasCaveats) {
+        this.hasCaveats = hasCaveats;
         this.analysis = analysis;
         this.nodes = analysis.current.nodes();
         this.target = target;
@@ -55,8 +58,8 @@ final class Recommendation {
     }
 
     /** Returns the advice for reaching a max/mean of requests. */
-    static String of(BalanceAnalysis analysis, double target, List<Threshold.Verdict> verdicts) {
-        return new Recommendation(analysis, target).advice(verdicts);
+    static String of(BalanceAnalysis analysis, double target, List<Threshold.Verdict> verdicts, boolean hasCaveats) {
+        return new Recommendation(analysis, target, hasCaveats).advice(verdicts);
     }
 
     private String advice(List<Threshold.Verdict> verdicts) {
@@ -85,6 +88,15 @@ final class Recommendation {
     }
 
     private String sentence(List<Threshold.Verdict> verdicts) {
+        List<String> failed = analysis.input.group().failedMasters();
+        if (hasCaveats && !failed.isEmpty()) {
+            return "Restore or fail over " + String.join(", ", failed) + " first, because "
+                    + percent((double) failed.stream()
+                                    .mapToLong(analysis::requestsOn)
+                                    .sum()
+                            / analysis.input.keys().requests())
+                    + " of the requests go to a failing master.";
+        }
         if (nodes.size() == 1) {
             return "There is only one node, so there is nothing to balance.";
         }
@@ -92,7 +104,7 @@ final class Recommendation {
             return "Your hash-balance-factor already moves requests off busy servers, which these loads do not show. Use --simulate to measure its effect.";
         }
         if (now > reachable && ownsTooManyKeys()) {
-            return betterSetting().or(this::betterAlgorithm).orElseGet(this::unevenPlacement);
+            return avalanche().or(this::betterSetting).or(this::betterAlgorithm).orElseGet(this::unevenPlacement);
         }
         if (now > target) {
             return aboutKeys();
@@ -105,6 +117,9 @@ final class Recommendation {
                     + planned.mostLoaded()
                     + " gets " + times(planned.maxOverMean()) + " its fair share of requests, above the target of "
                     + times(target) + ".";
+        }
+        if (hasCaveats) {
+            return "Resolve the warning about the configuration first. If its cause does not affect these keys, check a copy of the file without it.";
         }
         String balanced = "no node gets more than " + times(now) + " its fair share of requests";
         return analysis.changes.stream()
@@ -153,6 +168,9 @@ final class Recommendation {
     private String aboutKeys() {
         KeyCounts keys = analysis.groups;
         int hottest = keys.hottest(1)[0];
+        if (analysis.isKafkaNull(hottest)) {
+            return "Remove the 'null' lines if they are records without a key, because a producer spreads such records over the partitions.";
+        }
         boolean isSkewed = keys.requests(hottest) > 2.0 * keys.requests() / keys.size()
                 || keys.requests(hottest) > Math.max(1, 0.1 * keys.requests());
         if (!isSkewed) {
@@ -175,7 +193,9 @@ final class Recommendation {
         return "Spread the hot keys instead of changing the algorithm, because " + cause + ": "
                 + (analysis.hasGroups()
                         ? "split, cache or replicate groups such as " + Format.key(keys.text(hottest))
-                        : "cache or replicate them")
+                        : analysis.input.algorithm() == Algorithm.KAFKA
+                                ? "split them with a suffix, if their records need not stay in order,"
+                                : "cache or replicate them")
                 + loadBound()
                 + " to take " + percent(analysis.usage().requests().excessOver(target))
                 + " of all requests off the nodes above " + times(target) + ".";
@@ -278,6 +298,27 @@ final class Recommendation {
         return candidate;
     }
 
+    /** Tries HAProxy's avalanche step, without which similar keys get similar hashes. */
+    private Optional<String> avalanche() {
+        BalanceInput input = analysis.input;
+        return Optional.ofNullable(input.group().settings())
+                .filter(settings -> settings.description().equals(input.description()))
+                .flatMap(BalancerSettings::withAvalanche)
+                .flatMap(settings -> {
+                    Assignment tried = new Assignment(
+                            input.keys(), settings.place(input.group().servers(Algorithm.HAPROXY), null));
+                    String directive = "hash-type " + settings.method() + " "
+                            + settings.hash().replace('+', ' ');
+                    return halvesExcess(tried)
+                            ? Optional.of(withEffects("Set '" + directive + "'", tried))
+                            : Optional.empty();
+                });
+    }
+
+    private boolean halvesExcess(Assignment tried) {
+        return tried.usage().requests().maxOverMean() - 1 < (now - 1) / 2;
+    }
+
     /** Tries murmur, because twemproxy's default function gives similar keys similar hashes. */
     private Optional<String> otherTwemproxyHash() {
         Assignment tried = new Assignment(
@@ -285,9 +326,7 @@ final class Recommendation {
                 analysis.input.placement(),
                 key -> Integer.toUnsignedLong(
                         TwemproxyHash.MURMUR.of(analysis.input.hashedPart().apply(key))));
-        return tried.usage().requests().maxOverMean() - 1 < (now - 1) / 2
-                ? Optional.of(withEffects("Set 'hash: murmur'", tried))
-                : Optional.empty();
+        return halvesExcess(tried) ? Optional.of(withEffects("Set 'hash: murmur'", tried)) : Optional.empty();
     }
 
     private String withEffects(String advice, Assignment tried) {
@@ -317,7 +356,7 @@ final class Recommendation {
     }
 
     private String rest(double result) {
-        return result > target ? "; the remaining imbalance comes from the keys." : ".";
+        return result > target && result <= reachable ? "; the remaining imbalance comes from the keys." : ".";
     }
 
     private String unevenPlacement() {

@@ -34,9 +34,15 @@ public final class TrafficReader {
      * The keys of a file, with what was detected and with the reasons why the real servers may get other requests.
      *
      * @param doubts the warnings with which no threshold can pass
+     * @param confirmsPlacement whether the file shows that the requests went to the predicted servers
      */
     public record Traffic(
-            KeyCounts keys, List<String> notes, List<String> warnings, List<String> doubts, double malformedFraction) {}
+            KeyCounts keys,
+            List<String> notes,
+            List<String> warnings,
+            List<String> doubts,
+            double malformedFraction,
+            boolean confirmsPlacement) {}
 
     private final NodeGroup group;
     private final KeyFields fields;
@@ -88,7 +94,13 @@ public final class TrafficReader {
                     + " without a key, but the tables of keys do not");
         }
         warnings.addAll(filter.warnings());
-        return new Traffic(keys, notes, warnings, doubts, openedLog == null ? 0 : openedLog.malformedFraction());
+        return new Traffic(
+                keys,
+                notes,
+                warnings,
+                doubts,
+                openedLog == null ? 0 : openedLog.malformedFraction(),
+                filter.confirmsPlacement());
     }
 
     /** Returns whether a file is a log. A table is not, because its rows may stand for several requests. */

@@ -9,6 +9,7 @@ import dev.orrery.algorithms.hashing.PlacementSettings;
 import dev.orrery.algorithms.hashing.RedisSlots;
 import dev.orrery.algorithms.hashing.ServerList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +85,13 @@ public record BalancerSettings(
                 newTag == null ? hashTag : newTag,
                 ejects,
                 chosen.equals("ip_hash") ? HashKey.of("client") : key);
+    }
+
+    /** Returns these settings with HAProxy's avalanche step, if it can be added. */
+    public Optional<BalancerSettings> withAvalanche() {
+        return Optional.of(hash + AVALANCHE)
+                .filter(hashes(product)::contains)
+                .map(mixed -> override(null, mixed, null));
     }
 
     /** Returns the part of a key that decides its server, as text. Keys with the same part always share a server. */

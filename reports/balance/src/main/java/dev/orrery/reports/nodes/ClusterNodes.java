@@ -8,7 +8,9 @@ import dev.orrery.sim.check.Counted;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Reads the output of Redis's {@code CLUSTER NODES}, which is also the format of {@code nodes.conf}. */
@@ -23,6 +25,8 @@ final class ClusterNodes {
     private final NodeGroup group = new NodeGroup(Algorithm.REDIS, "Redis CLUSTER NODES", "");
     private final List<Member> masters = new ArrayList<>();
     private final String[] owners = new String[RedisSlots.SLOTS];
+    private final Map<String, String> mastersById = new TreeMap<>();
+    private final Map<String, String> masterIds = new TreeMap<>();
     private int replicas;
     private int absent;
     private int migrating;
@@ -51,14 +55,19 @@ final class ClusterNodes {
         boolean failed = flags.contains("fail") || flags.contains("fail?") || flags.contains("noaddr");
         if (flags.contains("slave") || flags.contains("replica")) {
             replicas++;
+            if (!failed) {
+                masterIds.put(name, words.get(3));
+            }
         } else if (ranges.isEmpty() && (failed || !flags.contains("master"))) {
             absent++;
         } else {
             group.claim(line, name);
+            mastersById.put(words.get(0), name);
             // redis-cli lists the node that it connects to first, which decides ties when it rebalances.
             masters.add(flags.contains("myself") ? 0 : masters.size(), new Member(name));
             ranges.forEach(range -> assign(line, range, name));
             if (failed) {
+                group.failedMasters.add(name);
                 group.warnings.add(name + " is marked as failing but still owns slots, so its keys may be unavailable");
             } else if (ranges.isEmpty()) {
                 group.remarks.add(name + " has no slots");
@@ -91,6 +100,7 @@ final class ClusterNodes {
         }
         Members members = Members.of(0, masters);
         group.listed = members;
+        masterIds.forEach((replica, id) -> group.masterOf.put(replica, mastersById.getOrDefault(id, replica)));
         group.slots = RedisSlots.of(
                 members, Arrays.stream(owners).mapToInt(members::indexOf).toArray());
         group.ignored(replicas, "replica");

@@ -120,8 +120,10 @@ final class HaproxyConfig {
         }
         rules.finish(balance == null ? "" : balance.word(1), group);
         if (balanceFactor != null && !balanceFactor.word(1).equals("0") && group.settings != null) {
-            group.warnings.add("'hash-balance-factor' on line " + balanceFactor.number()
-                    + (group.settings.method().equals(BalancerSettings.CONSISTENT)
+            boolean applies = group.settings.method().equals(BalancerSettings.CONSISTENT);
+            List<String> warnings = applies ? group.warnings : group.ineffective;
+            warnings.add("'hash-balance-factor' on line " + balanceFactor.number()
+                    + (applies
                             ? " is not modelled in the placement of keys; only balance --simulate shows its effect"
                             : " has no effect without 'hash-type consistent'"));
         }

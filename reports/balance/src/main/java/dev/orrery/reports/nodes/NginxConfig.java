@@ -125,7 +125,7 @@ final class NginxConfig {
         }
         if (hostNames && group.settings != null && !group.settings.method().equals(BalancerSettings.CONSISTENT)) {
             group.warnings.add(
-                    "each host name is assumed to resolve to one address; nginx counts every address as a server");
+                    "each host name is assumed to resolve to one address; nginx counts every address as a server. For exact results, list the addresses");
         }
     }
 

@@ -191,6 +191,13 @@ final class NginxLocations implements NodeGroup.Router {
         return location.reach() == Reach.YES && location.rejections().contains(status) ? Reach.MAYBE : location.reach();
     }
 
+    /** Returns whether a line is a {@code try_files} whose own location and fallback both avoid the upstream. */
+    boolean staysOutside(Line line) {
+        return line.text().matches("try_files .* /[^$? ]*")
+                && passes.stream().noneMatch(pass -> pass.inherited("try_files").equals(Optional.of(line)))
+                && reach(line.word(line.words().size() - 1), "") == Reach.NO;
+    }
+
     /** Returns the first directive with which requests reach the upstream without a line in the log. */
     Optional<Line> unlogged() {
         // A location's own setting is the most likely cause, so it comes first.

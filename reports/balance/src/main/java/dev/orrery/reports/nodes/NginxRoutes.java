@@ -32,12 +32,13 @@ final class NginxRoutes {
                 .toList();
         List<NginxTree> servers =
                 passes.stream().flatMap(pass -> pass.server().stream()).toList();
+        NginxLocations locations = new NginxLocations(root, passes);
         root.descendants()
                 .filter(each ->
                         passes.isEmpty() || each.server().map(servers::contains).orElse(true))
+                .filter(each -> passes.isEmpty() || !locations.staysOutside(each.line))
                 .forEach(each -> inspect(each, group, expression));
         if (!passes.isEmpty()) {
-            NginxLocations locations = new NginxLocations(root, passes);
             group.router = locations;
             group.unlogged = locations.unlogged().orElse(null);
         } else if (root.descendants().anyMatch(each -> each.name.equals("location"))) {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A set of nodes and what their source says about them: a plain list, an upstream, a backend, a pool or a Redis cluster. */
@@ -43,6 +44,8 @@ public final class NodeGroup {
     final List<String> warnings = new ArrayList<>();
     final List<String> ambiguities = new ArrayList<>();
     final Set<String> assumptions = new LinkedHashSet<>();
+    final List<String> ineffective = new ArrayList<>();
+    final List<String> failedMasters = new ArrayList<>();
     final ProxyRules rules = new ProxyRules();
 
     /** The servers that only other groups of the file have. */
@@ -56,6 +59,9 @@ public final class NodeGroup {
 
     /** The address of each server by its name, if the format has addresses. */
     final Map<String, String> addresses = new TreeMap<>();
+
+    /** The master of each healthy Redis replica. */
+    final Map<String, String> masterOf = new TreeMap<>();
 
     /** A directive with which requests reach the servers without a line in the log. */
     @Nullable
@@ -135,7 +141,7 @@ public final class NodeGroup {
     void changesKey(Line line, String directive) {
         warnings.add("'" + directive + "' on line " + line.number()
                 + " can change the key before it is hashed, so the real servers may get different requests than shown."
-                + " For exact results, use a list of the rewritten keys");
+                + " For exact results, use a list of the rewritten keys and a copy of the file without that line");
     }
 
     boolean isEmpty() {
@@ -180,6 +186,7 @@ public final class NodeGroup {
     /**
      * Returns this group's placement with each server under the name that its address has in an earlier group, so that a key moves
      * exactly if its machine changes. Returns the argument if all names agree, or if addresses do not identify the servers.
+     * A promoted Redis replica gets the name of its former master, whose keys it already has.
      */
     public Placement namedAsIn(NodeGroup earlier, Placement placement) {
         Map<String, String> before = earlier.addressesBeside(this);
@@ -195,6 +202,12 @@ public final class NodeGroup {
                 server,
                 earlierNames.getOrDefault(
                         address, before.containsKey(server) ? server + " (" + address + ")" : server)));
+        Members now = placement.members();
+        earlier.masterOf.forEach((replica, master) -> {
+            if (slots != null && now.indexOf(replica) >= 0 && now.indexOf(master) < 0 && !names.containsValue(master)) {
+                names.put(replica, master);
+            }
+        });
         names.entrySet().removeIf(entry -> entry.getKey().equals(entry.getValue()));
         return names.isEmpty() ? placement : new Renamed(placement, names);
     }
@@ -228,8 +241,18 @@ public final class NodeGroup {
         return unhashed;
     }
 
-    /** Returns the reasons why the real product may place keys differently. */
+    /** Returns the {@link #caveats} and the settings that have no effect. */
     public List<String> warnings() {
+        return Stream.concat(warnings.stream(), ineffective.stream()).toList();
+    }
+
+    /** Returns the Redis masters that are marked as failing but own slots. */
+    public List<String> failedMasters() {
+        return List.copyOf(failedMasters);
+    }
+
+    /** Returns the reasons why the real product may place keys differently. */
+    public List<String> caveats() {
         return List.copyOf(warnings);
     }
 

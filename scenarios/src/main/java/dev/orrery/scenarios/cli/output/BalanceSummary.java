@@ -36,7 +36,7 @@ public record BalanceSummary(BalanceReport report, CommandOutput output) {
         }
         if (report.verdict() == Verdict.INCONCLUSIVE) {
             lines.add(symbols.uncertain("INCONCLUSIVE") + "  "
-                    + report.origin().doubts().get(0));
+                    + report.origin().uncertainties().get(0));
         } else if (!verdicts.isEmpty()) {
             lines.add(symbols.verdict(report.verdict()) + "  "
                     + verdicts.stream()
