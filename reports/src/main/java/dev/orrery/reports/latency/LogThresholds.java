@@ -100,7 +100,7 @@ public final class LogThresholds {
         if (!log.duplicates.isEmpty()) {
             return log.duplicates.get(0);
         }
-        long tolerated = measure == Measure.MAX ? 0 : counts.due() / REQUESTS_PER_GAP;
+        long tolerated = tolerated(threshold, counts.due());
         long unreadable = log.sources.stream().mapToLong(LogSource::unreadable).sum();
         if (unreadable > tolerated) {
             return Format.count(unreadable, "line") + " could not be read; remove any that are not requests";
@@ -138,6 +138,20 @@ public final class LogThresholds {
             return "depends on " + Format.count(dropped, "dropped iteration") + " with an unknown endpoint";
         }
         return measure.isShare() && !log.hasAllFailures() ? "the log may not show every failure; see the notes" : null;
+    }
+
+    /** Returns how many requests may be missing: at most a tenth of those that the limit allows to be slow or to fail. */
+    private static long tolerated(Threshold threshold, long due) {
+        BigDecimal allowed = switch (threshold.measure()) {
+            case MAX -> BigDecimal.ZERO;
+            case PERCENTILE -> BigDecimal.ONE.subtract(threshold.quantile());
+            case FAILED, UNKNOWN -> threshold.limit().movePointLeft(2);
+            case ANSWERED -> BigDecimal.ONE.subtract(threshold.limit().movePointLeft(2));
+            default -> BigDecimal.ONE;
+        };
+        return Math.min(
+                due / REQUESTS_PER_GAP,
+                allowed.multiply(BigDecimal.valueOf(due)).longValue() / 10);
     }
 
     /** Returns the percentage of requests that are not known to have succeeded. */

@@ -93,6 +93,20 @@ final class LogAnalysisTest {
         assertEquals(last * 0.01, log.rates.get(8).concurrency(), 1e-9);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "p99<1s, PASS",
+        "p99.99<1s, INCONCLUSIVE",
+        "failed<1%, PASS",
+        "failed<=0%, INCONCLUSIVE",
+        "answered>99.99%, INCONCLUSIVE"
+    })
+    void stricterLimitToleratesFewerUnreadableLines(String threshold, Verdict verdict) throws IOException {
+        String log = HEADER + rows(2001, i -> i == 1500 ? "cut" : i + ",10,200,a,s");
+
+        assertEquals(verdict, LogReport.of(analysis(log, threshold)).verdict());
+    }
+
     @Test
     void steadyRateDoesNotDropInAPartialWindow() throws IOException {
         assertEquals(
