@@ -4,6 +4,7 @@ import dev.orrery.scenarios.browser.PlayPage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Base64;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
 /**
@@ -42,9 +43,17 @@ public record CompiledEngine(String module, String forOldBrowsers) {
 
     private static String compressed(byte[] content) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (GZIPOutputStream out = new GZIPOutputStream(bytes)) {
+        try (GZIPOutputStream out = new SmallestGzip(bytes)) {
             out.write(content);
         }
         return Base64.getEncoder().encodeToString(bytes.toByteArray());
+    }
+
+    /** A stream with the highest compression level, because the engine is compressed once and downloaded often. */
+    private static final class SmallestGzip extends GZIPOutputStream {
+        SmallestGzip(ByteArrayOutputStream out) throws IOException {
+            super(out);
+            def.setLevel(Deflater.BEST_COMPRESSION);
+        }
     }
 }
