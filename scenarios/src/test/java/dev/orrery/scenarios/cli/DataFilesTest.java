@@ -157,7 +157,7 @@ final class DataFilesTest {
                 .replace("count: 3", "count: 12")
                 .replace("register", "mv-register");
 
-        assertTrue(run(ring).out().contains("is dominated by chance, because the number of stored replicas is only "));
+        assertTrue(run(ring).out().contains("is partly chance, because the number of stored replicas is only "));
     }
 
     @Test

@@ -50,7 +50,7 @@ final class MissedThresholdsTest {
     @Test
     void shrinkReportsTheMissThatItLost() throws IOException {
         String out = shrink(TWO_CAUSES + BOTH);
-        assertTrue(out.contains("op-latency.p99: also misses the limit < 300ms, but only before shrinking"), out);
+        assertTrue(out.contains("op-latency.p99: also misses the limit < 300ms, which the case does not test"), out);
         assertTrue(out.contains("keys 16 16"), out);
     }
 

@@ -73,7 +73,11 @@ final class SummaryLinesTest {
     @Test
     void overlappingLeadersAreLabelledTwoLeaders() {
         List<String> lines = run("raft-leader-isolated", "--seed", "1", "--set", "system.options.check-quorum=false");
-        assertTrue(lines.stream().anyMatch(line -> line.startsWith("two leaders n")), lines::toString);
+        assertTrue(
+                lines.stream()
+                        .anyMatch(line ->
+                                line.startsWith("two leaders at least two of n1, n2, n4 and n5 overlapped for 10.2s")),
+                lines::toString);
     }
 
     private String writes() throws IOException {

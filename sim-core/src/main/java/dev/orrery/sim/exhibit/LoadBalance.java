@@ -153,7 +153,7 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
                                                 .filter(Server::member)
                                                 .count()
                 ? Optional.of("the ratio for " + item
-                        + " is dominated by chance, because the number of stored replicas is only "
+                        + " is partly chance, because the number of stored replicas is only "
                         + stored)
                 : Optional.empty();
     }

@@ -69,6 +69,9 @@ final class NoteCounter implements Observer {
         if (reported != null) {
             reported.add(at);
         }
+        if (lag != null && (event.equals("member-added") || event.equals("member-removed"))) {
+            lag.membership(value, event.equals("member-added"), at);
+        }
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /**
  * The time by which replicas are behind: how long a command has been committed somewhere that a server does not know to be committed. The time
- * in which the server is down does not count.
+ * in which the server is down or removed does not count.
  */
 final class ReplicaLag {
     /** By index, the time at which the first server reported it as committed. */
@@ -25,6 +25,7 @@ final class ReplicaLag {
         long commit;
         long upSince;
         boolean isUp = true;
+        boolean isMember = true;
     }
 
     /** The lag of a server just before it caught up by some commands. */
@@ -51,6 +52,16 @@ final class ReplicaLag {
         }
     }
 
+    void membership(long nodeIndex, boolean isMember, long at) {
+        replicas.forEach((node, replica) -> {
+            if (node.index() == nodeIndex && replica.isMember != isMember) {
+                sample(replica, at);
+                replica.isMember = isMember;
+                replica.upSince = at;
+            }
+        });
+    }
+
     void committed(NodeId node, long index, long at) {
         Replica replica = replicas.computeIfAbsent(node, first -> new Replica());
         sample(replica, at);
@@ -71,7 +82,7 @@ final class ReplicaLag {
     }
 
     private long lag(Replica replica, long at) {
-        return !replica.isUp || replica.commit >= committed
+        return !replica.isUp || !replica.isMember || replica.commit >= committed
                 ? 0
                 : at - Math.max(replica.upSince, committedAt[(int) replica.commit]);
     }

@@ -132,10 +132,11 @@ final class ThresholdCheckTest {
             partition: {target: follower}, at: 1s, for: 3s  | replica-lag: {limit: "< 1s", until: 3s} | FAIL
             partition: {target: follower}, at: 3s, for: 2s  | replica-lag: {limit: "< 1s", until: 3s} | PASS
             partition: {target: n1}, at: 0s, for: 9s        | replica-lag: "< 2s"                     | FAIL
+            remove-node: {target: follower}, at: 1s         | replica-lag: "< 1s"                     | PASS
             add-node: {}, at: 3s                            | replica-lag: "< 1s"                     | PASS
             """)
     void lagAndOverlapCountAtTheEdgesOfTheMeasuredPeriod(String fault, String limit, Verdict expected) {
-        for (String system : fault.startsWith("add-node") ? List.of("raft-kv") : List.of("raft-kv", "multi-paxos-kv")) {
+        for (String system : fault.contains("-node") ? List.of("raft-kv") : List.of("raft-kv", "multi-paxos-kv")) {
             List<Threshold> found = run(
                     "{name: edge, system: {name: %s, nodes: 3}, duration: 5s, workload: register, faults: [{%s}], thresholds: {%s}}"
                             .formatted(system, fault, limit));

@@ -40,7 +40,7 @@ public record ShrinkSummary(String scenario, ShrinkResult shrunk, Path file) {
         for (RunResult.Threshold other : shrunk.otherMisses()) {
             boolean isKept = Signature.fails(shrunk.run().result(), other.name());
             lines.add("  " + symbols.fail() + " " + other.name() + ": also misses the limit " + other.limit()
-                    + (isKept ? ", before and after shrinking" : ", but only before shrinking"));
+                    + (isKept ? ", before and after shrinking" : ", which the case does not test"));
         }
         lines.addAll(
                 shrunk.run().result().hasServices()
