@@ -14,6 +14,8 @@ import java.util.zip.GZIPOutputStream;
  * @param forOldBrowsers a script with the program as JavaScript, for browsers without WebAssembly GC
  */
 public record CompiledEngine(String module, String forOldBrowsers) {
+    private static final int BLOCK_BYTES = 32_768;
+
     /** Packs the compiler's output. */
     public static CompiledEngine of(byte[] webAssembly, byte[] javaScript) throws IOException {
         return new CompiledEngine(
@@ -44,7 +46,11 @@ public record CompiledEngine(String module, String forOldBrowsers) {
     private static String compressed(byte[] content) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (GZIPOutputStream out = new SmallestGzip(bytes)) {
-            out.write(content);
+            // A flush starts a block with its own Huffman code, which suits the changing content of a program.
+            for (int at = 0; at < content.length; at += BLOCK_BYTES) {
+                out.write(content, at, Math.min(BLOCK_BYTES, content.length - at));
+                out.flush();
+            }
         }
         return Base64.getEncoder().encodeToString(bytes.toByteArray());
     }
@@ -52,7 +58,7 @@ public record CompiledEngine(String module, String forOldBrowsers) {
     /** A stream with the highest compression level, because the engine is compressed once and downloaded often. */
     private static final class SmallestGzip extends GZIPOutputStream {
         SmallestGzip(ByteArrayOutputStream out) throws IOException {
-            super(out);
+            super(out, /* syncFlush= */ true);
             def.setLevel(Deflater.BEST_COMPRESSION);
         }
     }
