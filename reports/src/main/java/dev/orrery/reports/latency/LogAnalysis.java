@@ -38,6 +38,8 @@ public final class LogAnalysis {
     /** The requests that started in each window. */
     final List<RequestGroup> windows;
 
+    /** The requests that started within a full window's width of the end. The last window may have too few for percentiles. */
+    private final RequestGroup latest;
     /** In descending order of requests. */
     final List<ErrorCount> errors;
 
@@ -111,6 +113,9 @@ public final class LogAnalysis {
             rates.add(WindowRates.of(timeline, window.counts().ok(), window.errors(), completions[i], concurrency[i]));
         }
         rates.add(WindowRates.atEnd(timeline, table));
+        long latestFrom = timeline.windows.end() - timeline.fullWidth();
+        latest = grouping.by(List.of("", ""), request -> timeline.offset(table.start(request)) >= latestFrom ? 1 : 0)
+                .get(1);
         stride = (table.size() + MAX_SAMPLE - 1) / MAX_SAMPLE;
         addSample(table);
     }
@@ -197,6 +202,11 @@ public final class LogAnalysis {
         });
         Arrays.setAll(concurrency, window -> concurrency[window] / (ends[window] - timeline.windows.start(window)));
         return windowOf;
+    }
+
+    /** Returns the requests whose latency a chart shows for a window. */
+    RequestGroup charted(int window) {
+        return window + 1 < windows.size() ? windows.get(window) : latest;
     }
 
     /** Returns the names of the files. */

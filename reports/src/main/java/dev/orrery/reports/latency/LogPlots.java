@@ -51,7 +51,7 @@ record LogPlots(LogAnalysis log) {
         return new Line(
                 name,
                 Stroke.STEPS,
-                log.timeline.windows.steps(i -> log.windows.get(i).millis(statistic)));
+                log.timeline.windows.steps(i -> log.charted(i).millis(statistic)));
     }
 
     private Plot throughput() {

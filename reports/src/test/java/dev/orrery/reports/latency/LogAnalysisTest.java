@@ -108,6 +108,13 @@ final class LogAnalysisTest {
     }
 
     @Test
+    void oneSlowRequestInAPartialWindowIsNotTheMedian() throws IOException {
+        LogAnalysis log = analysis(1001, i -> (i == 1000 ? 90 : 10) + ",200,a,s");
+
+        assertEquals(10, log.charted(log.windows.size() - 1).millis(LatencyFigures::p50), 1e-9);
+    }
+
+    @Test
     void steadyRateDoesNotDropInAPartialWindow() throws IOException {
         assertEquals(
                 List.of(10.0),
