@@ -18,6 +18,7 @@ import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.request.Request;
+import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.shared.Broadcast;
 import java.util.ArrayList;
@@ -83,11 +84,15 @@ record ReportFigures(
         if (scenario.system().program().isPresent() || scenario.workload().provider() instanceof Broadcast) {
             cost(stage, measured).ifPresent(notices::add);
         }
-        List<LatencyFigures> latency = LatencyFigures.of(requests.ledger().only(Request::succeeded));
+        // This latency is about operations, so it omits the skips of a job, which succeed only as requests.
+        RequestLedger operations = requests.ledger()
+                .only(request ->
+                        !request.succeeded() || history.get(request.index()).outcome() == Operation.Outcome.OK);
+        List<LatencyFigures> latency = LatencyFigures.of(operations.only(Request::succeeded));
         List<Outage> outages = new NoticeableOutages(requests, context).all();
         return new ReportFigures(
                 latency,
-                new LatencySplit(requests.ledger(), outages, stage.latencyParts()).of(latency),
+                new LatencySplit(operations, outages, stage.latencyParts()).of(latency),
                 outages,
                 ClientsByZone.of(history, stage.clients(), requests, context),
                 AttemptFigures.of(history, stage.retries(), end),
