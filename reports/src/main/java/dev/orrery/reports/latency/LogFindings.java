@@ -43,8 +43,10 @@ record LogFindings(LogAnalysis log) {
             return log.hasAllFailures() ? List.of("No request failed.") : List.of();
         }
         List<String> findings = new ArrayList<>();
+        long dropped = log.total.counts().neverSent();
         findings.add(Format.count(log.total.errors()) + " of " + Format.count(log.total.requests(), "request") + " ("
                 + log.total.errorRate() + ") did not succeed."
+                + (dropped == 0 ? "" : " The load generator never sent " + Format.count(dropped) + " of them.")
                 + log.errors.stream()
                         .filter(error -> !error.status().isEmpty())
                         .findFirst()

@@ -103,7 +103,8 @@ public final class Availability implements HistoryCheck {
                                                 : "within " + Durations.brief(first.length()))
                                 : "the first response arrived " + Durations.brief(first.to() - healedAt) + " after "
                                         + heal)
-                        + ", and later responses at most " + Durations.brief(Outages.longest(later)) + " apart; "
+                        + ", and later clients waited at most " + Durations.brief(Outages.longest(later))
+                        + " for any response; "
                         + allowed());
     }
 

@@ -32,7 +32,7 @@ class AvailabilityTest {
         assertEquals(
                 CheckResult.pass(
                         "availability",
-                        "the first response arrived 312ms after the heal at 50s, and later responses at most 1.5s apart; 5s allowed"),
+                        "the first response arrived 312ms after the heal at 50s, and later clients waited at most 1.5s for any response; 5s allowed"),
                 check());
         assertEquals(List.of(), asked);
     }

@@ -212,7 +212,7 @@ final class NoticeableOutages {
         return Math.max(0, Math.min(one.to(), other.to()) - Math.max(one.from(), other.from()));
     }
 
-    /** Returns the outages of single keys. Those at the same time become one, as long as the longest of them. */
+    /** Returns the outages of single keys. Those at the same time become one, as long as the longest, for the keys that were down for most of it. */
     private List<Part> ofKeys() {
         Map<String, List<Request>> keys = operations.stream()
                 .filter(operation -> operation.key() != null)
@@ -227,7 +227,7 @@ final class NoticeableOutages {
         while (!left.isEmpty()) {
             Outages.Outage longest = left.get(0).outage();
             List<String> concerned = left.stream()
-                    .filter(part -> overlap(part.outage(), longest) > 0)
+                    .filter(part -> 2 * overlap(part.outage(), longest) > longest.length())
                     .map(Part::scope)
                     .distinct()
                     .toList();

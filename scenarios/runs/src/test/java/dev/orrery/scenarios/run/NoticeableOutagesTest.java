@@ -238,4 +238,21 @@ class NoticeableOutagesTest {
                                 outage.scope().matches("key.*|[0-9]+ of 100 keys") && outage.length() >= 3 * SECOND),
                 outages::toString);
     }
+
+    @Test
+    void brieflyUnavailableKeysAreNotPartOfALongOutage() throws IOException {
+        List<Outage> outages = outagesOf("""
+                name: ring
+                system: {name: dynamo-kv, nodes: 5}
+                duration: 15s
+                workload: {name: mv-register, clients: 100, rate: 60/s}
+                faults: [{kill: {target: [n1, n2]}, at: 3s}]
+                """);
+        assertEquals(
+                List.of("4 of 16 keys"),
+                outages.stream()
+                        .filter(outage -> outage.length() > 10 * SECOND)
+                        .map(Outage::scope)
+                        .toList());
+    }
 }
