@@ -156,7 +156,7 @@ public final class NodeConditions implements Observer {
                 Period period = longest(condition, from, to);
                 if (isMost(period, from, to)) {
                     byCondition
-                            .computeIfAbsent(word + " " + span(period), first -> new ArrayList<>())
+                            .computeIfAbsent(word + " " + span(period, to), first -> new ArrayList<>())
                             .add(node.name());
                 }
             });
@@ -192,7 +192,7 @@ public final class NodeConditions implements Observer {
         }
         int part = period.first().largestPart(group);
         return (part == 1 ? "no two of " : "only " + part + " of ") + group.size() + " servers could reach each other "
-                + span(period);
+                + span(period, to);
     }
 
     /** Returns whether a running node could exchange messages with fewer nodes of a group, including itself, for most of a period. */
@@ -222,9 +222,9 @@ public final class NodeConditions implements Observer {
         return longest;
     }
 
-    /** Returns the times of a period, with its end if it has ended. */
-    private static String span(Period period) {
+    /** Returns the times of a period, without its end if it lasted beyond the last described nanosecond. */
+    private static String span(Period period, long to) {
         return "from " + Durations.brief(period.from())
-                + (period.to() == Long.MAX_VALUE ? " on" : " to " + Durations.brief(period.to()));
+                + (period.to() - 1 > to ? " on" : " to " + Durations.brief(period.to()));
     }
 }
