@@ -203,7 +203,7 @@ class NoticeableOutagesTest {
             """).get(0).reason();
         assertTrue(
                 reason.matches(
-                        "c2 was paused from \\S+ to \\S+, with a pending request for the lock that stays valid until a lease of 4s"
+                        "c2 was paused from .* on, with a pending request for the lock that stays valid until a lease of 4s"
                                 + " expires"),
                 reason);
     }
