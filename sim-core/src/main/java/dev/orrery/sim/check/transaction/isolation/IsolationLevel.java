@@ -63,7 +63,7 @@ public record IsolationLevel(Isolation isolation, Ordering ordering) {
     public String description() {
         String what = switch (isolation) {
             case READ_UNCOMMITTED ->
-                "For any two transactions, all writes of one precede those of the other (Adya's PL-1).";
+                "Transactions overwrite each other in one consistent order across all keys (Adya's PL-1).";
             case READ_COMMITTED ->
                 "No transaction reads aborted or intermediate values, and information does not flow in a"
                         + " cycle (Adya's PL-2).";
