@@ -85,7 +85,18 @@ public final class RunCaveats {
             return Optional.of(
                     "this limit covers only total outages; some zones, keys or operations were unavailable for longer");
         }
-        RequestCounts counts = result.requests().counts();
+        return ofUnknownOutcomes(name, result.requests().counts());
+    }
+
+    /** Returns what a threshold that all seeds met does not cover. A sweep does not record partial outages, so it cannot rule them out. */
+    public static Optional<String> ofSweptThreshold(String name, RequestCounts counts) {
+        return name.equals(Measure.UNAVAILABLE.word())
+                ? Optional.of(
+                        "this limit covers only total outages; use 'answered' to limit outages of some zones or keys")
+                : ofUnknownOutcomes(name, counts);
+    }
+
+    private static Optional<String> ofUnknownOutcomes(String name, RequestCounts counts) {
         boolean toleratesUnknown = name.equals(Measure.FAILED.word())
                 || Measure.named(name).filter(Measure::isLatency).isPresent();
         return toleratesUnknown && 100 * counts.unknown() > counts.decided()

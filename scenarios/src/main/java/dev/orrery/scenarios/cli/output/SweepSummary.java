@@ -2,6 +2,7 @@ package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
+import dev.orrery.reports.wording.RunCaveats;
 import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.seeds.Ending;
@@ -141,6 +142,10 @@ public final class SweepSummary {
                     + Durations.brief(threshold.worst(), threshold.limit())
                     + " with seed "
                     + text(threshold.worstSeed()) + "; limit " + threshold.limit());
+            if (threshold.missed() == 0) {
+                RunCaveats.ofSweptThreshold(threshold.name(), summary.requests())
+                        .ifPresent(caveat -> lines.add(DEEP + caveat));
+            }
         }
     }
 
