@@ -100,7 +100,7 @@ final class CopiesRestored extends FileInvariant {
     @Override
     public @Nullable String notExercised() {
         if (!isHealed) {
-            return "the run had no heal";
+            return "the run ended without a heal";
         }
         if (hadTime) {
             return null;

@@ -120,7 +120,7 @@ final class NoOrphans extends FileInvariant {
     @Override
     public @Nullable String notExercised() {
         if (!isHealed) {
-            return "the run had no heal";
+            return "the run ended without a heal";
         }
         if (hadTime) {
             return null;

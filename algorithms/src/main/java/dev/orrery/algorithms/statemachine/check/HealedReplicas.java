@@ -88,7 +88,7 @@ abstract class HealedReplicas extends ReplicaInvariant {
             return null;
         }
         if (within == 0) {
-            return "the run had no heal";
+            return "the run ended without a heal";
         }
         return due == 0 ? "no replica ran for 'converge-within' after the heal" : condition;
     }
