@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.cli;
 
 import static dev.orrery.scenarios.cli.CommandLineRun.orrery;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests with seed 1 what {@code explain} and {@code shrink} say about missed thresholds. */
 final class MissedThresholdsTest {
@@ -37,6 +40,24 @@ final class MissedThresholdsTest {
         assertTrue(out.contains("5s  fault f2, delay"), out);
         assertFalse(out.contains("lost: down"), out);
         assertTrue(out.contains("limit < 300ms\n      also missed"), out);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            20ms | op-latency.mean: '< 35ms' | false
+            1us  | op-latency.mean: '< 10ms' | true
+            20ms | throughput: '> 120/s'     | false
+            1us  | throughput: '> 196/s'     | true
+            """)
+    void averageIsExplainedByTheOutageOnlyIfThatCausedTheMiss(String delay, String threshold, boolean byOutage)
+            throws IOException {
+        String scenario = TWO_CAUSES.replace("20ms", delay) + "thresholds: {" + threshold + "}";
+        if (threshold.startsWith("throughput")) {
+            scenario = scenario.replace("clients: 20, rate: 30/s", "clients: 2, think: 5ms");
+        }
+        String out = orrery("explain", file(scenario), "--seed", "1").out();
+        assertTrue(out.contains("limit " + threshold.split("'")[1]), out);
+        assertEquals(byOutage, out.contains("lost: down"), out);
     }
 
     @Test

@@ -41,6 +41,13 @@ public record Ablation(List<Single> faults, List<Pair> pairs, boolean pairsTried
     /** The ids of two faults of which at least one is necessary. */
     public record Pair(String one, String other) {}
 
+    /** Returns whether a fault is necessary, alone or as one of a pair. */
+    boolean implicates(String id) {
+        return faults.contains(new Single(id, true))
+                || pairs.stream()
+                        .anyMatch(pair -> pair.one().equals(id) || pair.other().equals(id));
+    }
+
     /** Tries a scenario, whose faults have absolute times, without some of its faults. */
     static Ablation of(Scenario executed, RunVariations variations) {
         List<PlannedFault> all = executed.faults().faults();

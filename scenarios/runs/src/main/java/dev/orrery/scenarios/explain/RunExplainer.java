@@ -1,8 +1,6 @@
 package dev.orrery.scenarios.explain;
 
-import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RunResult;
@@ -16,17 +14,11 @@ import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.random.Seed;
-import dev.orrery.sim.request.LatencyDistribution;
-import dev.orrery.sim.request.Request;
-import dev.orrery.sim.request.RequestLedger;
-import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,14 +117,16 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
                 new RunVariations(signature.check(), result.source().seed(), progress);
         int faults = result.plan().steps().size();
         boolean quick = faults * (faults + 1L) / 2 * result.extent().events() <= MAX_REPEATED_EVENTS;
+        Ablation ablation =
+                quick ? variations.within(FAULTS, () -> Ablation.of(run.executedScenario(), variations)) : null;
         return new Explanation(
                 signature,
                 result,
                 null,
                 "",
                 CausalPast.ofViolation(run.trace(), List.of()),
-                slowest(subject.scenario(), run, signature),
-                quick ? variations.within(FAULTS, () -> Ablation.of(run.executedScenario(), variations)) : null,
+                ThresholdEvidence.of(subject.scenario(), run, signature, ablation),
+                ablation,
                 thresholds
                         ? probability(
                                 run.executedScenario(),
@@ -144,78 +138,6 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
                 null,
                 variations.skipped(),
                 List.of());
-    }
-
-    /** Returns the waits that explain a missed threshold, in the zone and the period that it covers. */
-    private static SlowOperations slowest(Scenario scenario, FinishedRun run, Signature signature) {
-        Optional<Threshold> missed = scenario.thresholds().stream()
-                .filter(threshold -> threshold.label().equals(signature.check()))
-                .findFirst();
-        Threshold.Part part = missed.map(Threshold::part).orElse(Threshold.Part.WHOLE);
-        Predicate<Operation> isCovered = operation -> operation.intendedAt() >= part.from()
-                && operation.intendedAt() < part.until()
-                && (part.zone().isEmpty() || part.zone().equals(run.history().zoneOf(operation.client())));
-        String f = missed.filter(threshold -> threshold.measure().isLatency())
-                .map(Threshold::f)
-                .orElse(Threshold.ALL_OPERATIONS);
-        List<Outage> outages = part.zone().isEmpty()
-                ? run.result().outages()
-                : ZoneOutages.in(run.result(), part.zone()).toList();
-        List<Request> typical = missed.map(threshold -> typical(threshold, run)).orElse(List.of());
-        if (!typical.isEmpty()) {
-            Request first = typical.get(0);
-            ToLongFunction<Outage> waited =
-                    outage -> Math.min(outage.to(), first.endedAt()) - Math.max(outage.from(), first.dueAt());
-            return outages.stream()
-                    .filter(outage -> f.equals(Threshold.ALL_OPERATIONS) && waited.applyAsLong(outage) > 0)
-                    .max(Comparator.comparingLong(waited))
-                    .map(outage -> SlowOperations.during(outage, run))
-                    .orElseGet(() -> SlowOperations.ofAll(
-                            run,
-                            operation -> typical.stream().anyMatch(request -> request.index() == operation.index())));
-        }
-        if (!f.equals(Threshold.ALL_OPERATIONS)) {
-            return SlowOperations.ofAll(
-                    run, isCovered.and(operation -> operation.f().equals(f)));
-        }
-        ToLongFunction<Outage> overlap =
-                outage -> Math.min(outage.to(), part.until()) - Math.max(outage.from(), part.from());
-        return outages.stream()
-                .filter(outage -> overlap.applyAsLong(outage) > 0)
-                .max(Comparator.comparingLong(overlap))
-                .map(outage -> SlowOperations.during(outage, run))
-                .orElseGet(() -> SlowOperations.ofAll(run, isCovered));
-    }
-
-    /**
-     * Returns the request at a missed percentile, and the next requests that missed the limit; empty for other thresholds. The slowest
-     * requests of the run can have another cause.
-     */
-    private static List<Request> typical(Threshold threshold, FinishedRun run) {
-        if (threshold.measure() != Measure.PERCENTILE || !threshold.isUpperLimit()) {
-            return List.of();
-        }
-        Threshold.Part part = threshold.part();
-        RequestLedger ledger = run.requests()
-                .inZone(part.zone())
-                .between(part.from() < 0 ? run.warmUp() : part.from(), part.until())
-                .ledger();
-        List<Request> timed = threshold.f().equals(Threshold.ALL_OPERATIONS)
-                ? ledger.timed()
-                : ledger.timedByName().getOrDefault(threshold.f(), List.of());
-        long value = threshold
-                .statistic(LatencyDistribution.of(timed))
-                .orElse(BigDecimal.ZERO)
-                .longValue();
-        List<Request> slow = timed.stream()
-                .filter(request -> request.wasSent() && !threshold.holds(BigDecimal.valueOf(request.latency())))
-                .sorted(Comparator.comparingInt(Request::index))
-                .toList();
-        int first = slow.stream()
-                .min(Comparator.comparingLong(request -> Math.abs(request.latency() - value)))
-                .map(slow::indexOf)
-                .orElse(0);
-        return slow.subList(first, Math.min(slow.size(), first + SlowOperations.MAX_OPERATIONS));
     }
 
     private static Optional<Outage> longestOutage(RunResult result) {
