@@ -52,7 +52,7 @@ public final class LogAnalysis {
     /** The rates of each window. */
     final List<WindowRates> rates = new ArrayList<>();
 
-    /** A sentence for each file that seems to be a copy of another file. */
+    /** A sentence for each file that repeats requests of another file. */
     final List<String> duplicates;
 
     final List<Spectrum.Point> percentiles = new ArrayList<>();
@@ -81,7 +81,7 @@ public final class LogAnalysis {
     public LogAnalysis(RequestTable table, List<Threshold> thresholds) {
         this.thresholds = List.copyOf(thresholds);
         sources = List.copyOf(table.sources);
-        duplicates = List.copyOf(table.duplicates);
+        duplicates = FileOverlaps.in(table);
         timeline = new Timeline(table);
         Grouping grouping = new Grouping(table);
         endpoints = grouping.by(List.copyOf(table.endpoints.keySet()), table::endpoint, this::measure).stream()

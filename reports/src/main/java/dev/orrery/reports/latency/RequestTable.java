@@ -26,7 +26,6 @@ public final class RequestTable {
 
     static final String OTHER = "(other)";
 
-    private static final long HASH_FACTOR = 0x9E3779B97F4A7C15L;
     private static final int MAX_NAME_LENGTH = 500;
     private static final Server OTHER_SERVER = new Server("", OTHER, false);
     private static final int BLOCK = 1 << 14;
@@ -78,8 +77,7 @@ public final class RequestTable {
     final Map<ErrorKind, String> messages = new LinkedHashMap<>();
 
     final List<LogSource> sources = new ArrayList<>();
-    final List<String> duplicates = new ArrayList<>();
-    private final Map<Long, String> fileByFingerprint = new LinkedHashMap<>();
+    final List<FileOverlaps.Range> files = new ArrayList<>();
     private final Memo<String> endpointOf = new Memo<>(label -> Format.brief(Endpoints.of(label), MAX_NAME_LENGTH));
     private Block[] blocks = {};
     private int size;
@@ -123,21 +121,7 @@ public final class RequestTable {
                                     .collect(Collectors.joining()) + ". If it has another format, use --log-format");
         }
         sources.add(LogSource.of(name, log, withoutStart, withoutDuration));
-        String shown = sources.get(sources.size() - 1).name();
-        String original = fileByFingerprint.putIfAbsent(fingerprint(before), shown);
-        if (original != null) {
-            duplicates.add(shown + " has the same requests as " + original + ", so they count twice; omit one file");
-        }
-    }
-
-    /** Returns a hash of the requests from an index on. */
-    private long fingerprint(int from) {
-        long hash = 1;
-        for (int request = from; request < size; request++) {
-            hash = (hash * HASH_FACTOR + start(request)) * HASH_FACTOR + duration(request);
-            hash = (hash * HASH_FACTOR + endpoint(request)) * HASH_FACTOR + server(request);
-        }
-        return hash;
+        files.add(new FileOverlaps.Range(sources.get(sources.size() - 1).name(), before, size));
     }
 
     private void add(LoggedRequest request, long start) {

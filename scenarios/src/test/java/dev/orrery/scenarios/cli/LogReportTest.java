@@ -102,6 +102,33 @@ final class LogReportTest {
         assertTrue((outcome.out() + outcome.err()).contains(text), outcome.toString());
     }
 
+    /** The first file has requests 0 to 49. With 20 requests per second, it ends between equal lines. */
+    @ParameterizedTest
+    @CsvSource({"30, 90, 1, 20", "10, 25, 1, 15", "0, 90, 1, 50", "50, 90, 1, 0", "30, 90, 20, 20", "50, 90, 20, 0"})
+    void overlappingFilesDoNotPassInEitherOrder(int from, int until, int perSecond, int shared) throws IOException {
+        List<String> files = List.of(excerpt(0, 50, perSecond), excerpt(from, until, perSecond));
+        for (int first = 0; first < 2; first++) {
+            Outcome outcome = orrery(
+                    "report",
+                    files.get(first),
+                    files.get(1 - first),
+                    "--threshold=max<20s",
+                    "--out=" + folder.resolve("out"));
+
+            assertEquals(shared > 0 ? 3 : 0, outcome.exitCode(), outcome::toString);
+            assertEquals(shared > 0, outcome.out().contains("first " + shared + " requests"), outcome::toString);
+        }
+    }
+
+    private String excerpt(int from, int until, int perSecond) throws IOException {
+        StringBuilder rows = new StringBuilder("start_ms,latency_ms\n");
+        for (int request = from; request < until; request++) {
+            rows.append(request / perSecond * 1000).append(",8\n");
+        }
+        return Files.writeString(folder.resolve(from + "-" + until + ".csv"), rows)
+                .toString();
+    }
+
     @Test
     void summaryOfK6IsRejectedWithAdvice() throws IOException {
         Outcome outcome = report("{/\"metrics\": {\"http_req_duration\": {\"p(95)\": 3}}/}");
