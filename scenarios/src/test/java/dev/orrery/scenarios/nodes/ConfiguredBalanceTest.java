@@ -210,6 +210,37 @@ final class ConfiguredBalanceTest {
                         .exitCode());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "$remote_addr, client, '', 0",
+        "$remote_addr, $remote_addr, '', 0",
+        "$remote_addr, url, '', 3",
+        "$uri, path, '', 0",
+        "$request_uri, path, '', 3",
+        "$cookie_id, url, '', 3",
+        "$cookie_id, url, ' ua=\"a:1\"', 0"
+    })
+    void anotherFieldThanTheHashedKeyPreventsAPass(String hashed, String field, String server, int exitCode)
+            throws IOException {
+        BalanceRun run = new BalanceRun(
+                directory,
+                "upstream u { hash " + hashed + " consistent; server a:1; }",
+                lines(9, i -> NGINX_LINE.formatted(i) + server));
+        assertEquals(exitCode, run.outcome("--threshold=2", "--field=" + field).exitCode());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"$uri, rules.conf, 3", "$uri, proxy_params, 0", "$request_uri, rules.conf, 0"})
+    void includeThatMayRewriteTheKeyPreventsAPass(String hashed, String file, int exitCode) throws IOException {
+        String text = "upstream u { hash " + hashed + " consistent; server a:1; } server { location / { include " + file
+                + "; proxy_pass http://u; } }";
+        assertEquals(
+                exitCode,
+                new BalanceRun(directory, text, List.of("/a"))
+                        .outcome("--threshold=2")
+                        .exitCode());
+    }
+
     @Test
     void logConfirmsOnlyTheConfigurationThatWroteIt() throws IOException {
         String plain = "upstream u { hash $uri consistent; server a:1; }";

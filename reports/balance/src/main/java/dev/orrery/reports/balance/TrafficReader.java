@@ -1,5 +1,6 @@
 package dev.orrery.reports.balance;
 
+import dev.orrery.reports.nodes.BalancerSettings;
 import dev.orrery.reports.nodes.KeyExpression;
 import dev.orrery.reports.nodes.NodeGroup;
 import dev.orrery.reports.text.Format;
@@ -17,7 +18,9 @@ import dev.orrery.scenarios.log.RequestReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -55,6 +58,9 @@ public final class TrafficReader {
     private @Nullable RequestReader openedLog;
     private long keyless;
 
+    /** Whether the selected field of some request is not known to be the value that the balancer hashes. */
+    private boolean selectsOtherKey;
+
     /**
      * Prepares to read a file once.
      *
@@ -86,6 +92,11 @@ public final class TrafficReader {
         KeyCounts keys = KeyCounts.read(isLog ? ofLog(input, options) : ofList(input));
         notes.add(0, keys.description());
         notes.addAll(filter.notes());
+        if (selectsOtherKey && !filter.confirmsPlacement()) {
+            doubts.add("the configuration hashes " + fields.hashedByBalancer() + ", but --field selects " + fields.key()
+                    + ", so the real servers may get different requests than shown."
+                    + " To check a threshold with this key, hash it in a copy of the configuration");
+        }
         warnings.addAll(doubts);
         warnings.addAll(keys.warnings());
         doubts.addAll(filter.doubts());
@@ -176,11 +187,17 @@ public final class TrafficReader {
             }
         }
         UnaryOperator<String> ofColumn = name.equals("key") ? evaluation(input).orElse(key -> key) : key -> key;
+        String hashed = fields.hashedByBalancer();
+        KeyExpression replaced = hashed == null || name.equals("key") || name.equalsIgnoreCase(hashed)
+                ? null
+                : new KeyExpression(hashed);
         return KeyReader.of(log, name, request -> {
             String key = ofColumn.apply(expression.evaluate(log::field));
             if (!filter.accepts(request, key, log)) {
                 return null;
             }
+            selectsOtherKey |=
+                    replaced != null && !Arrays.equals(hashedPart(replaced.evaluate(log::field)), hashedPart(key));
             if (window != null) {
                 window.add(request, key, group.rules().sendsOnce(String.valueOf(log.field("method"))), log);
                 if (key.isEmpty()) {
@@ -192,13 +209,15 @@ public final class TrafficReader {
         });
     }
 
+    private byte[] hashedPart(String key) {
+        byte[] bytes = key.getBytes(StandardCharsets.ISO_8859_1);
+        BalancerSettings settings = group.settings();
+        return settings == null ? bytes : settings.hashedPart(bytes);
+    }
+
     private String keyName(RequestReader log) {
         String hashed = fields.hashedByBalancer();
         if (fields.key() != null) {
-            if (hashed != null && !hashed.equalsIgnoreCase(fields.key())) {
-                warnings.add("the configuration hashes " + hashed + ", but --field selects " + fields.key()
-                        + ", so the real servers may get different requests than shown");
-            }
             return fields.key().toLowerCase(Locale.ROOT);
         }
         if (hashed != null && (log.has(LogField.URL) || log.field("key") == null)) {

@@ -160,7 +160,8 @@ final class NginxLocations implements NodeGroup.Router {
                 .isPresent();
     }
 
-    private static boolean isDetour(NginxTree directive) {
+    /** Returns whether a directive can send a request elsewhere, depending on more than its path. */
+    static boolean isDetour(NginxTree directive) {
         return DETOUR.matcher(directive.line.text()).matches();
     }
 

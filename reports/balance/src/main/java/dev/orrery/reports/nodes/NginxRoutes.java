@@ -61,14 +61,16 @@ final class NginxRoutes {
 
     private static void inspect(NginxTree directive, NodeGroup group, String expression) {
         String text = directive.line.text();
+        boolean mayHideRewrite = directive.name.equals("include")
+                && directive.server().isPresent()
+                && NginxLocations.isDetour(directive);
         boolean changes = (USES_PATH.matcher(expression).find()
-                        && CHANGES_PATH.matcher(text).matches())
+                        && (mayHideRewrite || CHANGES_PATH.matcher(text).matches()))
                 || (USES_QUERY.matcher(expression).find()
-                        && CHANGES_QUERY.matcher(text).matches());
+                        && (mayHideRewrite || CHANGES_QUERY.matcher(text).matches()));
         if (changes && !REDIRECT.matcher(text).matches()) {
             group.changesKey(directive.line, directive.name);
-        }
-        if (text.matches("include (?!.*(mime\\.types|_params|modules)).*")) {
+        } else if (text.matches("include (?!.*(mime\\.types|_params|modules)).*")) {
             group.assumptions.add("included files, which are not read, do not affect this upstream");
         } else if (directive.name.matches("health_check|limit_req|limit_conn|\\w+_next_upstream_timeout")) {
             group.rules.omit(directive.line, directive.name);
