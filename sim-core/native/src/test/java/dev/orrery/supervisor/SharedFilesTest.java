@@ -4,6 +4,7 @@ import static dev.orrery.supervisor.Machines.bash;
 import static dev.orrery.supervisor.Machines.output;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +26,11 @@ final class SharedFilesTest extends BothConfinements {
     void createProject(@TempDir Path directory) throws IOException {
         project = directory.toRealPath().resolve("project");
         write("src/app.py", "print('old')\n");
-        Files.createSymbolicLink(project.resolve("latest"), Path.of("runs/log"));
+        try {
+            Files.createSymbolicLink(project.resolve("latest"), Path.of("runs/log"));
+        } catch (IOException | UnsupportedOperationException unsupported) {
+            abort("this test needs symbolic links: " + unsupported);
+        }
     }
 
     private Path write(String path, String content) throws IOException {
