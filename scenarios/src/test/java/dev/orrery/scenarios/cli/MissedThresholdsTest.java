@@ -56,7 +56,7 @@ final class MissedThresholdsTest {
             scenario = scenario.replace("clients: 20, rate: 30/s", "clients: 2, think: 5ms");
         }
         String out = orrery("explain", file(scenario), "--seed", "1").out();
-        assertTrue(out.contains("limit " + threshold.split("'")[1]), out);
+        assertTrue(out.contains("limit " + threshold.split("'", -1)[1]), out);
         assertEquals(byOutage, out.contains("lost: down"), out);
     }
 
