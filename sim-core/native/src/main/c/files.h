@@ -159,6 +159,8 @@ Outcome execute_file(Thread *t);
 Outcome read_symbolic_link(Thread *t);
 // Returns the process that a path refers to. It replaces /proc/ID by /proc/self, and makes a link at that path valid for this process.
 const Thread *select_process(const Thread *t, char path[PATH_MAX]);
+// On a machine that forbids symbolic links, returns the target of a link in /proc/self. Otherwise returns NULL.
+char *remembered_target(const char *path);
 // Returns the file descriptor that a path such as /dev/stdout stands for, or -1.
 int descriptor_in(const char *path);
 FILE *open_real_process_file(const Thread *process, const char *name);

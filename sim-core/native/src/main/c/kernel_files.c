@@ -142,6 +142,10 @@ static const struct {
     {NULL, NULL},
 };
 
+// Where symbolic links are forbidden, empty files take their place, and the supervisor remembers the targets.
+static bool has_links;
+static char executable_target[PATH_MAX], directory_target[PATH_MAX];
+
 static void create(const char *path, const char *content) {
     make_parents(path + 1, 0755);
     int file = require(creat(path + 1, 0444), path);
@@ -153,7 +157,17 @@ void create_kernel_files(void) {
     for (int i = 0; FIXED[i].path; i++) create(FIXED[i].path, FIXED[i].content);
     for (int i = 0; GENERATED[i].path; i++) create(GENERATED[i].path, "");
     // The link gets its real target when a process uses it.
-    MUST(symlink(".", "proc/self/exe"));
+    has_links = !symlink(".", "proc/self/exe");
+    if (has_links) return;
+    if (has_namespaces) fail("namespaces need symbolic links: %s", strerror(errno));
+    create("/proc/self/exe", "");
+    report_weakness("this machine forbids symbolic links, so a program that creates or inspects one may run differently on other machines");
+}
+
+char *remembered_target(const char *path) {
+    if (has_links) return NULL;
+    if (!strcmp(path, "/proc/self/exe")) return executable_target;
+    return strcmp(path, "/proc/self/cwd") ? NULL : directory_target;
 }
 
 int descriptor_in(const char *path) {
@@ -192,7 +206,8 @@ static void list_descriptors(const Thread *process, char path[PATH_MAX]) {
     if (!real) fail("%s: %s", link, strerror(errno));
     for (const struct dirent *each; (each = readdir(real));) {
         join(link, directory, "/", each->d_name);
-        if (*each->d_name != '.' && read_descriptor_link(process, atoi(each->d_name), target)) MUST(symlink(target, link));
+        if (*each->d_name == '.' || !read_descriptor_link(process, atoi(each->d_name), target)) continue;
+        MUST(has_links ? symlink(target, link) : close(creat(link, 0444)));
     }
     closedir(real);
 }
@@ -205,7 +220,13 @@ static void update_link(const Thread *process, const char *path) {
     to_visible_path(target);
     join(link, tree_root, path, "");
     unlink(link);
-    symlink(target, link);
+    char *remembered = remembered_target(path);
+    if (remembered) {
+        strcpy(remembered, target);
+        close(creat(link, 0444));
+    } else {
+        symlink(target, link);
+    }
 }
 
 const Thread *select_process(const Thread *t, char path[PATH_MAX]) {
@@ -260,8 +281,10 @@ Outcome read_symbolic_link(Thread *t) {
     if (!peek_path(t, t->arg[is_relative], path) || !is_below(path, "/proc") || size <= 0) return RUNS;
     const Thread *process = select_process(t, path);
     int descriptor = descriptor_in(path);
-    if (descriptor < 0) return respond(t, perform(t, SYS_readlinkat, (uint64_t[6]){AT_FDCWD, pass_path(path), buffer, size}));
-    if (!read_descriptor_link(process, descriptor, path)) return respond(t, -ENOENT);
+    const char *remembered = remembered_target(path);
+    if (remembered) strcpy(path, remembered);
+    else if (descriptor < 0) return respond(t, perform(t, SYS_readlinkat, (uint64_t[6]){AT_FDCWD, pass_path(path), buffer, size}));
+    else if (!read_descriptor_link(process, descriptor, path)) return respond(t, -ENOENT);
     if (size > (int)strlen(path)) size = strlen(path);
     poke(t, buffer, path, size);
     return respond(t, size);

@@ -89,7 +89,10 @@ static bool walk(char reached[PATH_MAX], char path[PATH_MAX], bool follows_last)
         place(reached, "", real);
         if (lstat(real, &status)) break;
         if (S_ISDIR(status.st_mode)) continue;
-        if (!S_ISLNK(status.st_mode) || ++links > MAX_LINKS || !read_link(AT_FDCWD, real, name)) break;
+        const char *remembered = remembered_target(reached);
+        if (remembered) strcpy(name, remembered);
+        else if (!S_ISLNK(status.st_mode) || !read_link(AT_FDCWD, real, name)) break;
+        if (++links > MAX_LINKS) break;
         *(*name == '/' ? reached : strrchr(reached, '/')) = 0;
         join(path, name, rest, "");
         rest = path;
