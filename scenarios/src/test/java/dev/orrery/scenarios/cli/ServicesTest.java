@@ -260,6 +260,15 @@ final class ServicesTest {
         assertTrue(orrery(4, "replay", file("out/latest")).strip().endsWith(": input.txt"));
     }
 
+    @Test
+    void textFileNamedLatestIsHiddenOnlyIfItPointsToARun() throws Exception {
+        Files.writeString(directory.resolve("latest"), "orrery-latest: own/0x1\n");
+        run(1, "idle: {command: sleep 999}", "run: test -e latest", "");
+
+        Files.writeString(directory.resolve("latest"), "1.2.3\n");
+        run(0, "idle: {command: sleep 999}", "run: test -e latest", "");
+    }
+
     private void writeForgetfulWorker(String project) throws IOException {
         Files.createDirectories(directory.resolve(project));
         Files.writeString(

@@ -1,6 +1,7 @@
 package dev.orrery.supervisor;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,6 +20,9 @@ import java.util.zip.CheckedOutputStream;
 final class MountedFiles {
     /** The list of the files that Orrery wrote in a directory. Each line ends with a tab and a name. */
     private static final String MANIFEST = ".orrery-files";
+
+    /** The start of the text file that points to the newest run where links cannot be created. */
+    private static final String POINTER = "orrery-latest: ";
 
     private static final Pattern BOOKKEEPING = Pattern.compile("\\.orrery-.*|\\..+\\.draft-\\d+-\\d+");
     private static final String GIT = ".git";
@@ -58,9 +62,20 @@ final class MountedFiles {
         if (Files.isSymbolicLink(entry)) {
             return name.equals("latest") && (Files.notExists(entry) || Files.exists(entry.resolve(MANIFEST)));
         }
+        if (name.equals("latest") && Files.isRegularFile(entry)) {
+            return isPointer(entry);
+        }
         List<Path> inner = entries(entry);
         String own = inner.isEmpty() ? "" : manifest(entry);
         return !inner.isEmpty() && inner.stream().allMatch(each -> isOutput(each, own));
+    }
+
+    private static boolean isPointer(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return POINTER.equals(new String(in.readNBytes(POINTER.length()), StandardCharsets.UTF_8));
+        } catch (IOException unreadable) {
+            return false;
+        }
     }
 
     private static String manifest(Path directory) {
