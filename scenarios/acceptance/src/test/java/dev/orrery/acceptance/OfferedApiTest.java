@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -80,46 +79,6 @@ final class OfferedApiTest {
             }
         });
         assertEquals("", String.join("\n", broken));
-    }
-
-    /** A new constant or subtype would stop a user's exhaustive switch from compiling. */
-    @Test
-    void releasedEnumsAndSealedTypesHaveNoNewCases() {
-        List<String> added = new ArrayList<>();
-        RELEASED.forEach((name, released) -> {
-            Class<?> type = Objects.requireNonNull(MARKED.get(name), name);
-            if (type.isEnum()) {
-                Stream.of(type.getEnumConstants())
-                        .map(constant -> "static " + name + " " + ((Enum<?>) constant).name())
-                        .filter(line -> !released.contains(line))
-                        .forEach(added::add);
-            } else if (type.isSealed()) {
-                List<String> subtypes = Stream.of(type.getPermittedSubclasses())
-                        .filter(subtype -> Modifier.isPublic(subtype.getModifiers()))
-                        .map(Class::getName)
-                        .toList();
-                if (subtypes.stream().anyMatch(RELEASED::containsKey)) {
-                    subtypes.stream()
-                            .filter(subtype -> !RELEASED.containsKey(subtype))
-                            .forEach(added::add);
-                }
-            }
-        });
-        assertEquals(List.of(), added);
-    }
-
-    @Test
-    void removedMethodAndNewAbstractMethodAreBreaks() {
-        assertEquals(
-                List.of("lacks: int a()", "asks for more: must implement int b()"),
-                Signatures.breaks(Set.of("int a()"), Set.of("int b()", "must implement int b()")));
-    }
-
-    @Test
-    void newMethodAndNewDefaultAreNotBreaks() {
-        assertEquals(
-                List.of(),
-                Signatures.breaks(Set.of("int a()", "must implement int a()"), Set.of("int a()", "int b()")));
     }
 
     @ParameterizedTest

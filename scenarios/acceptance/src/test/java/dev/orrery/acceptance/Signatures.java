@@ -17,6 +17,9 @@ import org.apiguardian.api.API;
  * Lists the parts of a type that its users depend on, one per line: its supertypes, and every member that can be called
  * or overridden, with generic types. A later version may add lines, except those that begin with {@value
  * #MUST_IMPLEMENT}. Constructors with their own {@link API} mark are internal, and are omitted.
+ *
+ * <p>A record's components share one line, because a record pattern depends on their number, types and order. So do the cases of an enum or a
+ * sealed type, because an exhaustive switch depends on all of them. Adding a component or a case therefore removes a released line.
  */
 final class Signatures {
     /** The prefix of methods that each implementing class must have. */
@@ -29,6 +32,7 @@ final class Signatures {
         Set<String> lines = new TreeSet<>();
         lines.add(type.isInterface() ? "interface" : type.isEnum() ? "enum" : type.isRecord() ? "record" : "class");
         addSupertypes(type, lines);
+        addComponentsOrCases(type, lines);
         boolean isOpen = isOpen(type);
         if (isOpen) {
             lines.add("can be extended");
@@ -58,6 +62,30 @@ final class Signatures {
                                 .filter(line -> line.startsWith(MUST_IMPLEMENT) && !released.contains(line))
                                 .map(line -> "asks for more: " + line))
                 .toList();
+    }
+
+    private static void addComponentsOrCases(Class<?> type, Set<String> lines) {
+        if (type.isRecord()) {
+            lines.add("has components "
+                    + Stream.of(type.getRecordComponents())
+                            .map(component -> component.getGenericType().getTypeName() + " " + component.getName())
+                            .toList());
+        } else if (type.isEnum()) {
+            lines.add("has cases "
+                    + Stream.of(type.getEnumConstants())
+                            .map(constant -> ((Enum<?>) constant).name())
+                            .sorted()
+                            .toList());
+        } else if (type.isSealed()
+                && Stream.of(type.getPermittedSubclasses())
+                        .anyMatch(subtype -> Modifier.isPublic(subtype.getModifiers()))) {
+            // Users cannot switch over a type whose subtypes are all hidden, so those subtypes may change.
+            lines.add("has cases "
+                    + Stream.of(type.getPermittedSubclasses())
+                            .map(Class::getSimpleName)
+                            .sorted()
+                            .toList());
+        }
     }
 
     private static void addMethod(Method method, boolean isOpen, Set<String> lines) {
