@@ -27,24 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** The reference has every released command, option, exit code, scenario key and JSON field. */
 final class DocumentedNamesTest {
     /** Commands that print fields which the lists of the releases do not reach. */
-    private static final List<String> MORE_COMMANDS = List.of(
-            "run shedlock.yaml --seed 1 --out out/ --json",
-            "run slow-server.yaml --seed 1 --out out/ --json",
-            "run raft-reads-locally.yaml --seed 1 --out out/ --json",
-            "run paxos-promise-forgotten.yaml --seed 1 --scheduler exhaustive --timers 0 --out out/ --json",
-            "mutants --mutant P02 --seeds 1 --hunt --out out/ --json",
-            "mutants --family paxos --correct --seeds 1 --coverage --out out/ --json",
-            "report after.log.gz --threshold p99<1s --no-charts --out out/ --json",
-            "compare after.log.gz after.log.gz --out out/ --json",
-            "balance -n a,b,c -k keys.csv --replicas 2 --no-charts --out out/ --json",
-            "balance -n a,b,c -k after.log.gz --simulate --workers 4 --no-charts --out out/ --json");
-
-    private static final List<String> MORE_FILES = List.of(
-            "scenarios/library/locks/shedlock.yaml",
-            "scenarios/library/balancer/slow-server.yaml",
-            "scenarios/library/bugs/raft-reads-locally.yaml",
-            "scenarios/library/bugs/paxos-promise-forgotten.yaml",
-            "examples/latency/after.log.gz");
+    private static final List<String> MORE_COMMANDS = List.of();
 
     @Test
     void releasedOptionsAndExitCodesAreInTheSectionOfTheirCommand() throws IOException {
@@ -132,7 +115,7 @@ final class DocumentedNamesTest {
     private static Map<String, Set<String>> releasedFields() {
         Map<String, Set<String>> commands = new TreeMap<>();
         MORE_COMMANDS.forEach(command -> commands.put(command, new TreeSet<>()));
-        for (String list : List.of("offered-fields.txt", "offered-fields-0.3.0.txt")) {
+        for (String list : List.of("offered-fields.txt", "offered-fields-0.3.0.txt", "offered-fields-0.4.0.txt")) {
             for (String paragraph : TextFile.resource(OfferedWords.class, list).split("\n\n", -1)) {
                 List<String> lines = paragraph.lines().toList();
                 commands.computeIfAbsent(lines.get(0), first -> new TreeSet<>()).addAll(lines.subList(1, lines.size()));
@@ -142,12 +125,7 @@ final class DocumentedNamesTest {
     }
 
     private static JsonNode run(String[] words, Path directory) throws IOException {
-        ReleasedFiles files = ReleasedFiles.copy("v1-bb514a2f", directory);
-        for (String name : MORE_FILES) {
-            Path file = ProjectFiles.root().resolve(name);
-            Files.copy(file, directory.resolve(file.getFileName()));
-        }
-        Outcome outcome = files.run(words);
+        Outcome outcome = ReleasedFiles.copy("v1-82eb8785", directory).run(words);
         assertFalse(outcome.out().isEmpty(), outcome::err);
         return JsonMapper.shared().readTree(outcome.out());
     }

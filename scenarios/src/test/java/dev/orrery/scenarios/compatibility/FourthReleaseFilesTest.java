@@ -1,78 +1,12 @@
 package dev.orrery.scenarios.compatibility;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
-import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the files in {@code v1-bb514a2f}, from the fourth released version 0.3.0, work with this version. */
-final class FourthReleaseFilesTest {
-    private final ReleasedFiles files;
-
+final class FourthReleaseFilesTest extends StoredFilesContract {
     FourthReleaseFilesTest(@TempDir Path directory) throws IOException {
-        files = ReleasedFiles.copy("v1-bb514a2f", directory);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"measured, linearizable", "bug, leader-completeness", "replicas, replicas-durable"})
-    @Tag("long")
-    void reportIsCreatedForARun(String run, String shown) throws IOException {
-        files.succeeds("report", "runs/" + run + "/0x1");
-        files.assertCompleteReport("runs/" + run + "/0x1", shown);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"small", "bug", "replicas", "fsync", "measured", "election"})
-    void replayIsIdentical(String run) {
-        Outcome replay = files.succeeds("replay", "runs/" + run + "/0x1");
-        assertTrue(replay.out().contains("IDENTICAL"), replay::toString);
-    }
-
-    @Test
-    void indexListsComparisonsStudiesAndSweeps() throws IOException {
-        files.succeeds("report", ".");
-        String index = Files.readString(files.path("index.html"));
-        for (String shown : List.of("small/compare", "runs/rings", "fsynced-data-durable: 2 seeds")) {
-            assertTrue(index.contains(shown), shown);
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            0 | check runs/small/0x1/history.edn
-            1 | check runs/fsync/0x1/history.edn
-            1 | replay cases
-            1 | replay runs/bug/0x1/shrunk.yaml
-            1 | sweep merge runs/fsync/expect=pass/sweep/0x0..0x1/part.json --out merged
-            """)
-    void storedFileHasItsReleasedVerdict(int exitCode, String command) {
-        Outcome outcome = files.run(command.split(" ", -1));
-        assertEquals(exitCode, outcome.exitCode(), outcome::toString);
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            0 | run small.yaml --seed 1 --out runs/
-            0 | run rings.yaml --seed 1 --out runs/
-            0 | shrink runs/bug/0x1
-            0 | explain runs/bug/0x1 --points 2
-            1 | sweep fsync.yaml --seeds 2 --set expect=pass --junit junit.xml --out runs/
-            0 | compare small.yaml --set system.nodes=5 --seeds 2 --out runs/
-            0 | assess cluster.yaml --seeds 1 --out runs/
-            0 | balance -n a,b,c -k keys.csv --no-charts --out runs/balance
-            """)
-    void commandCanReplaceItsReleasedOutput(int exitCode, String command) {
-        Outcome outcome = files.run(command.split(" ", -1));
-        assertEquals(exitCode, outcome.exitCode(), outcome::toString);
+        super("v1-bb514a2f", directory);
     }
 }

@@ -27,8 +27,11 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("long")
 final class OfferedFieldsTest {
     static Stream<Arguments> commands() throws IOException {
-        return Stream.concat(
-                read("offered-fields.txt", "v1-4c7c561a"), read("offered-fields-0.3.0.txt", "v1-bb514a2f"));
+        return Stream.of(
+                        read("offered-fields.txt", "v1-4c7c561a"),
+                        read("offered-fields-0.3.0.txt", "v1-bb514a2f"),
+                        read("offered-fields-0.4.0.txt", "v1-82eb8785"))
+                .flatMap(commands -> commands);
     }
 
     private static Stream<Arguments> read(String list, String release) throws IOException {

@@ -40,7 +40,12 @@ final class OfferedWordsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"v1, runs/small/0x1", "v1-371baabf, runs/transfers/0x1", "v1-bb514a2f, runs/small/0x1"})
+    @CsvSource({
+        "v1, runs/small/0x1",
+        "v1-371baabf, runs/transfers/0x1",
+        "v1-bb514a2f, runs/small/0x1",
+        "v1-82eb8785, runs/small/0x1"
+    })
     void resultHasTheFieldsThatItHadInARelease(String version, String run, @TempDir Path folder) throws IOException {
         ReleasedFiles files = ReleasedFiles.copy(version, folder);
         String json = files.run("run", run + "/scenario.yaml", "--seed", "1", "--out", "again/", "--json")

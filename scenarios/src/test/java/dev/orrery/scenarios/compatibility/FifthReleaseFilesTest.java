@@ -1,0 +1,56 @@
+package dev.orrery.scenarios.compatibility;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Tests that the files in {@code v1-82eb8785}, from the fifth released version 0.4.0, work with this version. */
+final class FifthReleaseFilesTest extends StoredFilesContract {
+    FifthReleaseFilesTest(@TempDir Path directory) throws IOException {
+        super("v1-82eb8785", directory);
+    }
+
+    /** In 0.4.0, a workload without {@code clients} had five clients, even if requests had to wait for them. */
+    @ParameterizedTest
+    @ValueSource(strings = {"runs/open-loop/0x1", "runs/stale-read/0x0"})
+    void runKeepsItsDefaultClients(String run) {
+        assertReplayHasStoredDigest(run);
+    }
+
+    /** Neither case sets {@code clients}. The first selects requests with {@code only}, and the second has the whole load. */
+    @ParameterizedTest
+    @ValueSource(strings = {"cases/stale-read-linearizable-0x0-18595b.yaml", "runs/stale-read/0x0/shrunk.yaml"})
+    void savedCaseKeepsItsDefaultClients(String file) {
+        Outcome replay = files.run("replay", file);
+        assertEquals(1, replay.exitCode(), replay::toString);
+        assertTrue(replay.out().contains("still fails linearizable, with the same digest"), replay::toString);
+    }
+
+    /** In 0.4.0, {@code nemesis: partitions} separated only a lock's servers. This run has four such partitions. */
+    @Test
+    void lockRunKeepsItsRandomPartitions() {
+        assertReplayHasStoredDigest("runs/redlock/0x1");
+    }
+
+    @Test
+    void logReportCanReplaceItsReleasedOutput() {
+        files.succeeds("report", "after.log.gz", "--no-charts", "--out", "runs/log");
+    }
+
+    private void assertReplayHasStoredDigest(String run) {
+        String digest = JsonMapper.shared()
+                .readTree(files.path(run + "/result.json"))
+                .get("digest")
+                .asString();
+        Outcome replay = files.succeeds("replay", run);
+        assertTrue(replay.out().contains("IDENTICAL") && replay.out().contains(digest), replay::toString);
+    }
+}
