@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A server behind the proxies. It looks up a key when the request gets a core, and caches the key when the request completes, so concurrent
@@ -28,6 +29,7 @@ import java.util.TreeMap;
 final class Backend implements Server, CpuDemand {
     private final Host host;
     private final List<NodeId> proxies;
+    private final Pool pool;
     private final Traffic traffic;
     private final long cacheSize;
     private final long missNanos;
@@ -40,9 +42,10 @@ final class Backend implements Server, CpuDemand {
 
     private boolean hasEnded;
 
-    Backend(Host host, List<NodeId> proxies, Options options, Traffic traffic) {
+    Backend(Host host, List<NodeId> proxies, Pool pool, Options options, Traffic traffic) {
         this.host = host;
         this.proxies = proxies;
+        this.pool = pool;
         this.traffic = traffic;
         this.cacheSize = options.get(ProxyOptions.CACHE_SIZE);
         this.missNanos = options.get(ProxyOptions.MISS_COST);
@@ -59,6 +62,16 @@ final class Backend implements Server, CpuDemand {
         hasEnded = true;
         resetConnections(system);
         return true;
+    }
+
+    @Override
+    public boolean operate(String command, NodeId subject) {
+        return pool.operate(command, subject);
+    }
+
+    @Override
+    public @Nullable String refusal(String command, NodeId subject) {
+        return pool.refusals.get(command + subject);
     }
 
     private void resetConnections(Host sender) {

@@ -11,12 +11,14 @@ import dev.orrery.sim.system.Options;
 final class HealthCheck implements Response {
     private final Host host;
     private final Upstream server;
+    private final Pool pool;
     private final Options options;
     private final Traffic traffic;
 
-    HealthCheck(Host host, Upstream server, Options options, Traffic traffic) {
+    HealthCheck(Host host, Upstream server, Pool pool, Options options, Traffic traffic) {
         this.host = host;
         this.server = server;
+        this.pool = pool;
         this.options = options;
         this.traffic = traffic;
     }
@@ -27,6 +29,9 @@ final class HealthCheck implements Response {
 
     private void probe() {
         NodeId node = server.config.node();
+        if (!pool.servers.containsKey(node)) {
+            return;
+        }
         if (options.get(ProxyOptions.CHECK).equals("tcp") && traffic.canConnect(host.self(), node)) {
             finish(true);
         } else {

@@ -2,6 +2,7 @@ package dev.orrery.algorithms.proxy;
 
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.Haproxy;
+import dev.orrery.algorithms.hashing.Member;
 import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.algorithms.hashing.PlacementSettings;
@@ -101,6 +102,15 @@ final class KeyPlacement {
             }
         }
         return RedisSlots.of(members, owners);
+    }
+
+    /** Returns the placement after a change of the pool. Without a primary server it is not used, so it stays unchanged. */
+    KeyPlacement with(List<ServerConfig> servers) {
+        List<Member> members = servers.stream()
+                .filter(ServerConfig::isPrimary)
+                .map(each -> new Member(each.name(), each.server().weight()))
+                .toList();
+        return members.isEmpty() ? this : new KeyPlacement(whole.with(Members.of(0, members)), balanceFactor);
     }
 
     /** Returns a server's limit of requests in flight, in per cent of the mean; 0 for no limit. */

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** A proxy, which forwards each request to a backend and retries it after a failure. It uses no CPU time. */
@@ -29,41 +30,76 @@ final class Proxy implements Server {
     private final Traffic traffic;
     private final boolean isHaproxy;
     private final long connectTimeout;
-    private final List<Upstream> servers;
-    private final Policy policy;
+    private final Pool pool;
+    private final List<Upstream> servers = new ArrayList<>();
+    private Policy policy;
+    private int loadedVersion = -1;
     private final Set<Attempt> open = new LinkedHashSet<>();
     private long loadChanges;
 
     /** A client's request, with the servers of its attempts so far. If it is sent once, only a failure to connect is retried. */
     private record Exchange(Get request, @Nullable Long hash, boolean isSentOnce, Reply reply, List<Upstream> tried) {}
 
-    Proxy(Host host, List<ServerConfig> configs, @Nullable KeyPlacement placement, Options options, Traffic traffic) {
+    Proxy(Host host, Pool pool, Options options, Traffic traffic) {
         this.host = host;
         this.options = options;
         this.traffic = traffic;
         isHaproxy = ProxyOptions.isHaproxy(options);
         long configured = options.get(ProxyOptions.CONNECT_TIMEOUT);
         connectTimeout = configured == 0 ? options.get(ProxyOptions.TIMEOUT) : configured;
-        // nginx never skips the only server.
-        boolean hasPassiveCheck = !isHaproxy && configs.size() > 1;
-        servers = configs.stream()
-                .map(config -> new Upstream(config, host, hasPassiveCheck))
-                .toList();
-        policy = new Policy(servers, placement, options, host);
+        this.pool = pool;
+        policy = new Policy(servers, pool.placement, options, host);
     }
 
     @Override
     public void start() {
-        long interval = options.get(ProxyOptions.CHECK_INTERVAL);
-        for (Upstream server : servers) {
-            if (interval > 0
-                    && server.config.isChecked()
-                    && server.config.server().up()) {
-                new HealthCheck(host, server, options, traffic)
-                        .schedule(
-                                interval / servers.size() * server.config.node().index());
-            }
+        reload();
+    }
+
+    /** Applies changes of the pool. The remaining servers keep their state, and a removed server completes its requests in flight. */
+    private void reload() {
+        if (loadedVersion == pool.version) {
+            return;
         }
+        loadedVersion = pool.version;
+        servers.removeIf(server -> !isInPool(server));
+        long interval = options.get(ProxyOptions.CHECK_INTERVAL);
+        // New servers are at the end of the pool.
+        for (ServerConfig config :
+                pool.servers.values().stream().skip(servers.size()).toList()) {
+            Upstream server = new Upstream(config, host, this::healthChanged);
+            if (interval > 0 && config.isChecked() && config.server().up()) {
+                new HealthCheck(host, server, pool, options, traffic)
+                        .schedule(interval / pool.servers.size() * servers.size());
+            }
+            servers.add(server);
+        }
+        // nginx never skips the only server.
+        servers.forEach(server -> server.setPassiveCheck(!isHaproxy && servers.size() > 1));
+        policy = new Policy(servers, pool.placement, options, host);
+        recordExclusions();
+    }
+
+    private boolean isInPool(Upstream server) {
+        return pool.servers.containsKey(server.config.node());
+    }
+
+    private void healthChanged(Upstream server) {
+        host.note(
+                server.isHealthy() ? "server-up" : "server-down",
+                "server",
+                pool.all.indexOf(server.config.node()) + 1L);
+        reload();
+        recordExclusions();
+    }
+
+    private void recordExclusions() {
+        Set<NodeId> excluded = new TreeSet<>(pool.all);
+        servers.stream().filter(Upstream::isHealthy).forEach(server -> excluded.remove(server.config.node()));
+        boolean hasServer = servers.stream()
+                .anyMatch(each -> each.isHealthy() && each.config.server().up());
+        String reason = servers.isEmpty() ? "had an empty pool" : "had marked all servers as down";
+        pool.exclusions.record(host.self(), excluded, hasServer ? "" : reason, traffic.now());
     }
 
     @Override
@@ -94,6 +130,7 @@ final class Proxy implements Server {
     }
 
     private void dispatch(Exchange exchange) {
+        reload();
         Upstream server = policy.choose(exchange.hash(), exchange.tried());
         if (server == null) {
             exchange.reply().with(new Unavailable("no server is available"));
@@ -183,13 +220,21 @@ final class Proxy implements Server {
                                         ? "the server timed out"
                                         : "the server " + (isConnected ? "reset" : "refused") + " the connection"));
             } else if (choosesAgain(retriesLeft)) {
-                addLoad(server, -1);
-                dispatch(exchange);
+                retry(/* onSameServer= */ false);
             } else {
                 host.after(
                         "retry",
                         timedOut || isConnected ? 0 : Math.min(TURNAROUND_NANOS, connectTimeout),
-                        () -> new Attempt(exchange, server).send());
+                        () -> retry(isInPool(server)));
+            }
+        }
+
+        private void retry(boolean onSameServer) {
+            if (onSameServer) {
+                new Attempt(exchange, server).send();
+            } else {
+                addLoad(server, -1);
+                dispatch(exchange);
             }
         }
 

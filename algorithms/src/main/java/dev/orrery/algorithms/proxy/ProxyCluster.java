@@ -1,6 +1,5 @@
 package dev.orrery.algorithms.proxy;
 
-import dev.orrery.algorithms.dynamo.load.RequestShares;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.ProcessFactory;
 import dev.orrery.sim.check.StallReason;
@@ -20,39 +19,31 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The proxies, backends and clients of one run. */
 final class ProxyCluster implements Cluster {
-    private final List<ServerConfig> servers;
+    private final Pool pool;
     private final List<NodeId> proxies = new ArrayList<>();
-    private final @Nullable KeyPlacement placement;
     private final Options options;
     private final Traffic traffic = new Traffic();
-    private final RequestShares shares = new RequestShares();
     private final NodeConditions conditions = new NodeConditions();
 
     ProxyCluster(List<ServerConfig> servers, List<String> proxyNames, Options options) {
-        this.servers = servers;
-        this.placement = KeyPlacement.of(servers, options);
+        this.pool = new Pool(servers, options, traffic);
         this.options = options;
         proxyNames.forEach(name -> proxies.add(new NodeId(servers.size() + proxies.size(), name)));
     }
 
     @Override
     public Process server(Host host) {
-        NodeId node = host.self();
-        if (node.index() < servers.size() && servers.get(node.index()).isPrimary()) {
-            shares.booted(node, servers.get(node.index()).server().weight(), () -> traffic.attempts(node));
-        }
-        return new Backend(host, proxies, options, traffic);
+        pool.countShare(host.self());
+        return new Backend(host, proxies, pool, options, traffic);
     }
 
     @Override
     public Map<String, ProcessFactory> services() {
         Map<String, ProcessFactory> services = new LinkedHashMap<>();
-        proxies.forEach(
-                proxy -> services.put(proxy.name(), host -> new Proxy(host, servers, placement, options, traffic)));
+        proxies.forEach(proxy -> services.put(proxy.name(), host -> new Proxy(host, pool, options, traffic)));
         return services;
     }
 
@@ -63,31 +54,33 @@ final class ProxyCluster implements Cluster {
 
     @Override
     public Observer observer() {
-        return Observer.all(traffic, shares, conditions);
+        return Observer.all(traffic, pool.shares, pool.exclusions, conditions);
     }
 
     @Override
     public StallReason stallReason() {
-        List<NodeId> nodes = Stream.concat(proxies.stream(), servers.stream().map(ServerConfig::node))
-                .toList();
+        List<NodeId> nodes = Stream.concat(proxies.stream(), pool.all.stream()).toList();
         return (from, to) -> {
-            String stopped = conditions.stopped(nodes, from, to);
-            return stopped.isEmpty() ? null : stopped;
+            List<String> reasons = pool.exclusions.reasons(from, to);
+            reasons.add(conditions.stopped(nodes, from, to));
+            reasons.remove("");
+            return reasons.isEmpty() ? null : String.join(", ", reasons);
         };
     }
 
     @Override
     public LoadBalance balance() {
-        return new LoadBalance("keys", shares.servers(Collections.emptyMap(), Collections.emptyMap()), List.of());
+        return new LoadBalance("keys", pool.shares.servers(Collections.emptyMap(), Collections.emptyMap()), List.of());
     }
 
     @Override
     public List<BackendLoad> backends(long from) {
-        return servers.stream().map(server -> traffic.load(server.node(), from)).toList();
+        return pool.all.stream().map(server -> traffic.load(server, from)).toList();
     }
 
     @Override
     public List<Exhibit> exhibits() {
-        return traffic.exhibits();
+        return Stream.concat(traffic.exhibits().stream(), pool.exclusions.exhibits())
+                .toList();
     }
 }

@@ -50,16 +50,20 @@ record ServerConfig(
         List<ServerConfig> servers = new ArrayList<>();
         weights.forEach((node, weight) ->
                 servers.add(parse(node, weight, isDefault ? node.name() : lines.get(node.index()), options)));
-        if (servers.stream().map(ServerConfig::name).distinct().count() < servers.size()) {
-            throw new IllegalArgumentException("servers must have different names");
-        }
+        checkNames(servers);
         if (servers.stream().noneMatch(ServerConfig::isPrimary)) {
             throw new IllegalArgumentException("servers must include a server that is neither down nor a backup");
         }
         return servers;
     }
 
-    private static ServerConfig parse(NodeId node, int nodeWeight, String line, Options options) {
+    static void checkNames(List<ServerConfig> servers) {
+        if (servers.stream().map(ServerConfig::name).distinct().count() < servers.size()) {
+            throw new IllegalArgumentException("servers must have different names");
+        }
+    }
+
+    static ServerConfig parse(NodeId node, int nodeWeight, String line, Options options) {
         List<String> words = List.of(line.split("\\s+", -1));
         if (line.isEmpty() || words.get(0).contains("=")) {
             throw new IllegalArgumentException(

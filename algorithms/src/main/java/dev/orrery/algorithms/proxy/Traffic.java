@@ -57,7 +57,7 @@ final class Traffic implements Observer {
         simulation = entered;
     }
 
-    private long now() {
+    long now() {
         return simulation == null ? 0 : simulation.now();
     }
 

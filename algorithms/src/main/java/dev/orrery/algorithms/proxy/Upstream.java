@@ -1,6 +1,7 @@
 package dev.orrery.algorithms.proxy;
 
 import dev.orrery.sim.node.Host;
+import java.util.function.Consumer;
 
 /** One proxy's state of a backend, which all of its requests share: the health, and the requests in flight. */
 final class Upstream {
@@ -8,7 +9,8 @@ final class Upstream {
 
     final ServerConfig config;
     private final Host host;
-    private final long maxFails;
+    private final Consumer<Upstream> onHealthChange;
+    private long maxFails;
 
     /** The requests in flight, including those that wait to retry on this server. */
     long inFlight;
@@ -33,11 +35,18 @@ final class Upstream {
     /** The number of consecutive active checks that contradict {@link #passesChecks}. */
     private long contradictions;
 
-    Upstream(ServerConfig config, Host host, boolean hasPassiveCheck) {
+    Upstream(ServerConfig config, Host host, Consumer<Upstream> onHealthChange) {
         this.config = config;
         this.host = host;
-        this.maxFails = hasPassiveCheck ? config.maxFails() : 0;
+        this.onHealthChange = onHealthChange;
         this.effectiveWeight = weight();
+    }
+
+    void setPassiveCheck(boolean isOn) {
+        changeHealth(() -> {
+            maxFails = isOn ? config.maxFails() : 0;
+            fails = isOn ? fails : 0;
+        });
     }
 
     long weight() {
@@ -104,10 +113,7 @@ final class Upstream {
         boolean wasHealthy = isHealthy();
         change.run();
         if (isHealthy() != wasHealthy) {
-            host.note(
-                    wasHealthy ? "server-down" : "server-up",
-                    "server",
-                    config.node().index() + 1L);
+            onHealthChange.accept(this);
         }
     }
 

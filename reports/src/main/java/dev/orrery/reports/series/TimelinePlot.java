@@ -11,6 +11,8 @@ import dev.orrery.scenarios.result.Lane;
 import dev.orrery.scenarios.result.Lane.Segment;
 import dev.orrery.scenarios.result.RoleRank;
 import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.sim.exhibit.BackendLoad;
+import dev.orrery.sim.exhibit.Exhibit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -22,6 +24,8 @@ public final class TimelinePlot {
     /** With more nodes than this, lanes that look the same are drawn once. */
     private static final int MAX_LANES = 60;
 
+    private static final String EXCLUDED = "excluded by a proxy";
+
     private TimelinePlot() {}
 
     /** Returns the timeline of the whole run. */
@@ -31,7 +35,14 @@ public final class TimelinePlot {
 
     /** Returns the timeline between two virtual times in nanoseconds. */
     public static SpanPlot of(RunResult result, long start, long end) {
-        List<Lane> all = Lane.of(result);
+        List<Lane> all = new ArrayList<>(Lane.of(result));
+        for (Exhibit exhibit : result.exhibits()) {
+            if (exhibit instanceof Exhibit.Curves curves && curves.name().equals(BackendLoad.EXCLUDED)) {
+                curves.curves()
+                        .forEach(curve ->
+                                all.add(exclusions(curve, result.extent().virtualNanos())));
+            }
+        }
         List<Lane> shown = all.size() > MAX_LANES ? Lane.folded(all, result) : all;
         SortedMap<Kind, String> words = roles(shown);
         List<List<Span>> spans = new ArrayList<>();
@@ -56,6 +67,18 @@ public final class TimelinePlot {
         TimeFrame whole = RunTime.frame(result);
         TimeFrame frame = new TimeFrame(start, end, whole.faults(), whole.violations());
         return new SpanPlot("timeline", title(shown), RunTime.axis(frame), words, lanes, () -> csv(all, result));
+    }
+
+    private static Lane exclusions(Exhibit.Curve server, long end) {
+        List<Segment> segments = new ArrayList<>();
+        List<Exhibit.Point> points = server.points();
+        for (int i = 0; i < points.size(); i++) {
+            long until = i + 1 < points.size() ? points.get(i + 1).at() : end;
+            if (points.get(i).value() > 0) {
+                segments.add(new Segment(points.get(i).at(), until, EXCLUDED, null));
+            }
+        }
+        return new Lane(server.name() + " excluded", Lane.TERM, segments);
     }
 
     private static String label(Lane lane) {
@@ -89,7 +112,7 @@ public final class TimelinePlot {
             case FIRST -> Kind.GOOD;
             case CONTENDING -> Kind.WAITING;
             case ASKING -> Kind.TENTATIVE;
-            case OTHER -> Kind.ORDINARY;
+            case OTHER -> role.equals(EXCLUDED) ? Kind.WAITING : Kind.ORDINARY;
             case STARTING -> Kind.STARTING;
             case DOWN -> Kind.ABSENT;
             case UNKNOWN -> Kind.UNKNOWN;

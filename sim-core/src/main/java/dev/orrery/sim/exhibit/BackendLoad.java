@@ -25,6 +25,9 @@ public record BackendLoad(
         long meanNanos,
         long p50Nanos,
         long p99Nanos) {
+    /** The name of the {@link Exhibit.Curves} with the number of proxies that exclude each server, which the timeline also shows. */
+    public static final String EXCLUDED = "excluded-servers";
+
     /** Returns the percentage of cache lookups on some servers that were hits; empty if there was no lookup. */
     public static Optional<Double> hitPercent(List<BackendLoad> servers) {
         long hits = servers.stream().mapToLong(BackendLoad::hits).sum();
