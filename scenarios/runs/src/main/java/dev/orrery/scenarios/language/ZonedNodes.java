@@ -9,21 +9,16 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Another number of servers in the same zones: for {@code system.nodes=7}, where the file has a list of servers with zones. */
+/** Another number of servers in the same zones: for {@code system.nodes=7}, where the file has servers in zones. */
 final class ZonedNodes {
     static final List<String> KEYS = List.of("system.nodes", "system.servers");
 
     private ZonedNodes() {}
 
-    /** Returns {@code {count: 7, zones: [a, b, c]}}; empty if the value is not a number, or a server of the list has no zone. */
+    /** Returns {@code {count: 7, zones: [a, b, c]}}; empty if the value is not a number, or no server has a zone. */
     static Optional<YamlNode> resized(YamlNode nodes, YamlNode value) {
-        if (!(nodes instanceof Sequence list)
-                || !(value instanceof Scalar count)
-                || !count.text().matches("[0-9]+")) {
-            return Optional.empty();
-        }
-        List<Scalar> zones = list.items().stream().flatMap(ZonedNodes::zone).toList();
-        if (zones.size() < list.items().size()) {
+        List<Scalar> zones = zones(nodes).toList();
+        if (zones.isEmpty() || !(value instanceof Scalar count) || !count.text().matches("[0-9]+")) {
             return Optional.empty();
         }
         Function<String, Scalar> here = text -> new Scalar(text, true, count.line(), count.column(), count.length());
@@ -40,11 +35,14 @@ final class ZonedNodes {
                 count.length()));
     }
 
-    private static Stream<Scalar> zone(YamlNode node) {
-        return node instanceof Mapping mapping
-                ? mapping.entries().stream()
-                        .filter(entry -> entry.key().text().equals("zone") && entry.value() instanceof Scalar)
-                        .map(entry -> (Scalar) entry.value())
-                : Stream.empty();
+    /** Returns the zones in any form of the nodes, in order. */
+    private static Stream<Scalar> zones(YamlNode node) {
+        if (node instanceof Mapping mapping) {
+            Stream<YamlNode> zones = mapping.find("zones") instanceof Sequence list
+                    ? list.items().stream()
+                    : Stream.ofNullable(mapping.find("zone"));
+            return zones.filter(Scalar.class::isInstance).map(Scalar.class::cast);
+        }
+        return node instanceof Sequence list ? list.items().stream().flatMap(ZonedNodes::zones) : Stream.empty();
     }
 }
