@@ -9,6 +9,7 @@ import dev.orrery.scenarios.cli.options.OverrideOption;
 import dev.orrery.scenarios.cli.options.SchedulerOptions;
 import dev.orrery.scenarios.cli.options.Shard;
 import dev.orrery.scenarios.cli.options.SweepEngineOptions;
+import dev.orrery.scenarios.cli.options.VariantOptions;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.PctGuarantee;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
@@ -182,7 +183,8 @@ final class SweepCommand extends Subcommand {
         }
         ScenarioText text = ScenarioText.read(scenario);
         Overrides values = override.values(text.text());
-        ScenarioArgument named = text.parse(null, hunt ? values.and(new Overrides(List.of("hunt=true"))) : values);
+        ScenarioArgument named =
+                VariantOptions.single(scenario, text, hunt ? values.and(new Overrides(List.of("hunt=true"))) : values);
         if (junit != null) {
             OutputFile.check(junit, OutputKind.JUNIT);
         }

@@ -1,10 +1,13 @@
 package dev.orrery.scenarios.cli.options;
 
+import dev.orrery.scenarios.invocation.Reproduction;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.source.ScenarioArgument;
 import dev.orrery.scenarios.source.ScenarioText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -39,6 +42,27 @@ public final class VariantOptions {
             split = ",",
             description = "Run the scenario on another system, or on several, separated by commas.")
     private List<String> systems = List.of();
+
+    /** Parses a single variant. If the overrides are valid only as lists of values, the error gives the command that compares them. */
+    public static ScenarioArgument single(String word, ScenarioText text, Overrides values) {
+        VariantOptions options = new VariantOptions();
+        options.arguments = values.arguments().stream()
+                .filter(each -> split(each).size() > 1)
+                .toList();
+        options.base = values.arguments().stream()
+                .filter(each -> split(each).size() == 1)
+                .toList();
+        Predicate<Overrides> isValid = each -> text.reading(each).scenario() != null;
+        if (!options.isEmpty()
+                && !isValid.test(values)
+                && options.combinations().stream().allMatch(isValid)) {
+            String[] words = Stream.concat(Stream.of("compare", word), options.words().stream())
+                    .toArray(String[]::new);
+            throw new UsageException(
+                    "--set takes one value here. To compare several values, run:\n  " + Reproduction.typed(words));
+        }
+        return text.parse(null, values);
+    }
 
     /** Returns whether there is only one variant of a scenario. */
     public boolean isEmpty() {
