@@ -48,7 +48,7 @@ public final class LogThresholds {
         return endpoint == null
                 ? parsed
                 : new Threshold(
-                        endpoint + ":" + name,
+                        endpoint + ":" + parsed.name(),
                         measure,
                         endpoint,
                         parsed.comparison(),
@@ -70,7 +70,7 @@ public final class LogThresholds {
         Measure measure = threshold.measure();
         BigDecimal value = measure == Measure.THROUGHPUT
                 ? log.perSecond(group.counts().ok())
-                : measure.of(group.counts()).orElse(log.limitedLatencies.get(threshold));
+                : measure.of(group.counts()).map(threshold::convert).orElse(log.limitedLatencies.get(threshold));
         if (value == null) {
             return result(threshold, "no request has a latency", Verdict.INCONCLUSIVE);
         }
@@ -134,7 +134,7 @@ public final class LogThresholds {
                 && !threshold.holds(
                         measure == Measure.FAILED
                                 ? unsuccessful(worst)
-                                : measure.of(worst).orElseThrow())) {
+                                : threshold.convert(measure.of(worst).orElseThrow()))) {
             return "depends on " + Format.count(dropped, "dropped iteration") + " with an unknown endpoint";
         }
         return measure.isShare() && !log.hasAllFailures() ? "the log may not show every failure; see the notes" : null;
@@ -146,7 +146,8 @@ public final class LogThresholds {
             case MAX -> BigDecimal.ZERO;
             case PERCENTILE -> BigDecimal.ONE.subtract(threshold.quantile());
             case FAILED, UNKNOWN -> threshold.limit().movePointLeft(2);
-            case ANSWERED -> BigDecimal.ONE.subtract(threshold.limit().movePointLeft(2));
+            case ANSWERED ->
+                BigDecimal.ONE.subtract(threshold.convert(threshold.limit()).movePointLeft(2));
             default -> BigDecimal.ONE;
         };
         return Math.min(

@@ -256,13 +256,20 @@ public enum Measure {
 
     /** Returns the metric with the given name, such as {@code read-latency.p95}. The result is empty for unknown names and for events. */
     public static Optional<Measure> named(String name) {
-        int latency = name.indexOf(LATENCY);
-        String word = latency < 0 ? name : name.substring(latency + LATENCY.length());
+        String standard = name.equals(Threshold.ERROR_RATE) ? ANSWERED.word : standardName(name);
+        int latency = standard.indexOf(LATENCY);
+        String word = latency < 0 ? standard : standard.substring(latency + LATENCY.length());
         return LIMITED.stream()
                 .filter(measure -> measure.isLatency() == (latency > 0))
                 .filter(measure ->
                         measure == PERCENTILE ? PERCENTILES.matcher(word).matches() : measure.word.equals(word))
                 .findFirst();
+    }
+
+    /** Returns the name that an alias such as {@code latency.p99} or {@code availability} stands for. Other names are unchanged. */
+    @API(status = API.Status.INTERNAL)
+    public static String standardName(String name) {
+        return name.equals("availability") ? ANSWERED.word : name.replaceFirst("^latency\\.", "op" + LATENCY);
     }
 
     /** Returns the name used in scenarios. */

@@ -30,6 +30,10 @@ public record Threshold(
     /** The name for the time until an element of a set appears in every read. */
     public static final String STABLE = "stable";
 
+    /** The name for 100% minus {@link Measure#ANSWERED}. */
+    @API(status = API.Status.INTERNAL)
+    public static final String ERROR_RATE = "error-rate";
+
     /**
      * The part of a run that a threshold measures.
      *
@@ -74,6 +78,14 @@ public record Threshold(
                     case MEAN -> latencies.mean();
                     default -> latencies.quantile(quantile().doubleValue());
                 }));
+    }
+
+    /** Converts a value of the {@link #measure} to the value that this threshold limits, or back. Only an error rate differs. */
+    @API(status = API.Status.INTERNAL)
+    public BigDecimal convert(BigDecimal value) {
+        return measure == Measure.ANSWERED && name.endsWith(ERROR_RATE)
+                ? BigDecimal.valueOf(100).subtract(value)
+                : value;
     }
 
     /** Returns whether a measured value, in the metric's unit, is within the limit. */

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language;
 
+import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.language.YamlNode.Entry;
 import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlNode.Scalar;
@@ -188,11 +189,9 @@ public record Overrides(List<String> arguments) {
             boolean found = false;
             for (Entry entry : mapping.entries()) {
                 boolean isSame = entry.key().text().equals(key.text());
-                // The two keys for the cluster's size exclude each other, so either replaces the other.
                 if (isSame
-                        || ZonedNodes.KEYS.containsAll(List.of(
-                                keyBefore(path.size()),
-                                keyBefore(depth) + "." + entry.key().text()))) {
+                        || (mapping.find(key.text()) == null
+                                && isAlternative(entry.key().text(), depth))) {
                     found = true;
                     YamlNode changed = change(entry.value(), depth + 1);
                     if (changed != null) {
@@ -214,6 +213,14 @@ public record Overrides(List<String> arguments) {
                         Suggestion.nearest(key.text(), keys));
             }
             return new Mapping(entries, mapping.line(), mapping.column(), mapping.length());
+        }
+
+        /** Returns whether a key is another name for the value that is set: for the cluster's size, or for a metric. */
+        private boolean isAlternative(String key, int depth) {
+            return keyBefore(depth).equals(THRESHOLDS)
+                    ? Measure.standardName(key)
+                            .equals(Measure.standardName(path.get(depth).text()))
+                    : ZonedNodes.KEYS.containsAll(List.of(keyBefore(path.size()), keyBefore(depth) + "." + key));
         }
 
         private YamlNode changeItem(Sequence sequence, int depth) {

@@ -74,7 +74,7 @@ final class ThresholdCheck {
     /** Compares a threshold with its measure; inconclusive if there was nothing to measure. */
     RunResult.Threshold compare(Threshold threshold) {
         Measurement measurement = new Measurement(threshold);
-        Optional<BigDecimal> measured = measurement.value();
+        Optional<BigDecimal> measured = measurement.value().map(threshold::convert);
         if (measured.isEmpty()) {
             return new RunResult.Threshold(
                     threshold.label(), threshold.bound(), whyUnmeasured(threshold.measure()), Verdict.INCONCLUSIVE);
@@ -217,7 +217,12 @@ final class ThresholdCheck {
                             atWorst.unknown() - measured.ledger().counts().unknown();
                     atWorst = atWorst.plus(new RequestCounts(0, 0, stalled, -stalled, 0, 0, 0));
                 }
-                return measure.of(atWorst).map(threshold::holds).orElse(true) ? null : STALLED;
+                return measure.of(atWorst)
+                                .map(threshold::convert)
+                                .map(threshold::holds)
+                                .orElse(true)
+                        ? null
+                        : STALLED;
             }
             if (!measure.isLatency() || threshold.f().equals(Threshold.STABLE)) {
                 return null;

@@ -105,8 +105,8 @@ final class ForeignWords {
             p90                                                 | op-latency.p90
             p95                                                 | op-latency.p95
             p99 latency                                         | op-latency.p99
-            error-rate errors                                   | failed
-            availability success-rate                           | answered
+            errors                                              | error-rate
+            success-rate                                        | answered
             downtime outage failover-time recovery-time         | unavailable
             imbalance balance skew load-balance max-load        | balance.requests
             key-imbalance key-balance                           | balance.keys

@@ -45,7 +45,7 @@ record Needs(SystemSpec system, WorkloadSpec workload, Scope scope) {
     }
 
     private @Nullable String missingOperation(String metric) {
-        String f = metric.substring(0, metric.indexOf("-latency."));
+        String f = ThresholdsForm.operation(metric);
         // Operations that cannot be planned may be sent regardless of the mix, as final reads are.
         boolean isOptional = workload.provider().plannable().stream()
                 .anyMatch(example -> example.f().equals(f));

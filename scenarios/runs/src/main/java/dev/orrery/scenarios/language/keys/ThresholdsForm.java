@@ -192,8 +192,16 @@ public final class ThresholdsForm implements Form<List<Threshold>> {
         }
         Comparison comparison = Comparisons.comparison(bound.group(1));
         String limit = bound.group(2);
-        String f = measure.isLatency() ? name.substring(0, name.indexOf(LATENCY)) : Threshold.ALL_OPERATIONS;
-        return new Threshold(name, measure, f, comparison, limit(measure.unit(), limit), limit, restricted.part());
+        String f = measure.isLatency() ? operation(name) : Threshold.ALL_OPERATIONS;
+        // Results and expectations identify a failure by its name, and availability is also the name of a check.
+        String shown = measure.isShare() ? Measure.standardName(name) : name;
+        return new Threshold(shown, measure, f, comparison, limit(measure.unit(), limit), limit, restricted.part());
+    }
+
+    /** Returns the operation in the name of a latency. */
+    static String operation(String latency) {
+        String name = Measure.standardName(latency);
+        return name.substring(0, name.indexOf(LATENCY));
     }
 
     private static BigDecimal limit(Unit unit, String text) {
@@ -233,9 +241,8 @@ public final class ThresholdsForm implements Form<List<Threshold>> {
             return Measure.EVENT;
         }
         Measure measure = Measure.named(name).orElse(null);
-        boolean isKnown = measure == null
-                || !measure.isLatency()
-                || operations(scope).contains(name.substring(0, name.indexOf(LATENCY)));
+        boolean isKnown =
+                measure == null || !measure.isLatency() || operations(scope).contains(operation(name));
         return isKnown ? measure : null;
     }
 
@@ -262,6 +269,7 @@ public final class ThresholdsForm implements Form<List<Threshold>> {
                 measures.add(measure.word());
             }
         }
+        measures.add(Threshold.ERROR_RATE);
         measures.addAll(events(scope));
         for (String operation : operations(scope)) {
             USUAL_PERCENTILES.forEach(percentile -> measures.add(operation + LATENCY + percentile));
@@ -299,6 +307,8 @@ public final class ThresholdsForm implements Form<List<Threshold>> {
                 properties.put(measure.word(), bound(measure.unit().pattern(), measure.description(), definitions));
             }
         }
+        properties.put("availability", bound(Unit.PERCENT.pattern(), "An alias of answered.", definitions));
+        properties.put(Threshold.ERROR_RATE, bound(Unit.PERCENT.pattern(), "100% minus answered.", definitions));
         for (SystemProvider system : Catalog.onClassPath().systems().values()) {
             for (EventType event : system.events()) {
                 properties.putIfAbsent(
@@ -315,7 +325,7 @@ public final class ThresholdsForm implements Form<List<Threshold>> {
                 properties,
                 "patternProperties",
                 JsonText.object(
-                        "^[a-z][a-z0-9-]*-latency\\.(p[0-9]{2,9}|max|mean)$",
+                        "^([a-z][a-z0-9-]*-)?latency\\.(p[0-9]{2,9}|max|mean)$",
                         bound(
                                 Unit.NANOSECONDS.pattern(),
                                 "The latency of all operations (op) or of one operation type, such as read.",
