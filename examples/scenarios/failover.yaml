@@ -2,7 +2,7 @@ name: failover
 system: {name: raft-kv, nodes: 5}
 duration: 30s
 warm-up: 1s
-workload: {name: register, clients: 8, rate: 100/s}
+workload: {name: register, rate: 100/s}
 faults:
   - {partition: {target: {role: leader}}, at: 5s, for: 4s}
   - {kill: {target: {role: leader}, restart-after: 3s}, at: 15s}

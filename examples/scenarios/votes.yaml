@@ -2,6 +2,6 @@
 name: votes
 system: {name: raft-kv, nodes: 5, options: {mutant: R01}}
 duration: 20s
-workload: {name: register}
+workload: {name: register, rate: 50/s}
 nemesis: partitions
 checks: [linearizable, leader-completeness]

@@ -10,7 +10,7 @@ system:
   options: {phase-2-quorum: 2}
 duration: 40s
 network: {latency: 500us..1500us}
-workload: {name: register, clients: 8, rate: 100/s}
+workload: {name: register, rate: 100/s}
 faults:
   - kill: {target: {role: follower, mode: fixed, value: 3}, restart-after: 10s}
     at: 5s

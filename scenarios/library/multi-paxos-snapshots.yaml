@@ -10,7 +10,7 @@ system:
   options: {snapshot-after: 200, snapshot-keep: 20, snapshot-chunk: 512}
 duration: 60s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}, loss: 1%, duplicate: 1%}
-workload: {name: register, clients: 8, rate: 100/s}
+workload: {name: register, rate: 100/s}
 faults:
   - kill: {target: {nodes: [n2]}, disk: lose-unsynced, restart-after: 12s}
     at: 5s

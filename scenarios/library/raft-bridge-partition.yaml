@@ -6,7 +6,7 @@ description: >
 system: {name: raft-kv, nodes: 5}
 duration: 60s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}
-workload: {name: register, clients: 8, rate: 100/s}
+workload: {name: register, rate: 100/s}
 faults:
   - partition: {shape: bridge}
     every: 10s

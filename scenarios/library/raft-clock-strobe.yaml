@@ -7,7 +7,7 @@ system: {name: raft-kv, nodes: 5}
 duration: 60s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}
 clock: {skew: 2s, drift: 500ppm}
-workload: {name: register, clients: 8, rate: 100/s}
+workload: {name: register, rate: 100/s}
 faults:
   - clock-strobe: {target: {mode: minority}, by: 1h, period: 200ms}
     at: 5s

@@ -6,7 +6,7 @@ description: >
 system: {name: raft-kv, nodes: 5, options: {membership: joint}}
 duration: 10s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}
-workload: {name: register, clients: 8, rate: 200/s}
+workload: {name: register, rate: 200/s}
 faults:
   - {add-node: {name: n6}, at: 2s}
   - {add-node: {name: n7}, at: 2s}

@@ -6,7 +6,7 @@ description: >
 system: {name: raft-kv, nodes: 5}
 duration: 60s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}, loss: 0.1%}
-workload: {name: register, clients: 8, rate: 100/s, keys: {count: 16, distribution: zipfian}}
+workload: {name: register, rate: 100/s, keys: {count: 16, distribution: zipfian}}
 faults:
   - partition: {target: {reporter: true}}
     when: {event: leader-elected, after: 3s, times: 3}

@@ -10,7 +10,7 @@ system:
 duration: 40s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}
 clock: {skew: 1s, drift: 20000ppm}
-workload: {name: register, clients: 8, rate: 200/s}
+workload: {name: register, rate: 200/s}
 faults:
   - partition: {target: {role: leader}}
     every: 4s

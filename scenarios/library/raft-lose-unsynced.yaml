@@ -7,7 +7,7 @@ system: {name: raft-kv, nodes: 5}
 duration: 60s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}
 disk: {write: 100us, sync: 2ms..8ms}
-workload: {name: register, clients: 8, rate: 100/s}
+workload: {name: register, rate: 100/s}
 faults:
   - kill: {target: {mode: minority}, restart-after: 500ms..2s, moment: unsynced-write}
     every: 4s..7s

@@ -9,7 +9,7 @@ network:
   latency: {distribution: pareto, min: 500us, alpha: 1.5}
   loss: 2%
   duplicate: 1%
-workload: {name: register, clients: 8, rate: 100/s}
+workload: {name: register, rate: 100/s}
 faults:
   - reorder: {percent: 20%, by: 1ms..50ms}
     at: 5s

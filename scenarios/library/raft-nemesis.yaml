@@ -8,7 +8,7 @@ system: {name: raft-kv, nodes: 5, options: {check-quorum: true}}
 duration: 60s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}, loss: 0.1%}
 clock: {skew: 50ms, drift: 200ppm}
-workload: {name: register, clients: 8, rate: 100/s, keys: {count: 16, distribution: zipfian}}
+workload: {name: register, rate: 100/s, keys: {count: 16, distribution: zipfian}}
 nemesis: {profile: all, swarm: true, intensity: 40%}
 heal: {at: 45s, converge-within: 10s}
 goals: [leader-changed, entry-overwritten]

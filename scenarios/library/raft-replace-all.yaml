@@ -7,7 +7,7 @@ description: >
 system: {name: raft-kv, nodes: 5, options: {snapshot-after: 500}}
 duration: 20s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}
-workload: {name: register, clients: 8, rate: 200/s}
+workload: {name: register, rate: 200/s}
 faults:
   - {replace-node: {target: {nodes: [n1]}}, at: 2s}
   - {replace-node: {target: {nodes: [n2]}}, at: 5s}

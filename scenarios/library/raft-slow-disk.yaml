@@ -7,7 +7,7 @@ system: {name: raft-kv, nodes: 5, options: {async-storage: false, group-commit: 
 duration: 60s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}
 disk: {write: 100us, sync: 1ms}
-workload: {name: register, clients: 8, rate: 100/s}
+workload: {name: register, rate: 100/s}
 faults:
   - disk-slow: {target: {role: leader}, factor: 50}
     at: 10s

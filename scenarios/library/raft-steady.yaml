@@ -5,6 +5,6 @@ description: >
 system: {name: raft-kv, nodes: 5}
 duration: 30s
 network: {latency: 500us..1500us}
-workload: {name: register, clients: 8, rate: 200/s}
+workload: {name: register, rate: 200/s}
 goals: [leader-elected]
 thresholds: {op-latency.p99: "< 100ms", unavailable: "< 1s", failed: "< 1%"}

@@ -6,7 +6,7 @@ description: >
 system: {name: raft-kv, nodes: 5}
 duration: 40s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}
-workload: {name: register, clients: 8, rate: 200/s}
+workload: {name: register, rate: 200/s}
 faults:
   - transfer-leadership: {target: {mode: one}}
     every: 1s..2s

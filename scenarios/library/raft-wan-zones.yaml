@@ -19,7 +19,7 @@ network:
     - {between: [west, east], latency: {distribution: lognormal, median: 35ms, p99: 90ms}}
     - {between: [west, south], latency: {distribution: lognormal, median: 20ms, p99: 60ms}}
     - {between: [east, south], latency: {distribution: lognormal, median: 15ms, p99: 50ms}}
-workload: {name: register, clients: 8, rate: 40/s, timeout: 4s}
+workload: {name: register, rate: 40/s, timeout: 4s}
 faults:
   - partition: {shape: zone, target: {zone: west}}
     at: 8s

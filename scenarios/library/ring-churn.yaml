@@ -7,7 +7,7 @@ description: >
 system: {name: dynamo-kv, nodes: 10, options: {vnodes: 16}}
 duration: 60s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}
-workload: {name: mv-register, clients: 20, rate: 300/s, keys: {count: 2000}}
+workload: {name: mv-register, rate: 300/s, keys: {count: 2000}}
 faults:
   - kill: {target: {nodes: [n4]}, restart-after: 4s}
     at: 8s

@@ -6,7 +6,7 @@ description: >
 system: {name: dynamo-kv, nodes: 6, options: {sloppy: true}}
 duration: 40s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}
-workload: {name: mv-register, clients: 12, rate: 200/s, keys: {count: 200}}
+workload: {name: mv-register, rate: 200/s, keys: {count: 200}}
 faults:
   - partition: {shape: halves}
     every: 6s..8s

@@ -7,4 +7,4 @@ system: {name: dynamo-kv, nodes: 10}
 duration: 30s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}
 cpu: {service-time: 50us}
-workload: {name: mv-register, clients: 20, rate: 400/s, keys: {count: 2000}}
+workload: {name: mv-register, rate: 400/s, keys: {count: 2000}}

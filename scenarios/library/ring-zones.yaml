@@ -23,7 +23,7 @@ network:
     - {between: [west, east], latency: {distribution: lognormal, median: 15ms, p99: 40ms}}
     - {between: [west, south], latency: {distribution: lognormal, median: 10ms, p99: 30ms}}
     - {between: [east, south], latency: {distribution: lognormal, median: 8ms, p99: 25ms}}
-workload: {name: mv-register, clients: 30, rate: 200/s, keys: {count: 500}}
+workload: {name: mv-register, rate: 200/s, keys: {count: 500}}
 faults:
   - kill: {target: {zone: east}, restart-after: 4s, disk: wipe}
     at: 8s

@@ -12,7 +12,6 @@ warm-up: 3s
 cpu: {service-time: {distribution: exponential, mean: 10ms}}
 workload:
   name: requests
-  clients: 200
   rate: 260/s
   arrival: poisson
   keys: {count: 200, distribution: hotspot, hot: 1, hot-share: 30%}

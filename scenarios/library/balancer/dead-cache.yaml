@@ -10,6 +10,6 @@ system:
 duration: 12s
 warm-up: 7s
 cpu: {service-time: 1ms}
-workload: {name: requests, clients: 100, rate: 300/s, arrival: poisson, keys: {count: 400}, timeout: 5s}
+workload: {name: requests, rate: 300/s, arrival: poisson, keys: {count: 400}, timeout: 5s}
 faults:
   - {stop: {target: {nodes: [n3]}}, at: 8s}

@@ -6,6 +6,6 @@ description: >
 system: {name: load-balancer, nodes: 4, options: {policy: round-robin}}
 duration: 20s
 cpu: {service-time: {distribution: exponential, mean: 10ms}}
-workload: {name: requests, clients: 50, rate: 110/s, arrival: poisson, timeout: 5s}
+workload: {name: requests, rate: 110/s, arrival: poisson, timeout: 5s}
 faults:
   - {slow: {target: {nodes: [n4]}, factor: 3}, at: 5s, for: 15s}

@@ -6,7 +6,7 @@ description: >
   Based on Cloudflare's outage of 2 November 2020.
 system: {like: etcd-3.5, nodes: 3, options: {pre-vote: false}}
 duration: 60s
-workload: {name: register, clients: 20, rate: 200/s}
+workload: {name: register, rate: 200/s}
 faults:
   - {transfer-leadership: {target: {nodes: [n3]}}, at: 5s}
   - {partition: {shape: groups, groups: [[n1, n2], [n2, n3]]}, at: 15s, for: 30s}

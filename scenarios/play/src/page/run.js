@@ -14,7 +14,9 @@ class Run {
     this.end = this.events.at(-1).t;
     this.isCut = this.events.at(-1).k !== "end"; // The engine keeps only the beginning of a very long trace.
     this.servers = [...this.result.system.nodes];
-    this.clients = this.result.system.clients;
+    // Faults and requests can name only the initial clients.
+    const joined = new Set(this.events.filter(event => event.event === "joined").map(event => event.n));
+    this.clients = this.result.system.clients.filter(client => !joined.has(client));
     this.faults = this.result.plan;
     this.partitions = new Map();
     this.messages = [];
@@ -33,7 +35,7 @@ class Run {
   read() {
     const state = new Moment();
     const sent = new Map(), ordinals = new Map();
-    const known = new Set([...this.servers, ...this.clients]);
+    const known = new Set([...this.servers, ...this.result.system.clients]);
     this.events.forEach((event, index) => {
       if (index % Run.CHECKPOINT === 0) this.checkpoints.push(state.copy());
       state.apply(event);

@@ -53,6 +53,11 @@ final class ProxyCluster implements Cluster {
     }
 
     @Override
+    public boolean takesPart(NodeId node) {
+        return proxies.contains(node);
+    }
+
+    @Override
     public Observer observer() {
         return Observer.all(traffic, pool.shares, pool.exclusions, conditions);
     }

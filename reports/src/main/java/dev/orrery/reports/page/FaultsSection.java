@@ -4,6 +4,7 @@ import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.result.ExecutedPlan.Step;
+import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.RunResult;
 import java.util.List;
 
@@ -42,6 +43,12 @@ final class FaultsSection {
                                 + Format.count(result.plan().steps().size()) + " faults.");
             }
         }
+        list(
+                page,
+                "without effect",
+                result.plan().warnings(FaultWarning.Topic.STEP).stream()
+                        .map(idle -> idle.key() + ", because " + idle.reason())
+                        .toList());
         list(page, "never triggered", result.plan().neverFired());
         list(
                 page,

@@ -60,7 +60,7 @@ final class VerdictSection {
                 .filter(check -> check.verdict() == result.outcome().verdict() && check.verdict() != Verdict.PASS)
                 .forEach(check -> because(page, check.brief()));
         thresholds(page, result);
-        faultWarnings(page, result.plan().warnings());
+        faultWarnings(page, result.plan().caveats());
         unsuccessful(page, run);
         outages(page, result, hasViewer);
         RunCaveats.ofStaleReads(result).ifPresent(caveat -> because(page, "Warning: " + caveat + "."));
@@ -215,8 +215,8 @@ final class VerdictSection {
         tile(
                 page,
                 "faults",
-                Format.count(result.plan().steps().size()),
-                result.plan().steps().isEmpty() ? "none" : "as executed");
+                Format.count(result.plan().effective().size()),
+                result.plan().steps().isEmpty() ? "none" : "with an effect");
         page.open("div")
                 .element("dt", "seed")
                 .element("dd", result.source().seed().brief());

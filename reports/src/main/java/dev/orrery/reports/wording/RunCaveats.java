@@ -30,7 +30,7 @@ public final class RunCaveats {
     /** Returns warnings about what the run did not test. */
     public static List<String> warnings(Scenario scenario, RunResult result) {
         List<String> warnings = new ArrayList<>();
-        result.plan().warnings().forEach(warning -> warnings.add(warning.text()));
+        result.plan().caveats().forEach(warning -> warnings.add(warning.text()));
         boolean countsRequests = scenario.thresholds().stream()
                 .anyMatch(threshold -> threshold.measure() == Measure.PERCENTILE
                         || threshold.measure() == Measure.MEAN

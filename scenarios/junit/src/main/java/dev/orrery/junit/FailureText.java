@@ -45,6 +45,7 @@ final class FailureText {
         result.notices().stream()
                 .filter(notice -> !text.toString().contains(notice))
                 .forEach(notice -> text.add("  note: " + notice));
+        result.plan().caveats().forEach(warning -> text.add("  warning: " + warning.text()));
         return text.toString();
     }
 }

@@ -1,6 +1,7 @@
 package dev.orrery.junit;
 
 import dev.orrery.scenarios.coverage.SituationCalls;
+import dev.orrery.scenarios.result.FaultWarnings;
 import dev.orrery.scenarios.result.MetricFigures.CounterFigure;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.sim.check.Counted;
@@ -26,6 +27,8 @@ final class PassedSeeds {
     private long seeds;
     private long operations;
     private long faults;
+    private long runs;
+    private final FaultWarnings warnings = new FaultWarnings();
     private final Set<String> answersBefore = new HashSet<>();
     private final Set<String> answersAfter = new HashSet<>();
     /** The situations that the code names with {@link dev.orrery.sim.node.Host#sometimes}, and that no run has reached. */
@@ -48,7 +51,9 @@ final class PassedSeeds {
 
     private void add(FinishedRun run) {
         operations += run.history().size();
-        faults += run.faults().size();
+        faults += run.effectiveFaults().size();
+        runs++;
+        warnings.add(run.result().plan().caveats());
         reached.addAll(run.reached());
         virtualNanos += run.result().extent().virtualNanos();
         for (CounterFigure counter : run.result().metrics().counters()) {
@@ -58,8 +63,9 @@ final class PassedSeeds {
                         .merge(counter.label(), counter.value(), Long::sum);
             }
         }
-        long firstFault =
-                run.faults().isEmpty() ? Long.MAX_VALUE : run.faults().get(0).at();
+        long firstFault = run.effectiveFaults().isEmpty()
+                ? Long.MAX_VALUE
+                : run.effectiveFaults().get(0).at();
         for (Operation each : run.history().operations()) {
             Set<String> answers = each.invokedAt() < firstFault ? answersBefore : answersAfter;
             if (each.outcome() == Outcome.OK && answers.size() < 2) {
@@ -86,6 +92,7 @@ final class PassedSeeds {
                 + " and " + Counted.of(faults, "fault"));
         expectations.forEach((kind, counts) -> counts.forEach((what, count) ->
                 lines.add("  " + kind + " \"" + what + "\": " + EXPECTATIONS.get(kind) + " " + Counted.times(count))));
+        warnings.lines(runs).forEach(warning -> lines.add("  warning: " + warning));
         notReached.removeAll(reached);
         notReached.forEach(situation -> lines.add("  never reached: " + situation));
         if (faults > 0 && answersBefore.size() > 1 && answersAfter.size() < 2) {

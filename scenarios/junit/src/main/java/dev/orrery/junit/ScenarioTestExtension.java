@@ -169,6 +169,10 @@ final class ScenarioTestExtension implements TestTemplateInvocationContextProvid
                         name,
                         Neighbours.lacksRelease(played.run()) ? withReleases(method, text, seed, progress) : played,
                         progress);
+            } else {
+                trial.played().stream()
+                        .flatMap(played -> played.run().result().plan().caveats().stream())
+                        .forEach(warning -> System.out.println(file.getFileName() + ": warning: " + warning.text()));
             }
         }
 

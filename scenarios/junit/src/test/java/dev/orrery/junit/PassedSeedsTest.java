@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** A test that passes says what its seeds went through, and whether the faults could have harmed anything. */
 final class PassedSeedsTest {
     /** One client writes 0, 1, …, and then only reads; a fault begins after a second. */
-    private static List<String> linesWithWrites(int writes) {
+    private static List<String> linesWithWrites(int writes, String timeout) {
         Trial trial = Trial.of("quiet-store", new Seed(1))
                 .servers(1, Store::new)
                 .clients(1, StoreClient::ofPrimary)
@@ -24,6 +24,7 @@ final class PassedSeedsTest {
                                 : new Invocation("read", 0L, null),
                         new KeyValueModel())
                 .rate(10)
+                .set("workload.timeout", timeout)
                 .faults("[{partition: {shape: groups, groups: [[n1], [c1]]}, at: 1s, for: 10ms}]");
         trial.run(Duration.ofSeconds(3));
         PassedSeeds passed = new PassedSeeds();
@@ -33,7 +34,8 @@ final class PassedSeedsTest {
 
     @Test
     void aFaultDuringWritesIsOnlyCounted() {
-        assertEquals(List.of("StoreTest.reads: 1 seed passed, with 31 operations and 1 fault"), linesWithWrites(30));
+        assertEquals(
+                List.of("StoreTest.reads: 1 seed passed, with 31 operations and 1 fault"), linesWithWrites(30, "90ms"));
     }
 
     @Test
@@ -44,6 +46,16 @@ final class PassedSeedsTest {
                         "  warning: after the first fault of each run, every read returned 4, so the"
                                 + " faults could not affect any data: keep writing until the end of the run, or"
                                 + " start the faults earlier"),
-                linesWithWrites(5));
+                linesWithWrites(5, "90ms"));
+    }
+
+    @Test
+    void aClientThatHeldTheLoadBackIsAWarning() {
+        assertEquals(
+                1,
+                linesWithWrites(30, "1s").stream()
+                        .filter(line -> line.contains("workload.clients"))
+                        .count(),
+                "seed 1");
     }
 }

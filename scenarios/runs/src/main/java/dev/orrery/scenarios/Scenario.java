@@ -61,8 +61,9 @@ public record Scenario(
     /** The maximum duration of a run: 30 days of virtual time, in nanoseconds. */
     public static final long MAX_DURATION = 30L * 24 * 3_600_000_000_000L;
 
-    /** Copies the lists. */
+    /** Copies the lists. A scheduler that holds events back gets a fixed number of clients, because it sends no request on time. */
     public Scenario {
+        workload = schedule.equals(Schedule.TIME) ? workload : workload.withFixedClients();
         checks = List.copyOf(checks);
         goals = List.copyOf(goals);
         thresholds = List.copyOf(thresholds);

@@ -43,11 +43,30 @@ public record WorkloadSpec(
         DriverConfig driver,
         List<PlannedOperation> planned) {
 
-    /** Copies the lists, and drops the zones that have no clients. */
+    /** Copies the lists, and drops the zones that have no clients. An elastic load starts with equally many clients in each zone. */
     public WorkloadSpec {
         only = List.copyOf(only);
         planned = List.copyOf(planned);
+        if (load instanceof Load.Open open && open.isElastic()) {
+            int count = Math.max(1, zones.names().size());
+            load = open.withClients((Load.DEFAULT_CLIENTS + count - 1) / count * count)
+                    .elastic();
+        }
         zones = zones.first(load.clients());
+    }
+
+    /** Returns this workload with only its initial clients. */
+    @API(status = API.Status.INTERNAL)
+    public WorkloadSpec withFixedClients() {
+        return load instanceof Load.Open open ? withLoad(open.withClients(open.clients())) : this;
+    }
+
+    /** Returns whether its requests and their arrivals allow an elastic load. */
+    @API(status = API.Status.INTERNAL)
+    public boolean canBeElastic() {
+        return load instanceof Load.Open open
+                && open.arrival() != Load.Arrival.STAGGER
+                && provider.hasIndependentRequests(options);
     }
 
     /** Creates a workload whose clients are not in any zone and use the system's own driver. */

@@ -62,7 +62,7 @@ import picocli.CommandLine.Parameters;
             "  name: my-cluster",
             "  system: {like: etcd-3.5, nodes: 5}",
             "  profile: aws-three-zones",
-            "  workload: {name: register, clients: 20, rate: 500/s}"
+            "  workload: {name: register, rate: 500/s}"
         })
 final class AssessCommand extends Subcommand {
 

@@ -6,6 +6,7 @@ import dev.orrery.reports.plot.LinePlot.Line;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.scenarios.compare.ComparedMeasure.Kind;
 import dev.orrery.scenarios.compare.PairedDifference.Interval;
+import dev.orrery.scenarios.result.FaultWarnings;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.sim.random.Seed;
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
  * @param failures the first failure of each variant that has one
  * @param verdict whether all runs of all variants passed
  * @param plots the curves of all variants, one over the other
+ * @param warnings the warnings about faults and settings, each with its variant
  */
 public record Comparison(
         List<Variant> variants,
@@ -39,7 +41,8 @@ public record Comparison(
         List<Difference> differences,
         List<Failure> failures,
         Verdict verdict,
-        List<Plot> plots) {
+        List<Plot> plots,
+        List<String> warnings) {
 
     /** The greatest probability with which any of the differences that are called found is due to chance alone. */
     static final double MAX_CHANCE = 0.05;
@@ -56,6 +59,7 @@ public record Comparison(
         differences = List.copyOf(differences);
         failures = List.copyOf(failures);
         plots = List.copyOf(plots);
+        warnings = List.copyOf(warnings);
     }
 
     /** The first seed with which a variant failed, although the scenario does not expect it, and the number of such seeds. */
@@ -276,7 +280,22 @@ public record Comparison(
                         .toList(),
                 failures,
                 verdict(bySeed, failures),
-                plots(variants, bySeed, curves));
+                plots(variants, bySeed, curves),
+                warnings(variants, bySeed));
+    }
+
+    private static List<String> warnings(List<Variant> variants, List<List<RunFigures>> bySeed) {
+        List<String> lines = new ArrayList<>();
+        for (int i = 0; i < variants.size(); i++) {
+            FaultWarnings warnings = new FaultWarnings();
+            for (List<RunFigures> runs : bySeed) {
+                warnings.add(runs.get(i).warnings());
+            }
+            for (String line : warnings.lines(bySeed.size())) {
+                lines.add(variants.get(i).name() + ": " + line);
+            }
+        }
+        return lines;
     }
 
     private static double[] values(List<List<RunFigures>> bySeed, int variant, ComparedMeasure measure) {

@@ -37,6 +37,7 @@ public final class ComparisonJson {
         json.put("range", comparison.seeds().toString());
         json.put("seeds", comparison.done());
         json.put("verdict", comparison.verdict().word());
+        json.put("warnings", comparison.warnings());
         json.put("baseline", comparison.baseline().name());
         json.put(
                 "variants",

@@ -54,6 +54,7 @@ public final class ComparisonPage {
         page.note("Each variant ran with the same " + Format.count(comparison.done()) + " of the seeds "
                 + comparison.seeds()
                 + (comparison.done() < comparison.seeds().count() ? ". The comparison stopped early." : "."));
+        comparison.warnings().forEach(warning -> page.note("Warning: " + warning + "."));
         comparison.notes().forEach(page::note);
         page.endSection();
     }

@@ -4,8 +4,10 @@ import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.compare.ComparedMeasure.Kind;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.OperationCounts;
+import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
@@ -28,8 +30,14 @@ import java.util.TreeMap;
  * @param verdict the verdict; a failure that the scenario expects counts as passed
  * @param values the figures
  * @param cutShort the names of the metrics that are only lower bounds, because the run ended first
+ * @param warnings the warnings about the scenario's faults and settings
  */
-record RunFigures(boolean isComplete, Verdict verdict, Map<ComparedMeasure, Double> values, List<String> cutShort) {
+record RunFigures(
+        boolean isComplete,
+        Verdict verdict,
+        Map<ComparedMeasure, Double> values,
+        List<String> cutShort,
+        List<FaultWarning> warnings) {
 
     private static final double PERCENT = 100;
 
@@ -46,7 +54,8 @@ record RunFigures(boolean isComplete, Verdict verdict, Map<ComparedMeasure, Doub
                             "cutShort",
                             run -> run.cutShort().isEmpty() ? null : run.cutShort(),
                             Codec.list(Codec.TEXT)),
-                    List.of())));
+                    List.of()),
+            keys.key("warnings", RunFigures::warnings, Codec.list(ResultJson.FAULT_WARNING), List.of())));
 
     /** The name of the check that an exception of the program fails. */
     private static final String CRASH = "crash";
@@ -112,7 +121,8 @@ record RunFigures(boolean isComplete, Verdict verdict, Map<ComparedMeasure, Doub
         addFailures(result, values);
         boolean isExpected = result.outcome().expected() || hasExpectedFailure(result);
         Verdict verdict = isExpected ? Verdict.PASS : result.outcome().verdict();
-        return new RunFigures(run.broken() == null, verdict, values, cutShort);
+        return new RunFigures(
+                run.broken() == null, verdict, values, cutShort, result.plan().caveats());
     }
 
     private static void addBalance(Map<ComparedMeasure, Double> values, LoadBalance balance) {
@@ -180,6 +190,7 @@ record RunFigures(boolean isComplete, Verdict verdict, Map<ComparedMeasure, Doub
                 false,
                 Verdict.FAIL,
                 Map.of(ComparedMeasure.of(Kind.FAILED_RUNS), PERCENT, new ComparedMeasure(Kind.CHECK, CRASH), PERCENT),
+                List.of(),
                 List.of());
     }
 

@@ -47,7 +47,7 @@ public record SystemResult(
                 run.messagesAmongServers(),
                 throughput,
                 latencies(system, run),
-                new Band("faults, " + system, faults(run.faults(), duration, highest)));
+                new Band("faults, " + system, faults(run.effectiveFaults(), duration, highest)));
     }
 
     /**

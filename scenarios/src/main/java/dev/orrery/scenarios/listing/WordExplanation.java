@@ -4,6 +4,7 @@ import dev.orrery.algorithms.mutant.Mutant;
 import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.StandingCheck;
+import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.campaign.MutantFamily;
 import dev.orrery.scenarios.history.AnomalyName;
 import dev.orrery.scenarios.history.HistoryChecker;
@@ -80,6 +81,9 @@ public final class WordExplanation {
                 .filter(anomaly -> anomaly.name().equalsIgnoreCase(word))
                 .forEach(anomaly ->
                         explanations.add(TextLayout.wrapAll(anomaly.name() + ", " + anomaly.text() + "\n", width)));
+        if (word.equals(Threshold.ERROR_RATE)) {
+            explanations.add(word + ": 100% minus answered.\n");
+        }
         String listed = Measure.named(word).map(Measure::example).orElse(word);
         // A workload and its model have the same name and description.
         Set<String> described = new HashSet<>();
@@ -87,7 +91,7 @@ public final class WordExplanation {
             if (listed.equals(item.get("name"))) {
                 explanations.add(
                         described.add(String.valueOf(item.get("description")))
-                                ? description(word, item, width)
+                                ? description(word.equals(Threshold.ERROR_RATE) ? listed : word, item, width)
                                 : String.join("\n", ListingDetails.lines(item, width)) + "\n");
             }
         }

@@ -98,13 +98,13 @@ public final class RecordedRun {
 
     private Replay replayTrace(Progress progress) throws IOException, UnreadableRunException {
         TraceFile file = TraceFile.read(trace());
-        Subject subject = ScenarioText.parseStored(file.path() + " (scenario)", file.source());
+        Subject subject = ScenarioText.parseStored(file.path() + " (scenario)", file.source(), file.orrery());
         TraceFile.End end = file.end();
         if (end != null && !end.intact()) {
             notes.add("the trace was changed after the run: its hash does not match");
         }
         compared.add(String.valueOf(file.path().getFileName()));
-        compareOrigin(file.orrery(), file.sha256(), subject);
+        compareOrigin(file.orrery(), file.sha256(), Subject.of(subject.scenario(), file.source()));
         return withChangedMounts(Replay.of(file, subject, progress), subject);
     }
 
@@ -118,9 +118,11 @@ public final class RecordedRun {
                             : run + " does not exist");
         }
         RunResult recorded = SavedRun.result(run);
-        Subject subject = ScenarioText.parseStored(scenario.toString(), TextFile.read(scenario));
+        String text = TextFile.read(scenario);
+        Subject subject = ScenarioText.parseStored(
+                scenario.toString(), text, recorded.source().version());
         skipped.add("message contents: the run has no trace, which `run --trace` records");
-        compareOrigin(recorded.source().version(), recorded.source().sha256(), subject);
+        compareOrigin(recorded.source().version(), recorded.source().sha256(), Subject.of(subject.scenario(), text));
         return withChangedMounts(Replay.of(recorded, subject, progress), subject);
     }
 

@@ -63,8 +63,11 @@ public record RunArgument(
             throw new UsageException(folder + " is not a complete run: result.json or scenario.yaml is missing");
         }
         try {
-            Subject subject = ScenarioText.parseStored(scenario.toString(), TextFile.read(scenario));
             RunResult recorded = SavedRun.result(folder);
+            Subject subject = ScenarioText.parseStored(
+                    scenario.toString(),
+                    TextFile.read(scenario),
+                    recorded.source().version());
             if (recorded.scheduler().schedule().equals(Schedule.EXHAUSTIVE)) {
                 throw new UsageException(
                         folder + " contains the counterexample of an exhaustive search, not a run; see: orrery explain "

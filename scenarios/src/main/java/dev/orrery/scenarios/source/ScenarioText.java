@@ -1,11 +1,15 @@
 package dev.orrery.scenarios.source;
 
+import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.StudySpec;
+import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.input.TextDecoder;
 import dev.orrery.scenarios.invocation.Invocation;
 import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.language.EarlierDefaults;
 import dev.orrery.scenarios.language.InputNotes;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.ProblemReport;
@@ -44,9 +48,28 @@ public final class ScenarioText {
      */
     public static ScenarioText read(String word) {
         try (InputStream in = ScenarioSource.open(word)) {
-            return new ScenarioText(word, TextFile.bytes(in, YamlReader.MAX_BYTES), ScenarioSource.directory(word));
+            return new ScenarioText(
+                    word,
+                    withDefaultsOfItsRun(word, TextFile.bytes(in, YamlReader.MAX_BYTES)),
+                    ScenarioSource.directory(word));
         } catch (IOException failed) {
             throw new UsageException("cannot read " + word + ": " + failed.getMessage(), failed);
+        }
+    }
+
+    /** Gives the scenario or the plan in a run directory the defaults of the version that stored it. */
+    private static byte[] withDefaultsOfItsRun(String word, byte[] bytes) {
+        if (!ScenarioSource.isFile(word)
+                || !(Path.of(word).endsWith(RunFolder.SCENARIO) || Path.of(word).endsWith(RunFolder.PLAN))) {
+            return bytes;
+        }
+        try {
+            String version =
+                    SavedRun.result(ScenarioSource.directory(word)).source().version();
+            return EarlierDefaults.mark(TextDecoder.decodeLeniently(bytes), version)
+                    .getBytes(StandardCharsets.UTF_8);
+        } catch (IOException | RunFolderException noRun) {
+            return bytes;
         }
     }
 
@@ -79,9 +102,9 @@ public final class ScenarioText {
         return variant(system, overrides).scenario();
     }
 
-    /** Parses a scenario that a run has stored. Error messages refer to it by the given name. */
-    public static Subject parseStored(String name, String text) {
-        return new ScenarioText(name, text.getBytes(StandardCharsets.UTF_8), Path.of(""))
+    /** Parses a scenario that a run of some version has stored. Error messages refer to it by the given name. */
+    public static Subject parseStored(String name, String text, String version) {
+        return new ScenarioText(name, EarlierDefaults.mark(text, version).getBytes(StandardCharsets.UTF_8), Path.of(""))
                 .parse(null, Overrides.NONE)
                 .subject();
     }

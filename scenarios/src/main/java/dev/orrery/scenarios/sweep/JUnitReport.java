@@ -105,7 +105,7 @@ public final class JUnitReport {
         }
         summary.notExercised()
                 .forEach((check, reason) -> remarks.append(check + " was not exercised in any seed: " + reason + "\n"));
-        summary.faultWarnings().forEach(warning -> remarks.append("warning: " + warning.textForAllSeeds() + "\n"));
+        summary.warnings().forEach(warning -> remarks.append("warning: " + warning + "\n"));
         return remarks.toString();
     }
 

@@ -33,9 +33,12 @@ public final class Outlook {
                 + summary.situationsOnce() + " of " + summary.situations() + (summary.isSample() ? " sampled" : "")
                 + " states occurred in only one seed");
         if (summary.failed() == 0 && summary.failureBound().compareTo(BigDecimal.ONE) < 0) {
-            String condition = summary.inconclusive() == 0 ? "" : " with a verdict";
-            sentences.add("none of " + summary.passed() + " seeds" + condition + " failed, so at most "
-                    + percent(summary.failureBound()) + " of all seeds fail, with 95% confidence");
+            String condition = summary.seedsWithoutFaults() > 0
+                    ? " with an effective fault"
+                    : summary.inconclusive() == 0 ? "" : " with a verdict";
+            sentences.add("none of " + summary.tested() + " seeds" + condition + " failed, so at most "
+                    + percent(summary.failureBound()) + " of " + (summary.seedsWithoutFaults() > 0 ? "such" : "all")
+                    + " seeds fail, with 95% confidence");
         }
         return sentences;
     }

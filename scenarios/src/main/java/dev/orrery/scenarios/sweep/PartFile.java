@@ -14,6 +14,8 @@ import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.document.Document;
 import dev.orrery.scenarios.document.Keys;
 import dev.orrery.scenarios.document.ReleasedNames;
+import dev.orrery.scenarios.result.FaultWarning;
+import dev.orrery.scenarios.result.FaultWarnings;
 import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.seeds.Ending;
@@ -93,7 +95,8 @@ public final class PartFile {
             Map<String, Limit> thresholds,
             Coverage coverage,
             Map<String, String> exercise,
-            List<FaultWarnings.Row> faultWarnings) {
+            List<FaultWarnings.Row> faultWarnings,
+            long untested) {
         static Results of(Tally tally) {
             Map<String, Limit> thresholds = new LinkedHashMap<>();
             tally.thresholds.rows().forEach((name, row) -> thresholds.put(name, Limit.of(row)));
@@ -107,7 +110,8 @@ public final class PartFile {
                     thresholds,
                     tally.coverage,
                     tally.exercise,
-                    tally.faultWarnings.rows());
+                    tally.faultWarnings.rows(),
+                    tally.untested);
         }
 
         Tally tally() {
@@ -122,6 +126,13 @@ public final class PartFile {
             tally.coverage.add(coverage);
             exercise.forEach(tally::addExercise);
             faultWarnings.forEach(tally.faultWarnings::add);
+            // Before 0.5.0, only a test of services could be untested, and a warning counted those runs.
+            tally.untested = untested >= 0
+                    ? untested
+                    : faultWarnings.stream()
+                            .filter(row -> row.warning().key().equals(FaultWarning.NO_FAULT))
+                            .mapToLong(FaultWarnings.Row::runs)
+                            .sum();
             return tally;
         }
     }
@@ -137,7 +148,8 @@ public final class PartFile {
                 keys.key("thresholds", Results::thresholds, map(object(PartFile::limit)), Map.of()),
                 keys.key("coverage", Results::coverage, Coverage.CODEC, new Coverage()),
                 keys.key("exercise", Results::exercise, ReleasedNames.CHECKS.keysOf(TEXT), Map.of()),
-                keys.key("faultWarnings", Results::faultWarnings, list(object(PartFile::faultWarning)), List.of()));
+                keys.key("faultWarnings", Results::faultWarnings, list(object(PartFile::faultWarning)), List.of()),
+                keys.key("untested", Results::untested, NUMBER, -1L));
     }
 
     private static FaultWarnings.Row faultWarning(Keys<FaultWarnings.Row> keys) {

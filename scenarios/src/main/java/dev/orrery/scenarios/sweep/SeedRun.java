@@ -38,7 +38,7 @@ public final class SeedRun {
         if (run.result().outcome().interrupted()) {
             return false;
         }
-        tally.add(run, log.situations(run.faults()));
+        tally.add(run, log.situations(run.effectiveFaults()));
         coverage.end(run);
         tally.coverage.add(coverage);
         return true;

@@ -189,6 +189,11 @@ public final class Summary {
         return tally().faultWarnings.inAll(tally().runs());
     }
 
+    /** Returns the warnings that belong beside the verdict. */
+    public List<String> warnings() {
+        return tally().faultWarnings.lines(tally().runs());
+    }
+
     /** Returns how often a goal was reached. */
     public Tally.Goal goal(String name) {
         return tally().goals.getOrDefault(name, new Tally.Goal(0, 0));
@@ -265,10 +270,10 @@ public final class Summary {
 
     /**
      * Returns the maximum share of failing seeds at a confidence of 95 % if none has failed: three divided by the number
-     * of passed runs. Returns 1 if some have failed, which says nothing.
+     * of {@link #tested} runs. Returns 1 if some have failed, which says nothing.
      */
     public BigDecimal failureBound() {
-        return failed() > 0 || passed() < 3 ? BigDecimal.ONE : ratio(3, passed());
+        return failed() > 0 || tested() < 3 ? BigDecimal.ONE : ratio(3, tested());
     }
 
     private static BigDecimal ratio(long part, long whole) {
@@ -281,11 +286,13 @@ public final class Summary {
         return tally().sums().requests();
     }
 
-    /** Returns the number of seeds in which a test of services passed without meeting a fault. */
+    /** Returns the number of seeds that passed although none of the scenario's faults had an effect on the test. */
     public long seedsWithoutFaults() {
-        return tally().faultWarnings.rows().stream()
-                .filter(row -> row.warning().key().equals(FaultWarning.NO_FAULT))
-                .mapToLong(FaultWarnings.Row::runs)
-                .sum();
+        return tally().untested;
+    }
+
+    /** Returns the number of the other passed seeds, on which the estimates rest. */
+    long tested() {
+        return passed() - seedsWithoutFaults();
     }
 }

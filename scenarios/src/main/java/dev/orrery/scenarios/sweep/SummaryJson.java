@@ -113,6 +113,8 @@ public final class SummaryJson {
         keys.written("goalsMissed", Summary::goalsMissed, list(TEXT));
         keys.written("notExercised", Summary::notExercised, ReleasedNames.CHECKS.keysOf(TEXT));
         keys.written("faultWarnings", Summary::faultWarnings, list(ResultJson.FAULT_WARNING));
+        keys.written("warnings", Summary::warnings, list(TEXT));
+        keys.written("untested", Summary::seedsWithoutFaults, NUMBER);
         keys.written("thresholds", Summary::thresholds, list(object(SummaryJson::threshold)));
         keys.written("faults", summary -> faults(summary, row -> !row.isPair()), list(object(SummaryJson::fault)));
         keys.written("pairs", summary -> faults(summary, FaultTable.Row::isPair), list(object(SummaryJson::pair)));

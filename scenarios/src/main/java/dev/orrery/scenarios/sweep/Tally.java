@@ -2,6 +2,7 @@ package dev.orrery.scenarios.sweep;
 
 import dev.orrery.scenarios.coverage.Coverage;
 import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.FaultWarnings;
 import dev.orrery.scenarios.result.OperationCounts;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.RunResult;
@@ -37,6 +38,9 @@ public final class Tally {
     final Map<String, Goal> goals = new LinkedHashMap<>();
     /** By check or threshold, a reason why it was not exercised; {@link #EXERCISED} if any run exercised it. */
     final Map<String, String> exercise = new TreeMap<>();
+
+    /** The number of runs that passed without testing any of the scenario's faults. */
+    long untested;
 
     private long passed;
     private long shown;
@@ -121,11 +125,12 @@ public final class Tally {
             }
         }
         faults.add(
-                run.faults().stream()
+                run.effectiveFaults().stream()
                         .map(fault -> fault.planned().fault().kind())
                         .toList(),
                 verdict == Verdict.FAIL);
-        result.plan().warnings().forEach(warning -> faultWarnings.add(new FaultWarnings.Row(warning, 1)));
+        faultWarnings.add(result.plan().caveats());
+        untested += verdict == Verdict.PASS && run.isUntested() ? 1 : 0;
         this.situations.add(seed, situations);
     }
 
@@ -164,6 +169,7 @@ public final class Tally {
     /** Adds the runs of other seeds. */
     void add(Tally others) {
         add(others.sums());
+        untested += others.untested;
         failures.add(others.failures);
         doubts.add(others.doubts);
         others.goals.forEach(this::add);

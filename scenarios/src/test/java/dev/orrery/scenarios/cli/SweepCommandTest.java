@@ -68,7 +68,7 @@ final class SweepCommandTest {
                 name: idle-faults
                 system: {name: raft-kv, nodes: 3}
                 duration: 2s
-                workload: {name: register, clients: 1, rate: 10/s}
+                workload: {name: register, rate: 10/s}
                 faults:
                   - {loss: {percent: 5%}, at: 1s, for: 100ms}
                   - {timeout: {target: {nodes: [n1]}, timer: lease}, at: 1s}

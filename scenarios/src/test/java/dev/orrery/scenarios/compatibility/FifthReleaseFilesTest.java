@@ -40,6 +40,18 @@ final class FifthReleaseFilesTest extends StoredFilesContract {
         assertReplayHasStoredDigest("runs/redlock/0x1");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"scenario.yaml", "plan.yaml"})
+    void scenarioInARunDirectoryKeepsItsDefaultClients(String file) {
+        Outcome run =
+                files.succeeds("run", "runs/open-loop/0x1/" + file, "--seed", "1", "--json", "--out", "runs/again");
+        assertEquals(
+                JsonMapper.shared()
+                        .readTree(files.path("runs/open-loop/0x1/result.json"))
+                        .get("digest"),
+                JsonMapper.shared().readTree(run.out()).get("digest"));
+    }
+
     @Test
     void logReportCanReplaceItsReleasedOutput() {
         files.succeeds("report", "after.log.gz", "--no-charts", "--out", "runs/log");

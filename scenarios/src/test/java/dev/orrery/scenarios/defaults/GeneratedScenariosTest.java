@@ -84,7 +84,12 @@ final class GeneratedScenariosTest {
                 this::changedKeyHasAnEffect,
                 this::strongerCheckImpliesWeakerChecks,
                 this::outageIsIndependentOfTheClients);
-        assertAll(heading, this::endsWithAVerdict, this::agreesWithItsHistory, this::accountsForEveryArrival);
+        assertAll(
+                heading,
+                this::endsWithAVerdict,
+                this::agreesWithItsHistory,
+                this::accountsForEveryArrival,
+                this::defaultClientsAreAmple);
         assertAll(heading, CHOSEN != null ? costly : List.of(costly.get(new RandomStream(seed).below(costly.size()))));
     }
 
@@ -310,5 +315,31 @@ final class GeneratedScenariosTest {
                 .value(Measure.ANSWERED)
                 .orElseThrow()
                 .doubleValue();
+    }
+
+    /** A fault of c1 hits a smaller part of the load among more clients, and a driver keeps its state per client. So both are omitted. */
+    private void defaultClientsAreAmple() {
+        if (!scenario.workload().canBeElastic()
+                || Pattern.compile("c1|driver|poisson")
+                        .matcher(generated.text())
+                        .find()) {
+            return;
+        }
+        FinishedRun elastic = variant("workload.clients=null");
+        assertTrue(
+                elastic.requests().ledger().due().stream().allMatch(request -> request.sentAt() == request.dueAt()),
+                "sent when due");
+        if (generated.isTame()) {
+            assertEquals(Verdict.PASS, elastic.result().outcome().verdict(), "without clients");
+            assertEquals(
+                    variant("workload.clients=11")
+                            .requests()
+                            .value(Measure.ANSWERED)
+                            .orElseThrow()
+                            .doubleValue(),
+                    elastic.requests().value(Measure.ANSWERED).orElseThrow().doubleValue(),
+                    5,
+                    "answered with ample clients");
+        }
     }
 }

@@ -12,6 +12,7 @@ import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.export.RunFormat;
 import dev.orrery.scenarios.golden.GoldenFile;
 import dev.orrery.scenarios.history.HistoryChecker;
+import dev.orrery.scenarios.language.ShortForms;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.listing.MetricRules;
 import dev.orrery.sim.system.Option;
@@ -183,6 +184,11 @@ final class ReferencePagesIT {
                 + table(
                         List.of("option", "default", "meaning"),
                         options.stream().map(ReferencePagesIT::option))
+                + labelled(
+                        "Aliases of options",
+                        ShortForms.optionAliases(item.get("name").asString()).entrySet().stream()
+                                .map(alias -> code(alias.getKey()) + " for " + code(alias.getValue()))
+                                .collect(Collectors.joining(", ")))
                 + meanings("event", item.path("events"))
                 + meanings("error", item.path("errors"));
     }

@@ -34,6 +34,7 @@ final class JUnitReportTest {
         String xml = xml(Sweeps.sweep(Sweeps.CAREFUL, "3", 1));
         assertTrue(xml.contains(" tests=\"1\" failures=\"0\" errors=\"0\" "), xml);
         // The servers of this system send each other nothing, so the scenario's delay is reported as ineffective.
-        assertTrue(xml.contains("name=\"sweep\" time=\"1.000\">\n    <system-out>warning: delay every "), xml);
+        assertTrue(xml.contains("name=\"sweep\" time=\"1.000\">\n    <system-out>warning: "), xml);
+        assertTrue(xml.contains("warning: delay every "), xml);
     }
 }

@@ -175,7 +175,12 @@ final class SweepTest {
 
     @Test
     void runsAreCountedByFaultAndByPairOfFaults() throws FolderException {
-        Summary summary = new Summary(Sweeps.sweep(Sweeps.FORGETFUL, SEEDS, 1));
+        // These delays are so short that they hit a request only in some seeds.
+        String text = Sweeps.FORGETFUL
+                .replace("1ms..5ms", "1ms..5ms, peers: all")
+                .replace("700ms..990ms", "110ms..310ms")
+                .replace("for: 100ms", "for: 3ms");
+        Summary summary = new Summary(Sweeps.sweep(text, SEEDS, 1));
         FaultTable.Row kill = row(summary, "kill", "kill");
         FaultTable.Row both = row(summary, "delay", "kill");
         assertEquals(100, kill.runs());

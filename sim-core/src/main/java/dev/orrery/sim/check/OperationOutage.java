@@ -34,8 +34,10 @@ record OperationOutage(String name, Outage outage, List<Request> missed, boolean
      */
     static List<OperationOutage> find(
             List<Request> requests, History history, long healedAt, long bound, long endedAt) {
-        long firstFaultAt =
-                history.faults().stream().mapToLong(History.Fault::at).min().orElse(healedAt);
+        long firstFaultAt = history.effectiveFaults().stream()
+                .mapToLong(History.Fault::at)
+                .min()
+                .orElse(healedAt);
         Predicate<Request> isMissed = request ->
                 (request.missed() && !request.succeeded() && !isRejected(request)) || request.serviceTime() > bound;
         TreeSet<String> names = new TreeSet<>();

@@ -12,6 +12,7 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.time.Durations;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * A fault of a node's clocks. Steps affect only the wall clock. Drift affects all clocks and the timers that run on them.
@@ -139,15 +140,30 @@ public sealed interface ClockFault extends FaultAction {
             private final Effect.OnNodes effect;
             private boolean isOffset;
 
+            /** The reads of the wall clocks until the latest jump. */
+            private long reads;
+
+            private boolean wasReadWithOffset;
+
             Jumps(Strobe strobe, Occurrence fault) {
                 this.strobe = strobe;
                 this.fault = fault;
                 effect = new Effect.OnNodes(fault.nodes, node -> jump(node, isOffset ? -strobe.by : 0));
                 jump();
+                LongSupplier total = fault.untilEnd(this::countReads);
+                fault.ineffectiveIf(() -> wasReadWithOffset || (isOffset && total.getAsLong() > reads)
+                        ? null
+                        : "the wall clock was read only while it was correct");
+            }
+
+            private long countReads() {
+                return Impact.WALL_CLOCK_READ.total(fault);
             }
 
             private void jump() {
                 if (!effect.nodes().isEmpty()) {
+                    wasReadWithOffset |= isOffset && countReads() > reads;
+                    reads = countReads();
                     isOffset = !isOffset;
                     effect.nodes().forEach(node -> jump(node, isOffset ? strobe.by : -strobe.by));
                     fault.later(strobe.period, this::jump);

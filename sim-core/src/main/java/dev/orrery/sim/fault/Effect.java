@@ -55,6 +55,7 @@ interface Effect {
     /** A condition imposed on links. */
     final class OnLinks implements Effect {
         private final Simulation simulation;
+        private final Roster roster;
         private final LinkCondition condition;
         private final LinkSet links;
         private final String label;
@@ -67,13 +68,19 @@ interface Effect {
          *
          * @param label name of the condition in the trace when it loses a message
          */
-        OnLinks(Simulation simulation, LinkCondition condition, LinkSet links, String label) {
-            this.simulation = simulation;
+        OnLinks(FaultContext context, LinkCondition condition, LinkSet links, String label) {
+            this.simulation = context.simulation;
+            this.roster = context.roster;
             this.condition = condition;
             this.links = links;
             this.label = label;
-            imposed = simulation.impose(condition, links, label);
+            imposed = impose(links);
             original = imposed;
+        }
+
+        private Imposed impose(LinkSet some) {
+            return simulation.impose(
+                    condition, (from, to) -> some.contains(roster.principal(from), roster.principal(to)), label);
         }
 
         /** Returns why the condition has changed no message so far; null if it has changed a message. */
@@ -103,7 +110,7 @@ interface Effect {
         public void heal(Predicate<NodeId> core) {
             // The condition for the remaining links comes first, so that messages held there are not released.
             LinkSet outside = (from, to) -> !(core.test(from) && core.test(to)) && links.contains(from, to);
-            Imposed rest = simulation.impose(condition, outside, label);
+            Imposed rest = impose(outside);
             simulation.lift(imposed);
             imposed = rest;
         }

@@ -8,7 +8,9 @@ import dev.orrery.sim.time.DurationRange;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.trace.TracedFault;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class Execution {
     private final FaultContext context;
     private final List<Occurrence> occurrences = new ArrayList<>();
+    private final List<Occurrence> random = new ArrayList<>();
     private final List<String> missed = new ArrayList<>();
     private final List<String> heldBack = new ArrayList<>();
 
@@ -70,6 +73,8 @@ final class Execution {
         begin(occurrence);
         if (outcome != null) {
             outcome.fired(occurrence);
+        } else {
+            random.add(occurrence);
         }
     }
 
@@ -91,6 +96,7 @@ final class Execution {
 
     private void begin(Occurrence occurrence) {
         occurrences.add(occurrence);
+        occurrence.actions.add(context.simulation.history().faults().size());
         context.simulation.fault(occurrence.traced());
         occurrence.effect = occurrence.fault.action().behaviour().effect().apply(occurrence);
         if (occurrence.armed == 0) {
@@ -110,6 +116,7 @@ final class Execution {
             occurrence.effect.end();
             occurrence.over();
         }
+        occurrence.isProlonged = occurrence.until == Occurrence.OPEN;
     }
 
     /** Ends all faults of the core and between its nodes. Other faults stay, and no new ones begin. */
@@ -149,7 +156,29 @@ final class Execution {
                 .toList();
     }
 
-    private ExecutedFault executed(Occurrence occurrence) {
+    void markInHistory() {
+        occurrences.stream()
+                .filter(occurrence -> occurrence.whyIneffective() != null)
+                .forEach(occurrence -> occurrence.actions.forEach(context.simulation.history()::markWithoutEffect));
+    }
+
+    Map<String, String> withoutEffect() {
+        Map<String, String> reasons = new LinkedHashMap<>();
+        for (Occurrence occurrence : occurrences) {
+            String reason = occurrence.whyIneffective();
+            if (reason != null) {
+                reasons.put(occurrence.id(), reason);
+            }
+        }
+        return reasons;
+    }
+
+    /** Returns the faults that a nemesis started. */
+    List<Occurrence> random() {
+        return random;
+    }
+
+    ExecutedFault executed(Occurrence occurrence) {
         DurationRange length = occurrence.fault.lasts() && occurrence.length != Occurrence.OPEN
                 ? DurationRange.exactly(occurrence.length)
                 : null;

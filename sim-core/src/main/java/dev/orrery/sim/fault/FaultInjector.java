@@ -12,6 +12,7 @@ import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -108,6 +109,25 @@ public final class FaultInjector {
         context.roster.addClient(node);
     }
 
+    /** Registers a stand-in before it boots. It shares the network faults of the client whose requests it sends. */
+    @API(status = INTERNAL)
+    public void standIn(String name, NodeId client) {
+        context.roster.standIns.put(name, client);
+    }
+
+    /** Returns the client whose requests a stand-in sends. Any other name is returned unchanged. */
+    @API(status = INTERNAL)
+    public String principal(String name) {
+        NodeId client = context.roster.standIns.get(name);
+        return client == null ? name : client.name();
+    }
+
+    /** Marks a registered client or fallible service that takes part in the protocol, so that random network faults include it. */
+    @API(status = INTERNAL)
+    public void participant(NodeId node) {
+        context.roster.participants.add(node);
+    }
+
     /** Registers a service, which faults never target and which stays reachable when the servers are partitioned. */
     public void service(NodeId node) {
         context.roster.addService(node);
@@ -182,7 +202,9 @@ public final class FaultInjector {
         for (PlannedFault planned : episode.faults()) {
             long key = draws.key(planned);
             Timing.At at = (Timing.At) planned.timing();
-            context.agenda.begin(at.time(), () -> execution.begin(planned, null, budget, key, null));
+            context.agenda.begin(
+                    at.time(),
+                    () -> execution.begin(new Participants(context, key).include(planned), null, budget, key, null));
         }
         context.agenda.begin(episode.end(), () -> nextEpisode(script, budget));
     }
@@ -263,7 +285,7 @@ public final class FaultInjector {
             for (int i = 0; i < waiting.size(); i++) {
                 Waiting each = waiting.get(i);
                 if (each.fired < each.trigger.times() && each.trigger.matches(source, name, field, value)) {
-                    fire(each, node);
+                    fire(each, context.roster.principal(node));
                 }
             }
         }
@@ -286,6 +308,34 @@ public final class FaultInjector {
     @API(status = INTERNAL)
     public List<ExecutedFault> effective() {
         return execution.effective();
+    }
+
+    /** Returns the reason why each of the other started faults has had no effect, by the fault's ID. */
+    @API(status = INTERNAL)
+    public Map<String, String> withoutEffect() {
+        return execution.withoutEffect();
+    }
+
+    /** Marks the faults without effect in the history, for its checks. Call this after the run. */
+    @API(status = INTERNAL)
+    public void markInHistory() {
+        execution.markInHistory();
+    }
+
+    /** Returns the faults that the nemesis has started. */
+    @API(status = INTERNAL)
+    public List<ExecutedFault> random() {
+        return execution.random().stream().map(execution::executed).toList();
+    }
+
+    /** Returns the planned faults whose end or restart the heal has cancelled. */
+    @API(status = INTERNAL)
+    public List<ExecutedFault> prolonged() {
+        return outcomes.stream()
+                .flatMap(outcome -> outcome.occurrences().stream())
+                .filter(occurrence -> occurrence.isProlonged && !core.containsAll(context.roster.servers()))
+                .map(execution::executed)
+                .toList();
     }
 
     /**

@@ -21,6 +21,10 @@ final class FaultOutcome {
         occurrences.add(occurrence);
     }
 
+    List<Occurrence> occurrences() {
+        return occurrences;
+    }
+
     void missed(String reason) {
         if (firstMiss == null) {
             firstMiss = reason;

@@ -39,15 +39,20 @@ enum Impact {
 
     /** Starts to watch the targets of a fault. Call this before the fault takes effect. */
     void watch(Occurrence fault) {
-        LongSupplier total = () -> fault.nodes.stream()
-                .mapToLong(node -> count(fault.simulation, node))
-                .sum();
+        LongSupplier total = () -> total(fault);
         long before = total.getAsLong();
         LongSupplier after = period == Period.DURING ? fault.untilEnd(total) : total;
         fault.ineffectiveIf(() -> after.getAsLong() > before
                 ? null
                 : absence.replace("%s", Resolved.names(fault.nodes))
                         + (period == Period.DURING ? " during the fault" : " after the fault started"));
+    }
+
+    /** Returns how often it has happened on the targets of a fault since the start of the run. */
+    long total(Occurrence fault) {
+        return fault.nodes.stream()
+                .mapToLong(node -> count(fault.simulation, node))
+                .sum();
     }
 
     private long count(Simulation simulation, NodeId node) {

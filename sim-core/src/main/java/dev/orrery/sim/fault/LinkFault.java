@@ -94,8 +94,16 @@ public sealed interface LinkFault extends FaultAction {
     /** Returns the links that it hits. */
     Links links();
 
+    /** Returns the same fault for other links. */
+    LinkFault withLinks(Links other);
+
     /** Links that lose, change or delay messages. The condition says how. */
     record Impaired(Impairment condition, Links links) implements LinkFault {
+        @Override
+        public LinkFault withLinks(Links other) {
+            return new Impaired(condition, other);
+        }
+
         @Override
         public Behaviour behaviour() {
             return links.imposing(condition.kind(), condition::describe, condition);
@@ -104,6 +112,11 @@ public sealed interface LinkFault extends FaultAction {
 
     /** Clogged links: all messages are held, and released at the end of the fault. */
     record Clog(Links links) implements LinkFault {
+        @Override
+        public LinkFault withLinks(Links other) {
+            return new Clog(other);
+        }
+
         @Override
         public Behaviour behaviour() {
             return links.imposing("clog", where -> "links " + where + " are clogged", new LinkCondition.Cut(QUEUE));
@@ -119,6 +132,11 @@ public sealed interface LinkFault extends FaultAction {
         /** Creates a fault after checking the stagger. */
         public Swizzle {
             someTime("a stagger", stagger);
+        }
+
+        @Override
+        public LinkFault withLinks(Links other) {
+            return new Swizzle(stagger, other);
         }
 
         @Override

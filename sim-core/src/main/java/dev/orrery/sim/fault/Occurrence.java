@@ -36,6 +36,9 @@ final class Occurrence {
     private final List<List<NodeId>> sides;
     private final List<Supplier<@Nullable String>> absences = new ArrayList<>();
     private final List<Runnable> atEnd = new ArrayList<>();
+    /** The indices of its start and its end among the faults of the history. */
+    final List<Integer> actions = new ArrayList<>();
+
     Effect effect = Effect.DONE;
     /** The virtual time of its end in nanoseconds; {@link #OPEN} while it continues. */
     long until = OPEN;
@@ -43,6 +46,9 @@ final class Occurrence {
     int down;
     /** Number of nodes that it will kill at a crash point. */
     int armed;
+
+    /** Whether its planned end did not happen, because the heal had left some of its nodes out. */
+    boolean isProlonged;
 
     Occurrence(FaultContext context, int number, Resolution.Resolved resolved, long length) {
         this.context = context;
@@ -69,7 +75,7 @@ final class Occurrence {
     /** Imposes a condition on links. */
     Effect impose(LinkCondition condition, LinkSet links) {
         Effect.OnLinks imposed = new Effect.OnLinks(
-                simulation, condition, chosenLinks == null ? links : chosenLinks, fault.kind() + ":" + id());
+                context, condition, chosenLinks == null ? links : chosenLinks, fault.kind() + ":" + id());
         ineffectiveIf(imposed::whyIneffective);
         return imposed;
     }
@@ -112,6 +118,7 @@ final class Occurrence {
     void over() {
         until = simulation.now();
         atEnd.forEach(Runnable::run);
+        actions.add(simulation.history().faults().size());
         simulation.heal(traced());
     }
 

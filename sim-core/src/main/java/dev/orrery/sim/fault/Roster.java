@@ -5,6 +5,8 @@ import dev.orrery.sim.node.NodeId;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The servers and the clients of a simulation. Removed nodes are neither. */
@@ -16,6 +18,12 @@ final class Roster {
 
     /** The fallible services that run a test. */
     final List<NodeId> testers = new ArrayList<>();
+
+    /** The clients and services that take part in the protocol. */
+    final List<NodeId> participants = new ArrayList<>();
+
+    /** By name of a stand-in, the client whose requests it sends. */
+    final Map<String, NodeId> standIns = new TreeMap<>();
 
     /** The clients and the services. */
     private final BitSet notServers = new BitSet();
@@ -45,6 +53,11 @@ final class Roster {
     void addClient(NodeId node) {
         all.add(node);
         notServers.set(node.index());
+    }
+
+    /** Returns the node that faults know: the initial client of a stand-in, or else the node itself. */
+    NodeId principal(NodeId node) {
+        return standIns.getOrDefault(node.name(), node);
     }
 
     void addService(NodeId node) {
@@ -91,7 +104,7 @@ final class Roster {
         return clients().stream().anyMatch(client -> simulation.zone(client) != null);
     }
 
-    /** Returns whether a node is a server. True also for a node that is just being added, since only servers join during a run. */
+    /** Returns whether a node is a server. True also for a node that is just being added, because a stand-in counts as its {@link #principal}. */
     boolean isServer(NodeId node) {
         return !notServers.get(node.index());
     }

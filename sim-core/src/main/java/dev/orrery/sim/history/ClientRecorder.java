@@ -2,6 +2,7 @@ package dev.orrery.sim.history;
 
 import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 
+import java.util.function.IntUnaryOperator;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,7 @@ public final class ClientRecorder {
 
     private final History history;
     private final String client;
-    private final int clients;
+    private final IntUnaryOperator nextProcess;
     private int process;
     private int open = NONE;
 
@@ -29,13 +30,19 @@ public final class ClientRecorder {
      * @param clients the number of clients in the run
      */
     public ClientRecorder(History history, String client, int number, int clients) {
+        this(history, client, number, process -> process + clients);
         if (number < 0 || number >= clients) {
             throw new IllegalArgumentException("client " + number + " is not one of " + clients);
         }
+    }
+
+    /** Creates a recorder whose process numbers come from a function of the previous number, for a run that adds clients. */
+    @API(status = API.Status.INTERNAL)
+    public ClientRecorder(History history, String client, int process, IntUnaryOperator nextProcess) {
         this.history = history;
         this.client = client;
-        this.clients = clients;
-        this.process = number;
+        this.nextProcess = nextProcess;
+        this.process = process;
     }
 
     /** Returns whether an operation has been invoked and has not completed. */
@@ -85,7 +92,7 @@ public final class ClientRecorder {
     public void info(String why, long at) {
         history.info(requireOpen(), why, at);
         open = NONE;
-        process += clients;
+        process = nextProcess.applyAsInt(process);
     }
 
     private int requireOpen() {

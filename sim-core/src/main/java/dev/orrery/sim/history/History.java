@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +68,7 @@ public final class History {
     private final List<Listener> listeners = new ArrayList<>();
     private final List<Operation> operations = new ArrayList<>();
     private final List<Fault> faults = new ArrayList<>();
+    private final BitSet withoutEffect = new BitSet();
     private final TreeMap<Integer, Integer> latestOfProcess = new TreeMap<>();
 
     /** By process that continues a session: the first process of that session. */
@@ -404,6 +406,21 @@ public final class History {
     /** Returns the actions of the nemesis in order, as a live, unmodifiable view. */
     public List<Fault> faults() {
         return Collections.unmodifiableList(faults);
+    }
+
+    /** Records that the action with an index in {@link #faults} belongs to a fault that had no effect. */
+    @API(status = API.Status.INTERNAL)
+    public void markWithoutEffect(int action) {
+        withoutEffect.set(action);
+    }
+
+    /** Returns the actions of the nemesis, except those that are known to have had no effect. */
+    @API(status = API.Status.INTERNAL)
+    public List<Fault> effectiveFaults() {
+        return IntStream.range(0, faults.size())
+                .filter(action -> !withoutEffect.get(action))
+                .mapToObj(faults::get)
+                .toList();
     }
 
     /** Returns the time of the latest event or fault in virtual nanoseconds, or 0 if there is none. */

@@ -58,7 +58,7 @@ final class Backlog {
         if (blocked && kind == EventKind.COMPLETION && isReady() && waitingCompletion() == null) {
             return false;
         }
-        if (holds || kind == EventKind.SERVED) {
+        if ((holds && isDelayed(event)) || kind == EventKind.SERVED) {
             delayed++;
         }
         if (holds) {
@@ -66,6 +66,12 @@ final class Backlog {
             waiting.add(new HeldEvent(event, scheduler.cause(), reason));
         }
         return holds;
+    }
+
+    /** Returns whether the process will notice that an event is held. A timer may have been cancelled or postponed since it was scheduled. */
+    private boolean isDelayed(Event event) {
+        long heldUntil = paused || blocked ? Long.MAX_VALUE : busyUntil;
+        return event.payload() instanceof HostTimer timer ? timer.firesBefore(heldUntil) : scheduler.now() < heldUntil;
     }
 
     /** Visits the payloads of the queued events, in order. */

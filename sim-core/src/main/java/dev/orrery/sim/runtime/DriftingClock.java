@@ -79,7 +79,7 @@ public final class DriftingClock implements Clock {
      * @param localNanos at least 0
      */
     public long trueDelay(long localNanos) {
-        uses++;
+        uses += localNanos > 0 ? 1 : 0;
         return Durations.plus(localNanos, -share(localNanos, pace(), MILLION + pace()));
     }
 

@@ -69,6 +69,10 @@ final class HostTimer implements Timer {
         return deadline != NEVER;
     }
 
+    boolean firesBefore(long time) {
+        return deadline < time;
+    }
+
     /** Starts the step of an event of this timer in the causal chain that set it. */
     void startStep(CriticalPaths paths) {
         int node = incarnation.node.index;

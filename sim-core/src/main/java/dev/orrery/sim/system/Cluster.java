@@ -49,6 +49,24 @@ public interface Cluster {
         return Collections.emptyMap();
     }
 
+    /**
+     * Returns whether a client or a {@linkplain SystemProvider#fallibleServices fallible service} takes part in the protocol, as a lock's
+     * clients and a proxy do. A nemesis includes such nodes in its partitions and link faults. By default only the servers take part.
+     */
+    @API(status = API.Status.EXPERIMENTAL, since = "0.5.0")
+    default boolean takesPart(NodeId node) {
+        return false;
+    }
+
+    /**
+     * Returns the options whose defaults have intervened to keep the run safe, each with a clause that says how. Called after a run that
+     * passed. By default there are none.
+     */
+    @API(status = API.Status.INTERNAL)
+    default Map<String, String> safeguards() {
+        return Collections.emptyMap();
+    }
+
     /** Returns the only server that a client talks to, so that a violation can report it. The default, null, means any server. */
     default @Nullable NodeId serverOf(String client) {
         return null;

@@ -32,15 +32,21 @@ final class ClientLedger {
     private final OperationMix mix;
     private final long timeout;
     private final long end;
+    private final int initialClients;
     private final List<Request> requests = new ArrayList<>();
 
     /** The names of the operations that were sent, except long polls. */
     private final Set<String> names = new LinkedHashSet<>();
 
-    /** The state of a client that survives its crashes. */
-    record Account(NodeId node, ClientPace pace, ClientPlan plan) {}
+    /**
+     * The state of a client that survives its crashes.
+     *
+     * @param arrivals the source of its requests, which is its pace unless it is an initial client of an elastic load
+     */
+    record Account(NodeId node, ClientPace pace, ClientPlan plan, ClientPace arrivals) {}
 
-    ClientLedger(Workload workload, OperationMix mix, long timeout, long end) {
+    ClientLedger(Workload workload, OperationMix mix, long timeout, long end, int initialClients) {
+        this.initialClients = initialClients;
         this.workload = workload;
         this.mix = mix;
         this.timeout = timeout;
@@ -79,7 +85,9 @@ final class ClientLedger {
                 }
             }
             if (!polling.contains(name)) {
-                for (ClientPace.Unsent unsent : client.pace().unsent(bounds, loadUntil, MAX_ENTRIES / clients.size())) {
+                client.arrivals().stop(client.pace().downSince());
+                for (ClientPace.Unsent unsent :
+                        client.arrivals().unsent(bounds, loadUntil, MAX_ENTRIES / initialClients)) {
                     addUnsent(
                             name,
                             name(client.pace().draws(unsent.ordinal())),

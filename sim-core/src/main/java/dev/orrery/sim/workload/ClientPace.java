@@ -53,6 +53,9 @@ final class ClientPace {
     /** Whether the workload chooses the times, so that the load has no arrivals. */
     private boolean isOverridden;
 
+    /** Whether an {@link ElasticClient} assigns the requests, so that this pace has no arrivals. */
+    private boolean isAssigned;
+
     private long downSince = NEVER;
     private long droppedAt = NEVER;
 
@@ -81,6 +84,15 @@ final class ClientPace {
         this.seed = seed;
         this.turns = turns;
         key(seed.getAsLong());
+    }
+
+    /** Returns the pace of a process to which an {@link ElasticClient} assigns the arrivals of this pace. */
+    ClientPace assigned(boolean hasFinalReads) {
+        ClientPace pace = new ClientPace(load, client, seed, turns, null);
+        pace.isAssigned = true;
+        pace.isOverridden = true;
+        pace.arrivedAt = hasFinalReads ? AFTER_THE_RUN : NEVER;
+        return pace;
     }
 
     /** Returns the ordinals of a client's operations; only {@link #NEVER} if it has none and others have. */
@@ -203,6 +215,9 @@ final class ClientPace {
     /** Returns the time of the first operation after a boot. */
     long first(long now) {
         downSince = NEVER;
+        if (isAssigned) {
+            return arrivedAt;
+        }
         if (ordinal < 0 && queue == null && load instanceof Load.Open open && open.arrival() == Load.Arrival.CONSTANT) {
             // Spread the first operations of the clients, instead of invoking all at once.
             ordinal = 0;

@@ -6,7 +6,6 @@ import dev.orrery.sim.check.Witness;
 import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.driver.DriverConfig;
 import dev.orrery.sim.history.ClientRecorder;
-import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.system.Client;
@@ -37,6 +36,11 @@ public final class Clients {
     public interface Arrival {
         /** Adds a client. */
         NodeId add(String name, ProcessFactory client);
+
+        /** Adds a client that sends requests for an initial client of an elastic load. By default it is added like any other client. */
+        default NodeId addStandIn(String name, ProcessFactory client, NodeId initial) {
+            return add(name, client);
+        }
     }
 
     private final DriverConfig driver;
@@ -46,7 +50,27 @@ public final class Clients {
     /** By zone, the connections of its clients; clients in no zone share those of the empty one. */
     private final Map<String, ConnectionPool> pools = new TreeMap<>();
 
-    private Clients(Simulation simulation, Cluster cluster, long timeoutNanos, DriverConfig driver) {
+    private final Workload workload;
+    private final Load load;
+    private final Arrival arrival;
+
+    /** By number, the initial clients of an elastic load; empty for other loads. */
+    private final List<ElasticClient> elastic = new ArrayList<>();
+
+    /** The number of processes in the history of an elastic load. */
+    private int processes;
+
+    private Clients(
+            Simulation simulation,
+            Cluster cluster,
+            Workload workload,
+            Load load,
+            long timeoutNanos,
+            DriverConfig driver,
+            Arrival arrival) {
+        this.workload = workload;
+        this.load = load;
+        this.arrival = arrival;
         this.simulation = simulation;
         this.cluster = cluster;
         this.timeoutNanos = timeoutNanos;
@@ -93,7 +117,7 @@ public final class Clients {
         if (timeoutNanos <= 0) {
             throw new IllegalArgumentException("timeout must be greater than 0, not " + Durations.format(timeoutNanos));
         }
-        Clients clients = new Clients(simulation, cluster, timeoutNanos, driver);
+        Clients clients = new Clients(simulation, cluster, workload, load, timeoutNanos, driver, arrival);
         LongSupplier seed = () -> simulation.chance().value();
         List<TimedRequest> log = workload instanceof LogReplay replay ? replay.arrivals() : List.of();
         ArrivalQueue queue = load instanceof Load.Open open && (open.isShared() || !log.isEmpty())
@@ -101,29 +125,58 @@ public final class Clients {
                 : null;
         for (int number = 0; number < load.clients(); number++) {
             String name = "c" + (number + 1);
-            ClientRecorder recorder = new ClientRecorder(simulation.history(), name, number, load.clients());
-            ClientPace pace = new ClientPace(load, number, seed, ClientPace.turns(only, name), queue);
+            ClientPace arrivals = new ClientPace(load, number, seed, ClientPace.turns(only, name), queue);
+            ClientPace pace = load.isElastic() ? arrivals.assigned(workload.finalReads() != null) : arrivals;
             ClientPlan plan = new ClientPlan(planned, name);
-            NodeId id = arrival.add(name, host -> clients.generator(host, cluster, workload, pace, plan, recorder));
-            clients.accounts.put(name, new ClientLedger.Account(id, pace, plan));
+            NodeId id = arrival.add(name, clients.generator(name, pace, plan));
+            clients.register(new ClientLedger.Account(id, pace, plan, arrivals));
+            if (load.isElastic()) {
+                clients.elastic.add(
+                        new ElasticClient(simulation, workload, arrivals, id, () -> clients.addStandIn(id, arrivals)));
+            }
             // Not by a timer of the client, which would be set earlier: a planned operation leaves everything before it
             // as it was.
             planned.stream()
                     .filter(operation -> operation.client().equals(name))
                     .forEach(operation -> simulation.at(operation.at(), () -> clients.plannedIsDue(id)));
-            String zone = simulation.zone(id);
-            if (zone != null) {
-                simulation.history().setZone(name, zone);
-            }
         }
         return clients;
     }
 
-    private LoadGenerator generator(
-            Host host, Cluster cluster, Workload workload, ClientPace pace, ClientPlan plan, ClientRecorder recorder) {
-        Client client = cluster.client(host, new Driver(driver, host, () -> retried(recorder)));
-        return new LoadGenerator(
-                host, client, workload, pace, plan, recorder, this, driver.cacheNanos(), pool(host.zone()));
+    private void addStandIn(NodeId initial, ClientPace arrivals) {
+        if (accounts.size() < Load.MAX_ELASTIC_CLIENTS) {
+            String name = "c" + (accounts.size() + 1);
+            ClientPace pace = arrivals.assigned(/* hasFinalReads= */ false);
+            ClientPlan plan = new ClientPlan(List.of(), name);
+            NodeId id = arrival.addStandIn(name, generator(name, pace, plan), initial);
+            register(new ClientLedger.Account(id, pace, plan, pace));
+        }
+    }
+
+    private void register(ClientLedger.Account client) {
+        accounts.put(client.node().name(), client);
+        String zone = simulation.zone(client.node());
+        if (zone != null) {
+            simulation.history().setZone(client.node().name(), zone);
+        }
+    }
+
+    private ProcessFactory generator(String name, ClientPace pace, ClientPlan plan) {
+        ClientRecorder recorder = load.isElastic()
+                ? new ClientRecorder(simulation.history(), name, processes++, previous -> processes++)
+                : new ClientRecorder(simulation.history(), name, pace.client(), load.clients());
+        return host -> {
+            Client client = cluster.client(host, new Driver(driver, host, () -> retried(recorder)));
+            return new LoadGenerator(
+                    host, client, workload, pace, plan, recorder, this, driver.cacheNanos(), pool(host.zone()));
+        };
+    }
+
+    /** Records that a node can take another request of the initial client with the given number. */
+    void becameIdle(int initial, NodeId node) {
+        if (initial < elastic.size()) {
+            elastic.get(initial).becameIdle(node);
+        }
     }
 
     private @Nullable ConnectionPool pool(String zone) {
@@ -153,7 +206,7 @@ public final class Clients {
      * @param bounds the virtual times at which measured periods start or end, so that their counts are exact in any backlog
      */
     public RequestLedger ledger(Workload workload, OperationMix mix, NavigableSet<Long> bounds) {
-        return new ClientLedger(workload, mix, timeoutNanos, now())
+        return new ClientLedger(workload, mix, timeoutNanos, now(), load.clients())
                 .collect(simulation.history(), accounts, followUps, bounds);
     }
 

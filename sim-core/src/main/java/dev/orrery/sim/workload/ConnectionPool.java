@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 final class ConnectionPool {
     private final int size;
     private final Predicate<LoadGenerator> isRunning;
-    /** By number of the client: the clients with a connection. */
+    /** By node index: the clients with a connection. */
     private final Map<Integer, LoadGenerator> busy = new LinkedHashMap<>();
-    /** By number of the client: those that wait for one, in order. */
+    /** By node index: those that wait for one, in order. */
     private final Map<Integer, LoadGenerator> waiting = new LinkedHashMap<>();
 
     /**

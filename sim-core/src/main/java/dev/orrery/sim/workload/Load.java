@@ -15,8 +15,22 @@ public sealed interface Load {
     /** The maximum number of clients. */
     int MAX_CLIENTS = 100_000;
 
-    /** Returns the number of clients, from 1 to {@value #MAX_CLIENTS}. */
+    /** The number of clients if a scenario specifies none. */
+    @API(status = API.Status.INTERNAL)
+    int DEFAULT_CLIENTS = 5;
+
+    /** The number of clients at which an {@linkplain #isElastic elastic} load stops adding clients. */
+    @API(status = API.Status.INTERNAL)
+    int MAX_ELASTIC_CLIENTS = 10_000;
+
+    /** Returns the number of clients at the start, from 1 to {@value #MAX_CLIENTS}. */
     int clients();
+
+    /** Returns whether further clients send the requests of busy clients, so that each request is sent when it is due. */
+    @API(status = EXPERIMENTAL, since = "0.5.0")
+    default boolean isElastic() {
+        return false;
+    }
 
     /**
      * A closed loop: each client invokes an operation, waits for the response, pauses, and continues with the next one.
@@ -32,7 +46,7 @@ public sealed interface Load {
 
     /**
      * An open loop: operations arrive at a given rate, independent of the responses, and are assigned to the clients round-robin. If a
-     * client is still busy, its operation is delayed, and the latency is measured from the intended time.
+     * client is still busy and the load is not elastic, its operation is delayed, and the latency is measured from the intended time.
      *
      * @param arrival spacing of the operations
      * @param stages stages in order, at least one; the rate of the last stage applies until the end
@@ -44,8 +58,11 @@ public sealed interface Load {
         /** The maximum time between two operations, in nanoseconds: more than 100 years. */
         private static final long MAX_GAP = Long.MAX_VALUE / 2;
 
+        /** The bit of {@code clients} that marks an elastic load. A further component would break the record patterns of users. */
+        private static final int ELASTIC = 1 << 30;
+
         public Open {
-            requireClients(clients);
+            requireClients(clients > ELASTIC && clients <= ELASTIC + MAX_CLIENTS ? clients - ELASTIC : clients);
             stages = List.copyOf(stages);
             if (stages.isEmpty()) {
                 throw new IllegalArgumentException("an open loop needs at least one stage");
@@ -57,7 +74,23 @@ public sealed interface Load {
             this(clients, arrival, stages, false, false);
         }
 
-        /** Returns this load with the same total rate and another number of clients. */
+        @Override
+        public int clients() {
+            return clients & ~ELASTIC;
+        }
+
+        @Override
+        public boolean isElastic() {
+            return clients > ELASTIC;
+        }
+
+        /** Returns this load as an elastic load that starts with the same clients. */
+        @API(status = API.Status.INTERNAL)
+        public Open elastic() {
+            return withClients(clients | ELASTIC);
+        }
+
+        /** Returns this load with the same total rate and a fixed number of clients. */
         @API(status = API.Status.INTERNAL)
         public Open withClients(int other) {
             return new Open(other, arrival, stages, inPairs, isShared);

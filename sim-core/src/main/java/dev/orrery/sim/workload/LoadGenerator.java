@@ -83,6 +83,17 @@ final class LoadGenerator implements Process, ClientProcess {
         }
     }
 
+    /** Returns whether no operation is in progress or due. */
+    boolean isIdle() {
+        return !recorder.isOpen() && plan.nextAt() > clients.now();
+    }
+
+    /** Gives this idle client a request of an elastic load, which was due at a virtual time in nanoseconds. */
+    void assign(Invocation invocation, long dueAt) {
+        plan.addFirst(new PlannedOperation(node().name(), invocation, dueAt));
+        plannedIsDue();
+    }
+
     /** Continues after the wait for a connection. */
     void wake() {
         next.set(0);
@@ -91,13 +102,14 @@ final class LoadGenerator implements Process, ClientProcess {
     @Override
     public void start() {
         if (pool != null) {
-            pool.release(pace.client());
+            pool.release(node().index());
         }
         if (recorder.isOpen()) {
             recorder.info("the client crashed", clients.now());
         }
         workload.started(pace.client(), host.clock());
         scheduleNext(pace.first(clients.now()));
+        clients.becameIdle(pace.client(), node());
     }
 
     @Override
@@ -176,7 +188,7 @@ final class LoadGenerator implements Process, ClientProcess {
             awaitNext();
             return;
         }
-        if (pool != null && !pool.take(pace.client(), this)) {
+        if (pool != null && !pool.take(node().index(), this)) {
             // Look again later, in case all clients that have a connection crash.
             next.set(clients.timeoutNanos());
             return;
@@ -209,8 +221,9 @@ final class LoadGenerator implements Process, ClientProcess {
 
     private void completed(boolean wasPlanned) {
         if (pool != null) {
-            pool.release(pace.client());
+            pool.release(node().index());
         }
+        clients.becameIdle(pace.client(), node());
         long now = clients.now();
         if (isEnding && !wasPlanned) {
             loadAt = finalRead == null ? ClientPace.NEVER : now + FinalReads.PAUSE_NANOS;

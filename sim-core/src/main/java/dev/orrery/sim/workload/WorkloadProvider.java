@@ -57,6 +57,16 @@ public interface WorkloadProvider {
         return false;
     }
 
+    /**
+     * Returns whether a client's next request may start before its previous request has ended. If so, a scenario without {@code clients}
+     * adds clients as its rate requires. The {@link Workload} sees only the initial clients, each with several requests in flight. The
+     * default is false, which keeps the number of clients fixed.
+     */
+    @API(status = API.Status.EXPERIMENTAL, since = "0.5.0")
+    default boolean hasIndependentRequests(Options options) {
+        return false;
+    }
+
     /** Returns the keys under {@code workload} that have no effect on it, such as {@code keys} or {@code mix}. By default there are none. */
     default List<String> ignoredKeys() {
         return List.of();

@@ -83,7 +83,7 @@ public final class DynamoKv implements SystemProvider {
                     "tombstone-grace",
                     "5m",
                     "Minimum lifetime of tombstones and maximum lifetime of hints. Must exceed the latency of any"
-                            + " message.")
+                            + " message. Unlike in Cassandra, a tombstone also stays until every owner has it; mutant S04 drops it regardless.")
             .varied("200ms", "500ms");
     private static final Option<Long> HINT_WINDOW = Option.duration(
                     "hint-window",

@@ -70,6 +70,11 @@ public final class MultiValueRegister implements WorkloadProvider {
     }
 
     @Override
+    public boolean hasIndependentRequests(Options options) {
+        return true;
+    }
+
+    @Override
     public Workload workload(WorkloadConfig config) {
         return (client, ordinal, random) -> next(config, client, ordinal, random);
     }

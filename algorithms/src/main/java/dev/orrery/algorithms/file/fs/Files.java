@@ -130,6 +130,11 @@ public final class Files implements WorkloadProvider {
     }
 
     @Override
+    public boolean hasIndependentRequests(Options options) {
+        return options.get(PROGRAMS) == 0;
+    }
+
+    @Override
     public Workload workload(WorkloadConfig config) {
         Options options = config.options();
         return new FilesWorkload(config, options.get(NAMES), options.get(APPEND_BYTES), options.get(PROGRAMS));

@@ -9,16 +9,25 @@ import dev.orrery.sim.time.Durations;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
-/** While clients request the lock, one of them acquires it within a time bound. */
+/**
+ * While clients request the lock, one of them acquires it within a time bound. Each network fault can cost a correct lock another lease,
+ * so the default bound starts again when such a fault starts or ends. A long stall that never ends is not shown as passed.
+ */
 public final class DeadlockFree implements HistoryCheck {
     private static final String NAME = "deadlock-free";
     private static final int NONE = -1;
+    private static final Pattern NETWORK_FAULT =
+            Pattern.compile("(start|stop)-(partition|clog|loss|corrupt|delay|bandwidth)");
 
     private final long patience;
     private final long suspicious;
     /** The pending requests for the lock. */
     private final NavigableSet<Integer> open = new TreeSet<>();
+
+    /** The times at which the bound starts again. */
+    private final NavigableSet<Long> restarts = new TreeSet<>();
 
     private int waiting = NONE;
     private long since;
@@ -36,7 +45,8 @@ public final class DeadlockFree implements HistoryCheck {
      * Creates a check that does not pass a run that ends during a long stall.
      *
      * @param patience the bound in nanoseconds, more than 0
-     * @param suspicious the length in nanoseconds beyond which an unfinished stall is inconclusive
+     * @param suspicious the length in nanoseconds beyond which an unfinished stall is inconclusive; {@link Long#MAX_VALUE} if the user
+     *     has chosen the bound, which then holds regardless of faults
      */
     public DeadlockFree(long patience, long suspicious) {
         this.suspicious = suspicious;
@@ -55,6 +65,11 @@ public final class DeadlockFree implements HistoryCheck {
 
     @Override
     public CheckResult check(History history) {
+        if (suspicious != Long.MAX_VALUE) {
+            history.effectiveFaults().stream()
+                    .filter(fault -> NETWORK_FAULT.matcher(fault.f()).matches())
+                    .forEach(fault -> restarts.add(fault.at()));
+        }
         for (History.Event event : history.events()) {
             Operation operation = event.operation();
             if (!LockHistory.acquires(operation)) {
@@ -90,7 +105,9 @@ public final class DeadlockFree implements HistoryCheck {
         if (!open.isEmpty() && isStalled(history.lastAt())) {
             return stall(history, history.lastAt(), waiting);
         }
-        if (waiting != NONE && history.lastAt() - since > suspicious && history.lastAt() - since <= patience) {
+        if (waiting != NONE
+                && undisturbed(since, history.lastAt()) > suspicious
+                && history.lastAt() - since <= patience) {
             return CheckResult.inconclusive(
                     NAME,
                     "no client acquired the lock from " + Durations.brief(since)
@@ -99,7 +116,12 @@ public final class DeadlockFree implements HistoryCheck {
         }
         if (waiting != NONE && history.lastAt() - since > patience) {
             return CheckResult.inconclusive(
-                    NAME, "the last requests for the lock failed, and the run ended before the next response");
+                    NAME,
+                    restarts.higher(since) != null
+                            ? "no client acquired the lock from " + Durations.brief(since)
+                                    + " to the end, but network faults continued: add a 'heal' at least "
+                                    + Durations.format(patience) + " before the end"
+                            : "the last requests for the lock failed, and the run ended before the next response");
         }
         List<Operation> sections = history.operations().stream()
                 .filter(work -> work.workNanos() > 0 && work.outcome() != Operation.Outcome.OPEN)
@@ -112,9 +134,12 @@ public final class DeadlockFree implements HistoryCheck {
         return entries == 0
                 ? CheckResult.inconclusive(NAME, "the lock was never acquired, and no request waited for long")
                 : CheckResult.pass(
-                        NAME,
-                        Counted.of(entries, "acquisition") + "; clients waited for at most " + Durations.brief(longest)
-                                + " without any acquisition");
+                                NAME,
+                                Counted.of(entries, "acquisition") + "; clients waited for at most "
+                                        + Durations.brief(longest) + " without any acquisition")
+                        .notExercisedIf(
+                                waiting != NONE && history.lastAt() - since > suspicious,
+                                "the run ended before the lock had recovered from a network fault");
     }
 
     /** Whether the bound is exceeded by now. */
@@ -126,7 +151,18 @@ public final class DeadlockFree implements HistoryCheck {
         boolean wasIdle = resumedAt != NONE && resumedAt - failedAt > now - resumedAt;
         long waited = now - (wasIdle ? resumedAt : since);
         longest = Math.max(longest, waited);
-        return waited > patience;
+        return waited > patience && undisturbed(now - waited, now) > patience;
+    }
+
+    /** Returns the longest part of a period in which the bound did not start again, in nanoseconds. */
+    private long undisturbed(long from, long to) {
+        long most = 0;
+        long start = from;
+        for (long restart : restarts.subSet(from, to)) {
+            most = Math.max(most, restart - start);
+            start = restart;
+        }
+        return Math.max(most, to - start);
     }
 
     /** Returns the violation. Its first operation dates it, so that is the request at which the bound was exceeded. */
@@ -142,7 +178,7 @@ public final class DeadlockFree implements HistoryCheck {
 
     /** Describes the last fault that began before the stall, which often is its cause. */
     private String lastFault(History history) {
-        return history.faults().stream()
+        return history.effectiveFaults().stream()
                 .filter(fault -> fault.at() <= since && !fault.f().startsWith("stop-"))
                 .reduce((earlier, later) -> later)
                 .map(fault -> "; the last fault before that, at " + Durations.format(fault.at()) + ": " + fault.what())

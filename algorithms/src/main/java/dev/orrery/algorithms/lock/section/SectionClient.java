@@ -54,6 +54,7 @@ public final class SectionClient implements Client, Holder {
     private long lastFence;
     private boolean isWaiting;
     private @Nullable Section section;
+    private Runnable stopped = () -> {};
 
     /** One use of the resource, from the first request to the last answer. */
     private final class Section {
@@ -98,6 +99,7 @@ public final class SectionClient implements Client, Holder {
                 return;
             }
             if (!isOverdue && !rules.shouldContinue(lock.isHeld())) {
+                stopped.run();
                 end(LOST, null);
                 return;
             }
@@ -185,6 +187,11 @@ public final class SectionClient implements Client, Holder {
         host.role("idle");
     }
 
+    /** Sets the action that runs when this client abandons its work, because it has checked its lease and found it expired. */
+    public void whenStopped(Runnable action) {
+        stopped = action;
+    }
+
     @Override
     public void invoke(Invocation invocation, long timeoutNanos, Completion completion) {
         switch (invocation.f()) {
@@ -216,6 +223,7 @@ public final class SectionClient implements Client, Holder {
 
     private void use(Task task, Invocation invocation, long timeoutNanos, Completion completion) {
         if (!rules.shouldContinue(lock.isHeld())) {
+            stopped.run();
             completion.fail("the lock is not held");
             return;
         }
@@ -300,6 +308,7 @@ public final class SectionClient implements Client, Holder {
         }
         host.role("idle");
         if (open != null) {
+            stopped.run();
             open.end(LOST, null);
         }
     }

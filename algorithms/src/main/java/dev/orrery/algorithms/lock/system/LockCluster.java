@@ -4,6 +4,7 @@ import dev.orrery.algorithms.lock.LockRules;
 import dev.orrery.algorithms.lock.resource.Resource;
 import dev.orrery.algorithms.lock.section.SectionClient;
 import dev.orrery.sim.Observer;
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.exhibit.LockTerm;
@@ -13,7 +14,9 @@ import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Binary;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -28,6 +31,7 @@ final class LockCluster implements Cluster {
     private final Set<NodeId> running = new TreeSet<>();
     private final TermRecorder terms;
     private final LockStallReason stallReason;
+    private int stoppedHolders;
 
     /** @param lease the times for which a failed holder blocks the lock, for explanations */
     LockCluster(
@@ -64,7 +68,25 @@ final class LockCluster implements Cluster {
 
     @Override
     public Client client(Host host, Driver driver) {
-        return new SectionClient(host, algorithm.lock(host, driver), resource, reentrant, retryNanos, rules);
+        SectionClient client =
+                new SectionClient(host, algorithm.lock(host, driver), resource, reentrant, retryNanos, rules);
+        client.whenStopped(() -> stoppedHolders++);
+        return client;
+    }
+
+    @Override
+    public boolean takesPart(NodeId node) {
+        return true;
+    }
+
+    @Override
+    public Map<String, String> safeguards() {
+        return stoppedHolders == 0 || fencing
+                ? Collections.emptyMap()
+                : Collections.singletonMap(
+                        "checks-lease",
+                        "'checks-lease: true' stopped " + Counted.of(stoppedHolders, "holder")
+                                + " whose lease had expired: set it to false to test clients that write anyway");
     }
 
     @Override

@@ -56,6 +56,11 @@ public final class Consensus implements WorkloadProvider {
     }
 
     @Override
+    public boolean hasIndependentRequests(Options options) {
+        return true;
+    }
+
+    @Override
     public Workload workload(WorkloadConfig config) {
         return new Workload() {
             @Override

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.corpus;
 
 import dev.orrery.scenarios.document.Codec;
+import dev.orrery.scenarios.language.EarlierDefaults;
 import dev.orrery.sim.random.Mix;
 import dev.orrery.sim.random.Seed;
 import java.util.Optional;
@@ -33,7 +34,7 @@ record Origin(String text, Seed seed, boolean isCurrent) {
                 .collect(Collectors.joining());
         boolean isEditedToo = heading.group(3) != null && !heading.group(3).equals(hash(text));
         return Optional.of(new Origin(
-                text,
+                text + EarlierDefaults.comments(savedCase),
                 Seed.parse(heading.group(1)),
                 isEditedToo || heading.group(2).equals(hash(savedCase))));
     }

@@ -46,11 +46,11 @@ public final class CoverageLog implements Observer {
     /** Adds what is known at the end of the run. */
     public void end(FinishedRun run) {
         roles.stream().filter(role -> !role.name().isEmpty()).forEach(role -> add(Aspect.ROLES, role.name(), ""));
-        List<String> kinds = run.faults().stream()
+        List<String> kinds = run.effectiveFaults().stream()
                 .map(fault -> fault.planned().fault().kind())
                 .toList();
-        addTargets(run.faults(), kinds, run.result().system().clients());
-        addEvents(run.faults(), kinds);
+        addTargets(run.effectiveFaults(), kinds, run.result().system().clients());
+        addEvents(run.effectiveFaults(), kinds);
         addOperations(run.history().operations(), run.result().system().name());
         for (MessageTraffic traffic : run.traffic()) {
             add(Aspect.MESSAGES, traffic.kind(), "sent");

@@ -90,7 +90,7 @@ public final class Refusals {
     }
 
     private String faultSince(Operation user, long until) {
-        return run.faults().stream()
+        return run.effectiveFaults().stream()
                 .filter(fault -> fault.at() >= user.invokedAt() && fault.at() <= until)
                 .filter(fault ->
                         fault.nodes().stream().anyMatch(node -> node.name().equals(user.client())))

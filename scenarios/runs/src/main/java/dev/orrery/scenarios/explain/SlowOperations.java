@@ -120,7 +120,7 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
         }
 
         private List<String> activeAt(long time) {
-            return run.result().plan().steps().stream()
+            return run.result().plan().effective().stream()
                     .filter(fault ->
                             fault.at() <= time && Objects.requireNonNullElse(fault.until(), Long.MAX_VALUE) > time)
                     .map(fault -> fault.id())

@@ -3,6 +3,8 @@ package dev.orrery.scenarios.result;
 import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param yaml the executed faults as a scenario's {@code faults} key, with absolute times and node names; empty if there were none
  * @param neverFired descriptions of planned faults and named messages that did not happen
  * @param heldBack descriptions of faults that were due but skipped, with the reasons
- * @param warnings the faults of the scenario that never fired or had no effect
+ * @param warnings the settings that changed the experiment, and the faults that never fired or had no effect
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public record ExecutedPlan(
@@ -40,10 +42,37 @@ public record ExecutedPlan(
         return new ExecutedPlan(steps, yaml, neverFired, heldBack, faultWarnings);
     }
 
+    /** Returns the warnings about the faults of the scenario that never fired or had no effect. */
+    @Override
+    public List<FaultWarning> warnings() {
+        return warnings(FaultWarning.Topic.FAULT);
+    }
+
+    /** Returns the warnings on a topic. */
+    @API(status = API.Status.INTERNAL)
+    public List<FaultWarning> warnings(FaultWarning.Topic topic) {
+        return warnings.stream().filter(warning -> warning.topic() == topic).toList();
+    }
+
+    /** Returns the warnings that belong beside the verdict: all that are about a key of the scenario. */
+    @API(status = EXPERIMENTAL, since = "0.5.0")
+    public List<FaultWarning> caveats() {
+        return warnings.stream()
+                .filter(warning -> warning.topic() != FaultWarning.Topic.STEP)
+                .toList();
+    }
+
+    /** Returns the executed faults that had an effect. */
+    @API(status = EXPERIMENTAL, since = "0.5.0")
+    public List<Step> effective() {
+        Set<String> idle = warnings.stream().map(FaultWarning::key).collect(Collectors.toSet());
+        return steps.stream().filter(step -> !idle.contains(step.id())).toList();
+    }
+
     /** Returns the entries of {@link #neverFired} that no warning covers, such as a skipped occurrence of an otherwise effective fault. */
     public List<String> skipped() {
         return neverFired.stream()
-                .filter(missed -> warnings.stream().noneMatch(warning -> missed.endsWith(warning.reason())))
+                .filter(missed -> warnings().stream().noneMatch(warning -> missed.endsWith(warning.reason())))
                 .toList();
     }
 

@@ -2,13 +2,16 @@ package dev.orrery.scenarios.result;
 
 import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 
+import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 
 /**
- * A warning about a fault of the scenario that never fired or had no effect, so that the run did not test it.
+ * A warning about a fault of the scenario that never fired or had no effect, so that the run did not test it. A warning without a fault
+ * is about a setting that changed the experiment, such as too few clients.
  *
- * @param key the path of the fault in the scenario, as {@code --set} takes it, such as {@code faults.0}
- * @param fault a short description, such as {@code timeout at 5s}
+ * @param key the path of the fault in the scenario, as {@code --set} takes it, such as {@code faults.0}; or the ID of one
+ *     executed fault, such as {@code f3}
+ * @param fault a short description, such as {@code timeout at 5s}; empty for a setting
  * @param fired whether the fault fired at least once
  * @param reason the cause, as a clause
  */
@@ -18,9 +21,34 @@ public record FaultWarning(String key, String fault, boolean fired, String reaso
     @API(status = API.Status.INTERNAL)
     public static final String SHORT_TEST = "test.run";
 
-    /** The key of the warning that a test of services met no random fault. */
+    /** The key of the warning that no random fault had an effect. */
     @API(status = API.Status.INTERNAL)
     public static final String NO_FAULT = "nemesis";
+
+    private static final Pattern STEP = Pattern.compile("f[0-9]+");
+
+    /** The subjects of warnings. */
+    @API(status = API.Status.INTERNAL)
+    public enum Topic {
+        /** A setting that changed the experiment. */
+        SETTING,
+        /** A fault as the scenario states it, with all its repetitions. */
+        FAULT,
+        /** One executed fault. */
+        STEP
+    }
+
+    /** Creates a warning about the setting at a path, from a sentence that says what happened and what to change. */
+    @API(status = API.Status.INTERNAL)
+    public static FaultWarning ofSetting(String key, String sentence) {
+        return new FaultWarning(key, "", true, sentence);
+    }
+
+    /** Returns what the warning is about. */
+    @API(status = API.Status.INTERNAL)
+    public Topic topic() {
+        return fault.isEmpty() ? Topic.SETTING : STEP.matcher(key).matches() ? Topic.STEP : Topic.FAULT;
+    }
 
     /** Returns the warning in one line, without a full stop. */
     public String text() {
@@ -33,7 +61,9 @@ public record FaultWarning(String key, String fault, boolean fired, String reaso
     }
 
     private String text(String scope) {
-        if (key.equals(SHORT_TEST)) {
+        if (topic() == Topic.SETTING) {
+            return reason;
+        } else if (key.equals(SHORT_TEST)) {
             return "faults occurred without any load from the test: " + reason;
         }
         return fault + " (" + key + ") " + (fired ? "had no effect" : "never fired") + scope + ": " + reason;

@@ -43,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The document {@code result.json}. Its keys are those of the records in this package, in their order. */
 public final class ResultJson {
@@ -306,7 +307,16 @@ public final class ResultJson {
                 keys.key("planYaml", ExecutedPlan::yaml, TEXT),
                 keys.key("neverFired", ExecutedPlan::neverFired, TEXTS),
                 keys.key("heldBack", ExecutedPlan::heldBack, TEXTS),
-                keys.key("faultWarnings", ExecutedPlan::warnings, list(FAULT_WARNING), List.of()));
+                Stream.of(
+                                warnings(keys, "settingWarnings", FaultWarning.Topic.SETTING),
+                                warnings(keys, "faultWarnings", FaultWarning.Topic.FAULT),
+                                warnings(keys, "withoutEffect", FaultWarning.Topic.STEP))
+                        .flatMap(List::stream)
+                        .toList());
+    }
+
+    private static List<FaultWarning> warnings(Keys<ExecutedPlan> keys, String name, FaultWarning.Topic topic) {
+        return keys.key(name, plan -> plan.warnings(topic), list(FAULT_WARNING), List.of());
     }
 
     private static FaultWarning faultWarning(Keys<FaultWarning> keys) {

@@ -89,7 +89,7 @@ final class CapacityReport {
     CapacityFigures figures(RequestLedger ledger, ExecutedPlan plan, List<BackendLoad> backends) {
         return new CapacityFigures(
                 remark(),
-                LatencyRemarks.of(scenario, ledger, plan, servers.stream().anyMatch(this::isOverloaded)),
+                LatencyRemarks.of(scenario, ledger, plan),
                 servers.stream().map(this::load).toList(),
                 hotKeys(),
                 backends);

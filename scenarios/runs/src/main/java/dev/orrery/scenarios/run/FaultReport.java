@@ -24,6 +24,8 @@ import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the faults that were executed in a run. */
@@ -38,7 +40,15 @@ final class FaultReport {
         List<String> never = new ArrayList<>(faults.neverFired());
         List<String> kinds = messageKinds(simulation);
         simulation.unsentDeliveries().forEach(unsent -> never.add(neverSent(unsent, kinds)));
-        return new ExecutedPlan(steps, ScenarioWriter.faults(faults.executedPlan()), never, faults.heldBack());
+        Map<String, String> reasons = faults.withoutEffect();
+        List<FaultWarning> idle = new ArrayList<>();
+        for (Step step : steps) {
+            String reason = reasons.get(step.id());
+            if (reason != null) {
+                idle.add(new FaultWarning(step.id(), step.kind(), true, reason));
+            }
+        }
+        return new ExecutedPlan(steps, ScenarioWriter.faults(faults.executedPlan()), never, faults.heldBack(), idle);
     }
 
     private static String reason(IneffectiveFault fault) {
@@ -57,6 +67,9 @@ final class FaultReport {
             warnings.add(new FaultWarning(
                     "faults." + fault.index(), describe(fault.planned()), fault.fired(), reason(fault)));
         }
+        if (isComplete && scenario.faults().nemesis() != null) {
+            idleNemesis(faults).ifPresent(warnings::add);
+        }
         List<Delivery> unsent = isComplete ? simulation.unsentDeliveries() : List.of();
         if (!unsent.isEmpty()) {
             List<String> kinds = messageKinds(simulation);
@@ -70,6 +83,19 @@ final class FaultReport {
             }
         }
         return warnings;
+    }
+
+    /** Returns a warning if no random fault had an effect. */
+    private static Optional<FaultWarning> idleNemesis(FaultInjector faults) {
+        List<ExecutedFault> random = faults.random();
+        Map<String, String> reasons = faults.withoutEffect();
+        if (!random.stream().allMatch(fault -> reasons.containsKey(fault.id()))) {
+            return Optional.empty();
+        }
+        String reason = random.isEmpty()
+                ? "none was due and possible in this time; raise 'duration' or 'nemesis.intensity'"
+                : "for example, " + reasons.get(random.get(0).id());
+        return Optional.of(new FaultWarning(FaultWarning.NO_FAULT, "the random faults", !random.isEmpty(), reason));
     }
 
     private static String describe(PlannedFault planned) {

@@ -101,6 +101,29 @@ public final class FinishedRun {
         return faults.executed();
     }
 
+    /** Returns the executed faults that had an effect. For example, a partition must have blocked a message. */
+    @API(status = API.Status.EXPERIMENTAL, since = "0.5.0")
+    public List<ExecutedFault> effectiveFaults() {
+        return faults.effective();
+    }
+
+    /** Returns whether the scenario has faults, but the run tested none of them. */
+    @API(status = API.Status.INTERNAL)
+    public boolean isUntested() {
+        boolean hasFaults =
+                !scenario.faults().faults().isEmpty() || scenario.faults().nemesis() != null;
+        boolean missedThem = result.hasServices()
+                && result.checks().stream()
+                        .anyMatch(check -> check.name().equals(ServiceVerdicts.TEST) && check.notExercised() != null);
+        return hasFaults && (missedThem || effectiveFaults().isEmpty());
+    }
+
+    /** Returns the initial client whose load an operation belongs to, even if a stand-in sent it. */
+    @API(status = API.Status.INTERNAL)
+    public String initialClient(Operation operation) {
+        return faults.principal(operation.client());
+    }
+
     /**
      * Returns whether a majority of the servers have uncorrupted disks and, after the heal, were healed. If not, a failure may be caused by
      * the scenario rather than by the system.

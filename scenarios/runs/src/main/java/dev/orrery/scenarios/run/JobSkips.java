@@ -1,9 +1,10 @@
 package dev.orrery.scenarios.run;
 
-import dev.orrery.sim.history.History;
+import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.Request.Outcome;
 import dev.orrery.sim.request.RequestLedger;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -13,7 +14,7 @@ final class JobSkips {
     private JobSkips() {}
 
     /** Returns the ledger in which skips are successful requests. An attempt that met a dead holder's lock still fails. */
-    static RequestLedger asSuccesses(RequestLedger ledger, History history) {
+    static RequestLedger asSuccesses(RequestLedger ledger, List<ExecutedFault> faults) {
         // By time, the latest end of the holders' steps that had started by then.
         NavigableMap<Long, Long> busyUntil = new TreeMap<>();
         long latest = 0;
@@ -26,9 +27,7 @@ final class JobSkips {
         // Some locks never reject an attempt, so each skip is a timeout.
         // After a fault, a timeout may also mean that the lock was unreachable.
         boolean rejects = ledger.sent().stream().anyMatch(each -> isFailedTry(each) && !each.timedOut());
-        long firstFault = history.faults().isEmpty()
-                ? Long.MAX_VALUE
-                : history.faults().get(0).at();
+        long firstFault = faults.isEmpty() ? Long.MAX_VALUE : faults.get(0).at();
         return ledger.map(request -> {
             Map.Entry<Long, Long> busy = busyUntil.floorEntry(request.endedAt());
             boolean isSkip = isFailedTry(request)

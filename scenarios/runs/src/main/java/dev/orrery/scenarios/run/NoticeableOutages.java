@@ -1,13 +1,11 @@
 package dev.orrery.scenarios.run;
 
-import dev.orrery.scenarios.result.ExecutedPlan;
-import dev.orrery.scenarios.result.ExecutedPlan.Step;
 import dev.orrery.scenarios.result.NodeReports;
 import dev.orrery.scenarios.result.NodeReports.RoleChange;
 import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RoleRank;
 import dev.orrery.sim.check.StallReason;
-import dev.orrery.sim.history.History;
+import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.request.Request;
@@ -27,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the outages of a run that its users would notice, and the faults and reports around them.
  *
  * <p>Between any two answers there is a short outage; it counts from 100 ms on, and only if it is ten times as long as the median latency,
- * or lasts two seconds or half of the measured time. {@link SlowResponses} are not outages.
+ * or lasts a second or half of the measured time. {@link SlowResponses} are not outages.
  * Before the first answer the system starts, which counts from one second on. An outage of one kind of operation, or of some keys, counts from
  * one second on, if several operations failed or waited that long, and other operations succeeded during most of it.
  *
@@ -36,9 +34,6 @@ import org.jspecify.annotations.Nullable;
 final class NoticeableOutages {
 
     private static final long MIN_NANOS_AT_START = 1_000_000_000;
-
-    /** The duration from which a gap at the start or end of a fault is listed, whatever the median latency. */
-    private static final long MIN_NANOS_AT_FAULT = 1_000_000_000;
 
     /** The minimum duration of a partial outage: longer than a client waits before it sends a lost message again. */
     private static final long MIN_PARTIAL_NANOS = 1_000_000_000;
@@ -60,8 +55,7 @@ final class NoticeableOutages {
     /** The median latency in nanoseconds, without the time for which requests waited in their clients, as they do after an outage. */
     private final long median;
 
-    private final ExecutedPlan plan;
-    private final List<History.Fault> faults;
+    private final List<ExecutedFault> faults;
     private final NodeReports reports;
     private final StallReason stallReason;
     private final RetryLog retries;
@@ -73,8 +67,7 @@ final class NoticeableOutages {
         operations = requests.waiting();
         warmUp = requests.ledger().from();
         endedAt = requests.ledger().until();
-        plan = context.plan();
-        faults = context.faults();
+        faults = requests.faults();
         reports = context.reports();
         stallReason = context.stallReason();
         retries = context.retries();
@@ -114,19 +107,13 @@ final class NoticeableOutages {
         List<Outages.Outage> all = Outages.between(some, warmUp, endedAt);
         List<Outages.Outage> gaps = all.stream()
                 .filter(outage -> outage.length()
-                        >= Math.max(
-                                warmUp == 0 && outage.equals(all.get(0)) ? MIN_NANOS_AT_START : 0,
-                                Math.min(noticeable(), MIN_NANOS_AT_FAULT)))
+                        >= Math.max(warmUp == 0 && outage.equals(all.get(0)) ? MIN_NANOS_AT_START : 0, noticeable()))
                 .toList();
         if (gaps.isEmpty()) {
             return gaps;
         }
         SlowResponses slow = new SlowResponses(some, faults);
-        // Responses that are under way still arrive after a fault.
-        return gaps.stream()
-                .filter(gap -> gap.length() >= noticeable() || slow.isInterrupted(gap.from() - 2 * median, gap.to()))
-                .filter(gap -> !slow.explain(gap))
-                .toList();
+        return gaps.stream().filter(gap -> !slow.explain(gap)).toList();
     }
 
     /** Returns the time without an answer that users notice, in nanoseconds. */
@@ -247,9 +234,9 @@ final class NoticeableOutages {
 
     private Outage describe(Part part) {
         Outages.Outage outage = part.outage();
-        List<String> active = plan.steps().stream()
-                .filter(step -> step.at() <= Math.min(noticedAt(part), outage.to()) && endOf(step) >= outage.from())
-                .map(Step::id)
+        List<String> active = faults.stream()
+                .filter(fault -> fault.at() <= Math.min(noticedAt(part), outage.to()) && endOf(fault) >= outage.from())
+                .map(ExecutedFault::id)
                 .toList();
         Turn turn = outage.answered() ? lastTurn(outage) : null;
         // After the turn the system worked again, so that would be its explanation.
@@ -296,9 +283,8 @@ final class NoticeableOutages {
                 .toList();
     }
 
-    private static long endOf(Step step) {
-        Long until = step.until();
-        return until == null ? Long.MAX_VALUE : until;
+    private static long endOf(ExecutedFault fault) {
+        return fault.until() == ExecutedFault.NEVER ? Long.MAX_VALUE : fault.until();
     }
 
     /** An event that may have ended an outage. */
@@ -310,9 +296,9 @@ final class NoticeableOutages {
      */
     private @Nullable Turn lastTurn(Outages.Outage outage) {
         Turn last = null;
-        for (Step step : plan.steps()) {
-            if (endOf(step) > (last == null ? outage.from() : last.at()) && endOf(step) <= outage.to()) {
-                last = new Turn(endOf(step), step.id() + " ended");
+        for (ExecutedFault fault : faults) {
+            if (endOf(fault) > (last == null ? outage.from() : last.at()) && endOf(fault) <= outage.to()) {
+                last = new Turn(endOf(fault), fault.id() + " ended");
             }
         }
         for (RoleChange change : reports.roles()) {

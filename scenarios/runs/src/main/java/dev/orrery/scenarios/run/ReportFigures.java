@@ -70,8 +70,7 @@ record ReportFigures(
                 .filter(operation -> operation.intendedAt() >= scenario.warmUp())
                 .toList();
         ExecutedPlan plan = FaultReport.of(stage.faults(), simulation);
-        OutageContext context = new OutageContext(
-                plan, history.faults(), stage.reports().reports(), stage.stallReason(), stage.retries());
+        OutageContext context = new OutageContext(stage.reports().reports(), stage.stallReason(), stage.retries());
         CapacityReport capacity = new CapacityReport(scenario, simulation);
         List<Exhibit> exhibits = new ArrayList<>(capacity.exhibits());
         exhibits.addAll(stage.cluster().exhibits());

@@ -3,6 +3,7 @@ package dev.orrery.scenarios.run;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.orrery.scenarios.Measure;
+import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.request.Request;
@@ -74,6 +75,11 @@ public final class RequestMetrics {
         return waitingRequests;
     }
 
+    /** Returns the faults that had an effect. */
+    List<ExecutedFault> faults() {
+        return waiting.faults;
+    }
+
     private List<Outages.Outage> gaps() {
         if (gaps == null) {
             gaps = Outages.between(waiting(), ledger.from(), ledger.until());
@@ -84,7 +90,7 @@ public final class RequestMetrics {
     /** Returns the longest outage in nanoseconds. A lock is also unavailable while its holders' work keeps failing. */
     public long longestOutage() {
         List<Request> requests = waiting();
-        long longest = SlowResponses.longestOutage(requests, history.faults(), gaps());
+        long longest = SlowResponses.longestOutage(requests, faults(), gaps());
         List<Request> work = requests.stream()
                 .filter(request -> request.workNanos() > 0 && !request.name().equals("acquire"))
                 .toList();
@@ -132,7 +138,7 @@ public final class RequestMetrics {
                 .filter(request -> request.succeeded() && request.endedAt() <= seen.from())
                 .mapToLong(Request::endedAt)
                 .reduce(ledger.from(), Math::max);
-        long from = history.faults().stream()
+        long from = history.effectiveFaults().stream()
                 .mapToLong(History.Fault::at)
                 .filter(at -> at >= lastSuccess)
                 .reduce(seen.from(), Math::min);

@@ -59,6 +59,7 @@ final class RunSetup {
     private final Scenario scenario;
     private final Seed seed;
     private final RunOptions options;
+    private final boolean hasEarlierDefaults;
     private final Simulation simulation;
     private final Cluster cluster;
     private final IntFunction<long @Nullable []> latencyParts;
@@ -74,7 +75,7 @@ final class RunSetup {
     @Nullable
     ServiceRun services;
 
-    private List<NodeId> clients = List.of();
+    private Supplier<List<NodeId>> clients = List::of;
     private Map<Integer, Long> workStarts = Collections.emptyMap();
     private RetryLog retries = new RetryLog();
     private Witness witness = Witness.NONE;
@@ -85,8 +86,9 @@ final class RunSetup {
     private boolean isCancelled;
 
     /** Creates a simulation without nodes. */
-    RunSetup(Scenario scenario, Seed seed, RunOptions options) {
+    RunSetup(Scenario scenario, Seed seed, RunOptions options, boolean hasEarlierDefaults) {
         this.scenario = scenario;
+        this.hasEarlierDefaults = hasEarlierDefaults;
         this.seed = seed;
         this.options = options;
         simulation = new Simulation(
@@ -174,6 +176,7 @@ final class RunSetup {
             NodeId service = add(name, process, null);
             if (fallible.contains(name)) {
                 faults.fallibleService(service);
+                includeInNemesis(service);
             } else {
                 faults.service(service);
             }
@@ -188,8 +191,8 @@ final class RunSetup {
                 scenario.workload().driver(),
                 scenario.workload().only(),
                 scenario.workload().planned(),
-                this::addClient);
-        clients = asking.ids();
+                new ClientArrival());
+        clients = asking::ids;
         workStarts = asking.workStarts();
         isLongPoll = workload::isLongPoll;
         NavigableSet<Long> bounds = new TreeSet<>(List.of(scenario.warmUp()));
@@ -199,7 +202,14 @@ final class RunSetup {
         ledger = () -> asking.ledger(workload, scenario.workload().mix(), bounds);
         retries = asking.retries();
         witness = options.blind() ? Witness.NONE : asking.witness();
-        clients.forEach(faults::client);
+        asking.ids().forEach(faults::client);
+        asking.ids().forEach(this::includeInNemesis);
+    }
+
+    private void includeInNemesis(NodeId node) {
+        if (!hasEarlierDefaults && cluster.takesPart(node)) {
+            faults.participant(node);
+        }
     }
 
     NodeId addServer(String name, @Nullable String zone) {
@@ -213,9 +223,18 @@ final class RunSetup {
         return server;
     }
 
-    private NodeId addClient(String name, ProcessFactory client) {
-        int number = Integer.parseInt(name.substring(1)) - 1;
-        return add(name, client, scenario.workload().zones().zoneOf(number));
+    private final class ClientArrival implements Clients.Arrival {
+        @Override
+        public NodeId add(String name, ProcessFactory client) {
+            int number = Integer.parseInt(name.substring(1)) - 1;
+            return RunSetup.this.add(name, client, scenario.workload().zones().zoneOf(number));
+        }
+
+        @Override
+        public NodeId addStandIn(String name, ProcessFactory client, NodeId initial) {
+            faults.standIn(name, initial);
+            return RunSetup.this.add(name, client, simulation.zone(initial));
+        }
     }
 
     private NodeId add(String name, ProcessFactory process, @Nullable String zone) {
@@ -379,7 +398,7 @@ final class RunSetup {
     }
 
     List<NodeId> clients() {
-        return clients;
+        return clients.get();
     }
 
     /** Returns the parts of a successful operation's latency by its index; they are recorded only for a run with reports. */
@@ -402,7 +421,7 @@ final class RunSetup {
                 cluster.lockTerms(),
                 workStarts,
                 handOverNanos(),
-                faults().executed(),
+                faults().effective(),
                 this::isNoEvidence,
                 simulation.now());
     }

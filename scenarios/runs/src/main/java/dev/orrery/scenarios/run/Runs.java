@@ -7,6 +7,7 @@ import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.WorkloadSpec;
 import dev.orrery.scenarios.hunt.Variation;
+import dev.orrery.scenarios.language.EarlierDefaults;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.OperationCounts;
@@ -67,7 +68,7 @@ public final class Runs {
         this.scenario = Variation.of(subject.scenario(), seed);
         this.seed = seed;
         this.options = options;
-        this.stage = new RunSetup(scenario, seed, options);
+        this.stage = new RunSetup(scenario, seed, options, EarlierDefaults.applyTo(subject.text()));
     }
 
     /**
@@ -104,6 +105,7 @@ public final class Runs {
             simulation.streamTrace(header, stream.out(), writing);
         }
         RunEnd end = stage.play();
+        stage.faults().markInHistory();
         LockUsage lock = scenario.workload()
                 .provider()
                 .lockUsage(
@@ -113,7 +115,8 @@ public final class Runs {
                         simulation.now());
         RequestMetrics requests = new RequestMetrics(
                 lock instanceof JobRuns
-                        ? JobSkips.asSuccesses(stage.closeLedger(), simulation.history())
+                        ? JobSkips.asSuccesses(
+                                stage.closeLedger(), stage.faults().effective())
                         : stage.closeLedger(),
                 simulation.history(),
                 stage.waiting(),
@@ -255,12 +258,20 @@ public final class Runs {
         } else if (!scenario.thresholds().isEmpty()) {
             notices.add(RunResult.THRESHOLDS_SKIPPED);
         }
-        // A hunt draws its faults at random, so the scenario's author has nothing to fix.
-        List<FaultWarning> warnings = new ArrayList<>(
-                subject.scenario().hunt() ? List.of() : FaultReport.warnings(scenario, stage.faults(), simulation));
-        if (stage.services != null) {
-            warnings.addAll(new ServiceVerdicts(scenario, stage.services, stage).warnings());
+        RunOutcome outcome = outcome(checks, thresholds, operations, verdicts.interrupted());
+        List<FaultWarning> warnings = new ArrayList<>();
+        // A hunt draws its faults and clients at random, so the scenario's author has nothing to fix.
+        if (!subject.scenario().hunt()) {
+            warnings.addAll(SettingWarnings.of(scenario, stage, requests.ledger(), outcome.verdict()));
+            warnings.addAll(FaultReport.warnings(scenario, stage.faults(), simulation));
         }
+        if (stage.services != null) {
+            for (FaultWarning specific : new ServiceVerdicts(scenario, stage.services, stage).warnings()) {
+                warnings.removeIf(general -> general.key().equals(specific.key()));
+                warnings.add(specific);
+            }
+        }
+        warnings.addAll(figures.plan().warnings(FaultWarning.Topic.STEP));
         return new RunResult(
                 new Source(
                         VERSION,
@@ -271,7 +282,7 @@ public final class Runs {
                         seed,
                         options.keepGoing()),
                 new Scheduler(scenario.schedule(), simulation.chains()),
-                outcome(checks, thresholds, operations, verdicts.interrupted()),
+                outcome,
                 extent(began),
                 systemFacts(),
                 checks,

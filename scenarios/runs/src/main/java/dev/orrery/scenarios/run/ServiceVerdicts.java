@@ -8,6 +8,7 @@ import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.node.ProcessExit;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
@@ -15,11 +16,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The checks {@link StandingCheck#TEST} and {@link StandingCheck#PROGRAMS_RUN} of a run with services that has ended. */
 record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
-    private static final String TEST = StandingCheck.TEST.text();
+    static final String TEST = StandingCheck.TEST.text();
     private static final String PROGRAMS = StandingCheck.PROGRAMS_RUN.text();
 
     List<CheckVerdict> checks(ControlRun control, Verdicts verdicts) {
@@ -70,9 +72,9 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
 
     private CheckVerdict passedTest() {
         ServiceSystem.TestSpec test = ServiceSystem.of(scenario).orElseThrow().test();
-        long seen = setup.faults().executed().stream()
-                .filter(fault -> test.verify() != null || fault.at() < run.ranUntil)
-                .count();
+        Predicate<ExecutedFault> isSeen = fault -> test.verify() != null || fault.at() < run.ranUntil;
+        long seen = setup.faults().executed().stream().filter(isSeen).count();
+        long effective = setup.faults().effective().stream().filter(isSeen).count();
         if (seen == 0 && test.verify() == null && endedEarly()) {
             return Verdicts.unknown(TEST, "no fault occurred during the test, because " + earlyEnd());
         }
@@ -84,7 +86,7 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
                 TEST,
                 Verdict.PASS,
                 commands + " exited with status 0, "
-                        + (seen == 0 ? "without faults" : "after " + Counted.of(seen, "fault")),
+                        + (effective == 0 ? "without faults" : "after " + Counted.of(effective, "fault")),
                 null,
                 null,
                 List.of(),

@@ -1,27 +1,22 @@
 package dev.orrery.scenarios.run;
 
-import dev.orrery.sim.history.History;
+import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.request.Outages.Outage;
 import dev.orrery.sim.request.Request;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * The distinction between a slow system and an unavailable one. While all requests are slow, for example on a delayed network, there are
  * gaps between the responses too. Such a gap is not an outage if it is shorter than twice the latency just before or just after it, and
- * most of its requests succeeded. To the clients, a series of stalls looks the same, so a gap in which a fault such as a pause starts or
- * ends is always an outage.
+ * most of its requests succeeded. To the clients, a series of stalls looks the same, so a gap that coincides with an effective
+ * fault is always an outage.
  */
 final class SlowResponses {
     /** The gap that is always an outage. In an overload, the latency can be so long that it would explain any gap. */
-    static final long ALWAYS_AN_OUTAGE_NANOS = 2_000_000_000L;
-
-    /** The faults that only slow a system down. */
-    private static final Pattern SLOWING =
-            Pattern.compile("(start-|stop-)?(delay|reorder|duplicate|bandwidth|slow|disk-slow)");
+    static final long ALWAYS_AN_OUTAGE_NANOS = 1_000_000_000L;
 
     private static final int FACTOR = 2;
 
@@ -35,13 +30,12 @@ final class SlowResponses {
     private final long[] invocations;
     private final long[] completions;
     private final long[] failures;
-    private final long[] interruptions;
 
-    SlowResponses(List<Request> operations, List<History.Fault> faults) {
-        interruptions = faults.stream()
-                .filter(fault -> !SLOWING.matcher(fault.f()).matches())
-                .mapToLong(History.Fault::at)
-                .toArray();
+    private final List<ExecutedFault> faults;
+
+    SlowResponses(List<Request> operations, List<ExecutedFault> faults) {
+        this.faults = faults;
+
         byInvocation = operations.stream()
                 .filter(operation -> operation.succeeded())
                 .sorted(Comparator.comparingLong(Request::sentAt))
@@ -58,7 +52,7 @@ final class SlowResponses {
     }
 
     /** Returns the longest outage among the gaps between responses, in nanoseconds. If no gap is long enough to notice, it is simply the longest gap. */
-    static long longestOutage(List<Request> operations, List<History.Fault> faults, List<Outage> gaps) {
+    static long longestOutage(List<Request> operations, List<ExecutedFault> faults, List<Outage> gaps) {
         long longest = Outages.longest(gaps);
         if (longest < Outages.MIN_NANOS) {
             return longest;
@@ -75,18 +69,15 @@ final class SlowResponses {
         return outage;
     }
 
-    /** Returns whether a fault such as a pause starts or ends in a period. */
-    boolean isInterrupted(long from, long to) {
-        return countBefore(interruptions, to + 1) > countBefore(interruptions, from);
-    }
-
     /** Returns whether the latency at the time explains a gap between responses. */
     boolean explain(Outage gap) {
         int before = countBefore(completions, gap.from() + 1);
         int after = countBefore(invocations, gap.to());
         int succeeded = after - before;
         int failed = countBefore(failures, gap.to() + 1) - countBefore(failures, gap.from() + 1);
-        if (gap.length() >= ALWAYS_AN_OUTAGE_NANOS || isInterrupted(gap.from(), gap.to()) || failed > succeeded) {
+        if (gap.length() >= ALWAYS_AN_OUTAGE_NANOS
+                || failed > succeeded
+                || faults.stream().anyMatch(fault -> coincide(fault, gap))) {
             return false;
         }
         // In a queue, a stall adds to a latency that is already long, so the request that ends the gap counts as well.
@@ -94,6 +85,12 @@ final class SlowResponses {
         int requests = Math.max(MIN_REQUESTS, ROUNDS * succeeded);
         return areMostlySlow(byCompletion, before - requests, before, waited)
                 || areMostlySlow(byInvocation, after, after + requests, waited);
+    }
+
+    /** Returns whether a fault and a gap each cover most of the other. */
+    private static boolean coincide(ExecutedFault fault, Outage gap) {
+        long overlap = Math.min(fault.until(), gap.to()) - Math.max(fault.at(), gap.from());
+        return 2 * overlap > Math.max(gap.length(), fault.until() - fault.at());
     }
 
     /** Returns whether most of the operations in a range took a comparable time. Places beyond the array count as fast. */

@@ -3,6 +3,7 @@ package dev.orrery.scenarios.run;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.language.EarlierDefaults;
 import dev.orrery.scenarios.language.InputNotes;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
@@ -42,6 +43,7 @@ public record Subject(Scenario scenario, String text, String sha256) {
                         scenario,
                         Overrides.in(text).and(overrides).comments()
                                 + InputNotes.comments(InputNotes.in(text))
+                                + EarlierDefaults.comments(text)
                                 + ScenarioWriter.write(scenario));
     }
 

@@ -250,7 +250,7 @@ final class ThresholdCheck {
                     !tries.isEmpty() && tries.stream().noneMatch(each -> each.outcome() == Operation.Outcome.OPEN);
             return dueAt >= from
                     && dueAt <= until
-                    && (isSkipped || !history.faults().isEmpty());
+                    && (isSkipped || !history.effectiveFaults().isEmpty());
         }
 
         private @Nullable String doubtAboutOutage(long longest) {

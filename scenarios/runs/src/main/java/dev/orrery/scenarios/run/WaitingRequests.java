@@ -36,8 +36,8 @@ final class WaitingRequests {
     /** The times at which healthy holders released a lock, in virtual nanoseconds. */
     private final NavigableSet<Long> releases = new TreeSet<>();
 
-    /** The times at which faults started or ended, in virtual nanoseconds. */
-    private final NavigableSet<Long> faultChanges = new TreeSet<>();
+    /** The faults that had an effect. */
+    final List<ExecutedFault> faults;
 
     private final long handOverNanos;
     private final Predicate<Request> isNoEvidence;
@@ -51,12 +51,13 @@ final class WaitingRequests {
             Predicate<Request> isNoEvidence,
             long endedAt) {
         this.workStarts = workStarts;
+        this.faults = faults;
         isLock = !terms.isEmpty();
         this.handOverNanos = handOverNanos;
         this.isNoEvidence = isNoEvidence;
         this.endedAt = endedAt;
         for (ExecutedFault fault : faults) {
-            faultChanges.addAll(List.of(fault.at(), fault.until()));
+
             if (fault.planned().fault().action() instanceof ProcessFault.Pause) {
                 fault.nodes()
                         .forEach(node -> pauses.computeIfAbsent(node.name(), name -> new ArrayList<>())
@@ -78,12 +79,14 @@ final class WaitingRequests {
     List<Request> of(RequestLedger ledger) {
         List<Request> waiting = new ArrayList<>();
         BitSet futile = futileWork(ledger);
+        long delayedRelease = Outages.unusualWait(ledger.only(this::isRelease).sent());
         Map<String, Long> workEnds = new TreeMap<>();
         for (Request request : ledger.sent()) {
             if (isNoEvidence.test(request)) {
                 continue;
             }
-            Request rest = isDelayedRelease(request)
+            // A delayed release does not end an outage, because the lock may not be granted yet.
+            Request rest = isRelease(request) && request.serviceTime() >= delayedRelease
                     ? request.ending(request.endedAt(), Outcome.UNKNOWN, 0)
                     : withoutHandOver(request);
             Long reported = workStarts.get(request.index());
@@ -112,13 +115,8 @@ final class WaitingRequests {
         return waiting;
     }
 
-    /** Returns whether a release waited through a fault. It does not end the outage, because the lock may not be granted yet. */
-    private boolean isDelayedRelease(Request request) {
-        return isLock
-                && request.succeeded()
-                && request.name().equals("release")
-                && request.serviceTime() >= Outages.MIN_NANOS
-                && !faultChanges.subSet(request.sentAt(), request.endedAt()).isEmpty();
+    private boolean isRelease(Request request) {
+        return isLock && request.succeeded() && request.name().equals("release");
     }
 
     /** Counts the time from a release to the next acquisition as work, if waiting clients were only between two attempts. */
@@ -127,8 +125,7 @@ final class WaitingRequests {
         if (released == null
                 || !request.name().equals("acquire")
                 || !(request.succeeded() || request.outcome() == Outcome.IN_PROGRESS)
-                || request.endedAt() - released >= handOverNanos
-                || !faultChanges.subSet(released, request.endedAt()).isEmpty()) {
+                || request.endedAt() - released >= handOverNanos) {
             return request;
         }
         return request.from(Math.min(released, request.sentAt()))

@@ -22,6 +22,10 @@ final class FewerClients implements Reduction {
                 return candidate;
             }
         }
+        if (scenario.workload().load().isElastic()) {
+            Scenario fixed = scenario.withWorkload(scenario.workload().withFixedClients());
+            return oracle.fails(fixed) ? fixed : scenario;
+        }
         Scenario least = scenario;
         for (int fewer = clients / 2; fewer > MAX_TRIED_EACH; fewer /= 2) {
             Scenario candidate = NodeRemoval.withClients(scenario, fewer);

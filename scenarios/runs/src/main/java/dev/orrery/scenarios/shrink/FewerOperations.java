@@ -155,9 +155,9 @@ final class FewerOperations implements Reduction {
                         run.executedScenario().workload().planned().stream().noneMatch(planned -> isSame(one, planned)))
                 .toList();
         return List.of(
-                turns(all, named::contains),
-                turns(all, one -> named.stream().anyMatch(other -> Objects.equals(one.key(), other.key()))),
-                turns(all, one -> true));
+                turns(run, all, named::contains),
+                turns(run, all, one -> named.stream().anyMatch(other -> Objects.equals(one.key(), other.key()))),
+                turns(run, all, one -> true));
     }
 
     private static boolean isSame(Operation operation, PlannedOperation planned) {
@@ -167,13 +167,13 @@ final class FewerOperations implements Reduction {
     }
 
     /** Returns the client and number of each wanted operation, given all operations of each client's load. */
-    private static List<OperationId> turns(List<Operation> operations, Predicate<Operation> isWanted) {
+    private static List<OperationId> turns(FinishedRun run, List<Operation> operations, Predicate<Operation> isWanted) {
         Map<String, Long> counts = new HashMap<>();
         List<OperationId> turns = new ArrayList<>();
         for (Operation operation : operations) {
-            long number = counts.merge(operation.client(), 1L, Long::sum);
+            long number = counts.merge(run.initialClient(operation), 1L, Long::sum);
             if (isWanted.test(operation)) {
-                turns.add(new OperationId(operation.client(), number));
+                turns.add(new OperationId(run.initialClient(operation), number));
             }
         }
         return turns;

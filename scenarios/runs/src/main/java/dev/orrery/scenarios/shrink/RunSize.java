@@ -54,7 +54,9 @@ public record RunSize(
                 run.result().extent().virtualNanos(),
                 run.result().extent().events(),
                 scenario.system().nodes().size(),
-                scenario.workload().load().clients(),
+                Math.max(
+                        scenario.workload().load().clients(),
+                        run.result().system().clients().size()),
                 run.history().size(),
                 scenario.workload().provider().ignoredKeys().contains("keys")
                         ? 0

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Simplifies the workload: fewer keys, fewer kinds of operations, and requests at one constant rate. */
 final class SimplerWorkload implements Reduction {
@@ -89,18 +90,14 @@ final class SimplerWorkload implements Reduction {
         }
         Load.Stage last = open.stages().get(open.stages().size() - 1);
         long unlimited = Long.MAX_VALUE;
-        return List.of(
-                new Load.Open(
+        return Stream.of(DEFAULT_RATE, last.rate())
+                .map(rate -> new Load.Open(
                         open.clients(),
                         Load.Arrival.CONSTANT,
-                        List.of(new Load.Stage(DEFAULT_RATE, unlimited)),
+                        List.of(new Load.Stage(rate, unlimited)),
                         false,
-                        open.isShared()),
-                new Load.Open(
-                        open.clients(),
-                        Load.Arrival.CONSTANT,
-                        List.of(new Load.Stage(last.rate(), unlimited)),
-                        false,
-                        open.isShared()));
+                        open.isShared()))
+                .<Load>map(plain -> open.isElastic() ? plain.elastic() : plain)
+                .toList();
     }
 }

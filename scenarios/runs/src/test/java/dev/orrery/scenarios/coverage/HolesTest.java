@@ -73,6 +73,13 @@ final class HolesTest {
             if (hole.remedy().startsWith("- ") && !hole.what().equals("delayed messages")) {
                 String cured = QUIET + "faults:\n  " + hole.remedy() + "\n";
                 String first = hole.names().get(0);
+                if (first.equals("clock-skew")) {
+                    // Raft never reads the wall clock, and a fault without effect covers nothing.
+                    assertTrue(names(cured, hole.what()).contains(first));
+                    cured = cured.replace("raft-kv", "dynamo-kv")
+                            .replace("name: register", "name: mv-register")
+                            .replace("role: leader", "mode: all");
+                }
                 assertTrue(
                         !names(cured, hole.what()).contains(first)
                                 || hole.what().equals("client faults"),

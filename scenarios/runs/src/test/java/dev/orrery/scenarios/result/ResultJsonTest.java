@@ -150,9 +150,11 @@ final class ResultJsonTest {
                   "planYaml": "faults:\\n  - kill: {target: {nodes: [n1]}}\\n    at: 1us\\n",
                   "neverFired": ["a trigger"],
                   "heldBack": [],
+                  "settingWarnings": [],
                   "faultWarnings": [
                     {"key":"faults.1","fault":"kill","fired":false,"reason":"a trigger"}
                   ],
+                  "withoutEffect": [],
                   "roles": [
                     {"t":0,"node":"n1","role":"greeter"}
                   ],

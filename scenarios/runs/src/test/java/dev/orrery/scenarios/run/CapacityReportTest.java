@@ -8,6 +8,7 @@ import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.result.CapacityFigures;
 import dev.orrery.scenarios.result.CapacityFigures.HotKey;
 import dev.orrery.scenarios.result.CapacityFigures.ServerLoad;
+import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.random.Seed;
@@ -85,17 +86,17 @@ class CapacityReportTest {
 
     @Test
     void tooFewClientsForTheRateAreNamed() {
-        assertEquals(
-                List.of(
-                        "5 clients cannot send 2,000/s: latency includes client-side queueing",
-                        "p50 is mostly queueing in 5 clients; successful requests once sent: p50 6.08ms, p99 6.08ms, max 6.08ms"),
-                run(BUSY_CLIENTS.formatted(5)).capacity().latencyRemarks());
-        assertEquals(List.of(), run(BUSY_CLIENTS.formatted(50)).capacity().latencyRemarks());
+        assertEquals(List.of("workload.clients"), warnings(BUSY_CLIENTS.formatted(5)));
+        assertEquals(List.of(), warnings(BUSY_CLIENTS.formatted(50)));
+    }
+
+    private static List<String> warnings(String text) {
+        return run(text).plan().caveats().stream().map(FaultWarning::key).toList();
     }
 
     /** During the delay, a request takes over 100 ms, so four clients send fewer than 40 of the 100 requests a second. */
     @Test
-    void percentileThatIsMostlyQueueingIsNamed() {
+    void tooFewClientsDuringADelayAreNamed() {
         String delayed = """
                 name: delayed
                 system: {name: raft-kv, nodes: 3, options: {election-timeout: 1s}}
@@ -105,14 +106,8 @@ class CapacityReportTest {
                 workload: {name: register, clients: %d, rate: 100/s, timeout: 3s}
                 faults: [{delay: {by: 50ms}, at: 12s, for: 5s}]
                 """;
-        List<String> remarks = run(delayed.formatted(4)).capacity().latencyRemarks();
-        assertEquals(1, remarks.size(), remarks::toString);
-        assertTrue(
-                remarks.get(0)
-                        .startsWith(
-                                "p99 is mostly queueing in 4 clients; successful requests once sent: p50 4ms, p99 15"),
-                remarks::toString);
-        assertEquals(List.of(), run(delayed.formatted(50)).capacity().latencyRemarks());
+        assertEquals(List.of("workload.clients"), warnings(delayed.formatted(4)));
+        assertEquals(List.of(), warnings(delayed.formatted(50)));
     }
 
     @Test
@@ -125,14 +120,6 @@ class CapacityReportTest {
                 remarks::toString);
     }
 
-    /** The clients wait for the whole outage, and would do so in any number. */
-    @Test
-    void clientsThatWaitForAnOutageAreEnough() {
-        String outage =
-                BUSY_CLIENTS.formatted(50) + "faults: [{kill: {target: {mode: all}, restart-after: 1s}, at: 600ms}]\n";
-        assertEquals(List.of(), run(outage).capacity().latencyRemarks());
-    }
-
     @Test
     void firstElectionInTheLatenciesIsNamed() {
         RunResult result = run("""
@@ -142,7 +129,7 @@ class CapacityReportTest {
                 duration: 5s
                 """);
         assertEquals(
-                List.of("includes startup, with no response until 174ms: with 'warm-up: 300ms', p99 is 5.02ms"),
+                List.of("includes startup, with no response until 171ms: with 'warm-up: 300ms', p99 is 5.02ms"),
                 result.capacity().latencyRemarks());
     }
 

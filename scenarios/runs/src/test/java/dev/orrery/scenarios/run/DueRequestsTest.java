@@ -151,7 +151,7 @@ class DueRequestsTest {
     @Test
     void unsentRequestsAreThoseThatAHealthyRunSends() {
         List<List<String>> runs = Stream.of("", DEAD, "{kill: {node: c1}, at: 2s, for: 3s}")
-                .map(fault -> run("raft-kv, nodes: 3", "register, rate: 50/s, arrival: poisson", fault, "")
+                .map(fault -> run("raft-kv, nodes: 3", "register, clients: 5, rate: 50/s, arrival: poisson", fault, "")
                         .requests()
                         .ledger()
                         .due()
@@ -297,8 +297,8 @@ class DueRequestsTest {
 
         assertEquals(
                 remarks,
-                result.capacity().latencyRemarks().stream()
-                        .filter(remark -> remark.contains("workload.clients"))
+                result.plan().caveats().stream()
+                        .filter(warning -> warning.key().equals("workload.clients"))
                         .count());
     }
 

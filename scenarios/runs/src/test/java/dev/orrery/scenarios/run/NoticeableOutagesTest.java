@@ -255,4 +255,17 @@ class NoticeableOutagesTest {
                         .map(Outage::scope)
                         .toList());
     }
+
+    @Test
+    void secondWithoutAResponseIsAnOutageInASlowSystemToo() throws IOException {
+        String text =
+                "name: slow\nsystem: load-balancer\nduration: 30s\nworkload: {name: requests, clients: 1, think: 0s, timeout: 5s}\n"
+                        + "thresholds: {unavailable: '< 700ms'}\nfaults: [{delay: %s, at: 2s, for: 20s}]";
+        assertEquals(
+                Verdict.FAIL,
+                resultOf(text.formatted("600ms")).thresholds().get(0).verdict());
+        assertEquals(
+                Verdict.PASS,
+                resultOf(text.formatted("400ms")).thresholds().get(0).verdict());
+    }
 }

@@ -36,7 +36,7 @@ public record AssessmentSummary(Assessment assessment, Function<Finding, String>
         return symbols.strong(scenario.name()) + "  "
                 + (like.isEmpty() ? scenario.system().provider().name() : like) + ", "
                 + Format.count(scenario.system().serverCount(), "server") + ", "
-                + Format.count(scenario.workload().load().clients(), "client") + ", seeds " + seeds;
+                + RunSummary.clients(scenario.workload().load()) + ", seeds " + seeds;
     }
 
     /**

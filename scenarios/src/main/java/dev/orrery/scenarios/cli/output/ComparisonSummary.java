@@ -82,7 +82,7 @@ public record ComparisonSummary(Comparison comparison, StatusSymbols symbols) {
 
     /** Returns the result of each variant, and the measures in which it is better or worse than the baseline. */
     public List<String> results() {
-        List<String> lines = new ArrayList<>();
+        List<String> lines = new ArrayList<>(symbols.warnings(comparison.warnings()));
         for (Result result : comparison.results()) {
             lines.add(styled(result) + "  " + result.variant().name() + ", in "
                     + Format.count(comparison.done(), "seed"));

@@ -239,13 +239,15 @@ final class MetricSummary {
     private void addFaults() {
         ExecutedPlan plan = result.plan();
         if (!plan.steps().isEmpty()) {
-            Map<String, Long> kinds = plan.steps().stream()
+            Map<String, Long> kinds = plan.effective().stream()
                     .collect(Collectors.groupingBy(ExecutedPlan.Step::kind, TreeMap::new, Collectors.counting()));
-            addFigure(
-                    "faults",
-                    kinds.entrySet().stream()
-                            .map(kind -> Format.count(kind.getValue()) + " " + kind.getKey())
-                            .collect(Collectors.joining(", ")));
+            List<String> counts = new ArrayList<>();
+            kinds.forEach((kind, count) -> counts.add(Format.count(count) + " " + kind));
+            int idle = plan.steps().size() - plan.effective().size();
+            if (idle > 0) {
+                counts.add(Format.count(idle) + " without effect");
+            }
+            addFigure("faults", String.join(", ", counts));
         }
         result.atOnce().stream().map(RunWording::overlap).forEach(each -> addFigure(each.getKey(), each.getValue()));
         addSome("not fired", plan.skipped());

@@ -47,9 +47,13 @@ final class RunSummary {
                 + scenario.system().describeNodes() + ", "
                 + (scenario.system().hasServices()
                         ? ""
-                        : Format.count(scenario.workload().load().clients(), "client")
+                        : clients(scenario.workload().load())
                                 + pairedRate(scenario.workload().load()) + ", ")
                 + Durations.format(scenario.duration()) + " virtual, " + seeds;
+    }
+
+    static String clients(Load load) {
+        return load.isElastic() ? "clients as needed" : Format.count(load.clients(), "client");
     }
 
     /**

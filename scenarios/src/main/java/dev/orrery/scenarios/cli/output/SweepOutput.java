@@ -2,7 +2,6 @@ package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.invocation.Reproduction;
-import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.scenarios.sweep.Group;
@@ -42,10 +41,7 @@ public record SweepOutput(CommandOutput output) {
             if (coverage) {
                 output.print(CoverageSummary.lines(Format.count(summary.seeds(), "seed"), summary.holes()));
             }
-            output.print(output.symbols()
-                    .warnings(summary.faultWarnings().stream()
-                            .map(FaultWarning::textForAllSeeds)
-                            .toList()));
+            output.print(output.symbols().warnings(summary.warnings()));
             output.print(List.of(SweepSummary.verdict(summary, output.symbols())));
         }
         if (pace != null && !output.quiet()) {

@@ -75,6 +75,7 @@ public final class SweepSummary {
         return symbols.success("PASSED")
                 + INDENT
                 + Format.count(summary.seeds(), "seed")
+                + (summary.seedsWithoutFaults() == summary.seeds() ? ", but no fault had an effect" : "")
                 + (untested == 0 ? "" : " (" + Format.count(untested, "check") + " not exercised)");
     }
 
@@ -87,7 +88,7 @@ public final class SweepSummary {
         if (summary.seedsWithoutFaults() > 0) {
             addField(
                     "untested",
-                    Format.count(summary.seedsWithoutFaults(), "seed") + " passed without any fault during the test");
+                    Format.count(summary.seedsWithoutFaults(), "seed") + " passed without a fault that had an effect");
         }
         if (summary.expectsFailure()) {
             addField("expected", summary.expectedFailures());

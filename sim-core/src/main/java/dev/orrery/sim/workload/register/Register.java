@@ -80,6 +80,11 @@ public final class Register implements WorkloadProvider {
     }
 
     @Override
+    public boolean hasIndependentRequests(Options options) {
+        return true;
+    }
+
+    @Override
     public Workload workload(WorkloadConfig config) {
         return new RegisterWorkload(config);
     }

@@ -73,6 +73,11 @@ public record Requests(List<TimedRequest> arrivals) implements WorkloadProvider 
     }
 
     @Override
+    public boolean hasIndependentRequests(Options options) {
+        return true;
+    }
+
+    @Override
     public Workload workload(WorkloadConfig config) {
         if (!arrivals.isEmpty()) {
             return new Replay(arrivals);

@@ -98,6 +98,11 @@ abstract class SharedObject implements WorkloadProvider {
     }
 
     @Override
+    public boolean hasIndependentRequests(Options options) {
+        return true;
+    }
+
+    @Override
     public final Workload workload(WorkloadConfig config) {
         FinalReads last =
                 reads() ? FinalReads.of(config.durationNanos(), config.options().get(QUIET)) : null;

@@ -62,6 +62,11 @@ public final class Script extends TransactionWorkload {
     }
 
     @Override
+    public boolean hasIndependentRequests(Options options) {
+        return false;
+    }
+
+    @Override
     public Workload workload(WorkloadConfig config) {
         ScriptLines script = config.options().get(STEPS);
         long start = config.options().get(START);

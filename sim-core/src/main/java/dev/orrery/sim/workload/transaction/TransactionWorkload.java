@@ -25,6 +25,11 @@ abstract class TransactionWorkload implements WorkloadProvider {
     }
 
     @Override
+    public boolean hasIndependentRequests(Options options) {
+        return true;
+    }
+
+    @Override
     public OperationMix mix() {
         return OperationMix.of(TRANSACTION, 1);
     }

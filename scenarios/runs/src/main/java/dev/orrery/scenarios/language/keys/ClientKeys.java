@@ -8,8 +8,10 @@ import dev.orrery.scenarios.language.form.Key;
 import dev.orrery.scenarios.language.form.Scope;
 import dev.orrery.scenarios.language.form.Shape;
 import dev.orrery.scenarios.language.form.Values;
+import dev.orrery.sim.workload.Load;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 
 /** Keys of {@code workload} for the place of the clients. */
 final class ClientKeys {
@@ -69,8 +71,12 @@ final class ClientKeys {
 
     /** Returns the number of clients: that of the zones, if they give it. */
     static int clients(Values values) {
-        long total = zones(values).total();
-        return total > 0 ? (int) total : values.get(LoadKeys.CLIENTS);
+        ClientZones zones = zones(values);
+        return zones.total() > 0
+                ? (int) zones.total()
+                : Objects.requireNonNullElse(
+                        values.find(LoadKeys.CLIENTS),
+                        Math.max(Load.DEFAULT_CLIENTS, zones.names().size()));
     }
 
     private static void checkNumber(Values values, Scope scope) {
@@ -79,7 +85,7 @@ final class ClientKeys {
         if (zones == null || clients == null) {
             return;
         }
-        if (zones.total() > 0 && values.has(LoadKeys.CLIENTS) && zones.total() != clients) {
+        if (zones.total() > 0 && zones.total() != clients) {
             scope.problem(
                     ProblemCode.NOT_A_NUMBER,
                     values.at(ZONES),

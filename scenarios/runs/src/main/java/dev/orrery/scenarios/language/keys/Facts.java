@@ -14,6 +14,9 @@ final class Facts {
     /** The systems, workloads and checks that the scenario may name. */
     static final Fact<Catalog> CATALOG = new Fact<>("catalog");
 
+    /** Whether the text was stored by a release with {@link dev.orrery.scenarios.language.EarlierDefaults}. */
+    static final Fact<Boolean> EARLIER_DEFAULTS = new Fact<>("earlier defaults");
+
     /** The system that runs on the servers. */
     static final Fact<SystemProvider> SYSTEM = new Fact<>("system");
 

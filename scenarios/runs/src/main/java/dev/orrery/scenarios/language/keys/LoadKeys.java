@@ -79,9 +79,10 @@ final class LoadKeys {
     static final Key<WorkloadSpec, Integer> CLIENTS = Key.<WorkloadSpec, Integer>of(
                     "clients",
                     Scalars.count(1, Load.MAX_CLIENTS),
-                    workload -> workload.load().clients(),
-                    "The number of clients, named c1, c2 and so on. Each has at most one operation in progress.")
-            .defaultValue("5")
+                    LoadKeys::clients,
+                    "A fixed number of clients, named c1, c2 and so on. Each has at most one operation in progress, so too few clients hold the rate back.")
+            .defaultDescription(
+                    "as many as the rate needs, up to 10,000; but 5 with `think`, and for locks and other workloads whose requests depend on each other")
             .examples("2", "8")
             .exampleSiblings("name: register")
             .provides((clients, scope) -> scope.provide(Facts.CLIENTS, clients));
@@ -90,8 +91,7 @@ final class LoadKeys {
                     "rate",
                     Scalars.RATE,
                     LoadKeys::rate,
-                    "The total request rate of all clients, in an open loop. If a client is still busy, its next"
-                            + " request is sent late, and the latency is measured from the intended time.")
+                    "The total request rate of all clients, in an open loop. If `clients` holds a request back, its latency is still measured from the intended time.")
             .defaultDescription("100/s (at most 10/s for critical-section), unless `think` or `stages` is given")
             .examples("20/s", "200/s")
             .exampleSiblings("name: register");
@@ -145,7 +145,8 @@ final class LoadKeys {
                     DISPATCHES,
                     LoadKeys::dispatch,
                     "The client that sends a request, with constant or poisson arrivals.")
-            .defaultDescription("own-client, but idle-client for the requests workload")
+            .defaultDescription(
+                    "a further client if `clients` is omitted; otherwise own-client, but idle-client for the requests workload")
             .examples("own-client", "idle-client")
             .exampleSiblings("name: register, rate: 50/s, arrival: poisson");
 
@@ -226,6 +227,24 @@ final class LoadKeys {
                         : stages,
                 spacing.inPairs(),
                 values.has(DISPATCH) ? values.get(DISPATCH) : isSharedByDefault(workload, spacing));
+    }
+
+    /** Makes the load elastic, unless the scenario limits its clients in some way. */
+    static WorkloadSpec withDefaultClients(WorkloadSpec workload, Values values, Scope scope) {
+        boolean isFixed = values.has(CLIENTS)
+                || workload.zones().total() > 0
+                || Boolean.FALSE.equals(values.find(DISPATCH))
+                || scope.known(Facts.EARLIER_DEFAULTS).orElse(false);
+        return !isFixed && workload.canBeElastic() && workload.load() instanceof Load.Open open
+                ? workload.withLoad(open.elastic())
+                : workload;
+    }
+
+    /** Returns the number of clients to write; null if it is the default. */
+    private static @Nullable Integer clients(WorkloadSpec workload) {
+        Load load = workload.load();
+        boolean isDefault = workload.canBeElastic() ? load.isElastic() : load.clients() == Load.DEFAULT_CLIENTS;
+        return isDefault ? null : load.clients();
     }
 
     static List<OperationId> only(Values values) {

@@ -72,7 +72,9 @@ final class ProcessFaultKeys {
                 .defaultDescription("the node is killed immediately")
                 .examples("unsynced-write", "mid-broadcast")
                 .exampleSiblings("target: {role: leader}");
-        return new FaultForm("kill", "Crashes the process. Targets that are already down are skipped.")
+        return new FaultForm(
+                        "kill",
+                        "Crashes the node. By default it loses power, so peers notice only by their timeouts. With `disk: keep`, only the process dies. Targets that are already down are skipped.")
                 .atOnce()
                 .examples("{target: {nodes: [n1]}}", "{restart-after: 500ms}")
                 .key(restart)

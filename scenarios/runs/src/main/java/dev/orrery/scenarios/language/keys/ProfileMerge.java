@@ -175,7 +175,7 @@ final class ProfileMerge {
         Mapping merged = own;
         for (Entry entry : other.entries()) {
             String key = entry.key().text();
-            YamlNode value = own.find(key);
+            YamlNode value = own.find(key.equals(ZONES) && own.find(ZONE) != null ? ZONE : key);
             if (key.equals(NODES)) {
                 merged = with(merged, nodesKey(own), inZones(own, (Mapping) entry.value()));
             } else if (value == null && !key.equals(Profile.ABOUT) && !isTooLong(key, entry.value(), own)) {

@@ -3,6 +3,7 @@ package dev.orrery.scenarios.language.keys;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.StudySpec;
+import dev.orrery.scenarios.language.EarlierDefaults;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.Problem;
 import dev.orrery.scenarios.language.ProblemCode;
@@ -118,6 +119,7 @@ public final class ScenarioReader {
             Problems found = new Problems(name);
             Scope scope = new Scope(found);
             scope.provide(Facts.CATALOG, catalog);
+            scope.provide(Facts.EARLIER_DEFAULTS, file.source().lines().stream().anyMatch(EarlierDefaults::applyTo));
             if (files != null) {
                 scope.provide(Facts.FILES, files);
             }

@@ -88,7 +88,7 @@ final class TargetKeys {
                     "target",
                     "The nodes that a fault affects, chosen when the fault starts. If you omit nodes, zone, role and"
                             + " reporter, all servers are selected. The mode determines how many of the selected"
-                            + " nodes are chosen at random. A random choice excludes a lock's resource. You can write a"
+                            + " nodes are chosen at random. A random choice excludes a lock's resource, but the mode all, which a nemesis also uses, includes it. You can write a"
                             + " node, a list of nodes, a zone, a role or a mode alone, such as `target: n1`.",
                     "faults: [{pause: {target: {…}}, at: 1s, for: 1s}]")
             .key(NODES)

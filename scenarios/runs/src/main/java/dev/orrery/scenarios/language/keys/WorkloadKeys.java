@@ -19,6 +19,7 @@ import dev.orrery.sim.random.Probability;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.time.Durations;
+import dev.orrery.sim.workload.Load;
 import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.PlannedOperation;
 import dev.orrery.sim.workload.TimedRequest;
@@ -120,8 +121,10 @@ final class WorkloadKeys {
                     "The name of the workload. `orrery list workloads` lists the available workloads.")
             .required()
             .examples("register", "register")
-            .provides((name, scope) ->
-                    scope.provide(Facts.WORKLOAD, Catalog.in(scope).workload(name)));
+            .provides((name, scope) -> {
+                scope.provide(Facts.WORKLOAD, Catalog.in(scope).workload(name));
+                scope.provide(Facts.CLIENTS, Load.DEFAULT_CLIENTS);
+            });
 
     static final Key<WorkloadSpec, Long> TIMEOUT = Key.<WorkloadSpec, Long>of(
                     "timeout",
@@ -199,7 +202,7 @@ final class WorkloadKeys {
                     Map<String, Long> mix = values.find(MIX);
                     List<PlannedOperation> planned = values.find(PlannedOperationKeys.OPERATIONS);
                     Options options = options(provider, values.get(OPTIONS), scope);
-                    return new WorkloadSpec(
+                    WorkloadSpec workload = new WorkloadSpec(
                             provider,
                             LoadKeys.load(values, provider, provider.exclusiveNanos(options)),
                             LoadKeys.only(values),
@@ -210,6 +213,7 @@ final class WorkloadKeys {
                             ClientKeys.zones(values),
                             DriverKeys.driver(values),
                             planned == null ? List.of() : planned);
+                    return LoadKeys.withDefaultClients(workload, values, scope);
                 });
     }
 

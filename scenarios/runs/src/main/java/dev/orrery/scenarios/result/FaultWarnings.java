@@ -1,0 +1,66 @@
+package dev.orrery.scenarios.result;
+
+import dev.orrery.sim.check.Counted;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The warnings of many runs: for each fault and setting of a scenario, the number of runs that warned about it. */
+public final class FaultWarnings {
+    /** Chooses the warning to keep, so that the order of the runs does not matter. "Never fired" must hold for every run. */
+    private static final Comparator<FaultWarning> PREFERRED =
+            Comparator.comparing((FaultWarning warning) -> !warning.fired()).thenComparing(FaultWarning::reason);
+
+    /** Sorts shorter keys first, so that {@code faults.9} comes before {@code faults.10}. */
+    private final Map<String, Row> rows =
+            new TreeMap<>(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
+
+    /**
+     * The warnings about one fault.
+     *
+     * @param warning the warning of one of the runs
+     * @param runs the number of runs with a warning about this fault
+     */
+    public record Row(FaultWarning warning, long runs) {}
+
+    /** Adds the warnings of one run. */
+    public void add(List<FaultWarning> warnings) {
+        warnings.forEach(warning -> add(new Row(warning, 1)));
+    }
+
+    /** Adds the warnings of other runs about one key. */
+    public void add(Row row) {
+        rows.merge(
+                row.warning().key(),
+                row,
+                (one, other) -> new Row(
+                        PREFERRED.compare(one.warning(), other.warning()) <= 0 ? one.warning() : other.warning(),
+                        one.runs() + other.runs()));
+    }
+
+    /** Returns a row for each key. */
+    public List<Row> rows() {
+        return List.copyOf(rows.values());
+    }
+
+    /** Returns the warnings about faults that applied to every run, given the number of runs. */
+    public List<FaultWarning> inAll(long runs) {
+        return rows.values().stream()
+                .filter(row -> row.runs() == runs && row.warning().topic() == FaultWarning.Topic.FAULT)
+                .map(Row::warning)
+                .toList();
+    }
+
+    /** Returns the lines for the verdict on a number of runs: the settings that changed any run, and the faults that affected no run. */
+    public List<String> lines(long runs) {
+        Stream<String> settings = rows.values().stream()
+                .filter(row -> row.warning().topic() == FaultWarning.Topic.SETTING)
+                .map(row -> "in " + Counted.grouped(row.runs()) + " of " + Counted.of(runs, "seed")
+                        + (row.runs() > 1 ? ", for example: " : ", ")
+                        + row.warning().text());
+        return Stream.concat(settings, inAll(runs).stream().map(FaultWarning::textForAllSeeds))
+                .toList();
+    }
+}

@@ -1,0 +1,138 @@
+package dev.orrery.scenarios.run;
+
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.WorkloadSpec;
+import dev.orrery.scenarios.result.FaultWarning;
+import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.fault.PlannedFault;
+import dev.orrery.sim.fault.ProcessFault;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.request.Request;
+import dev.orrery.sim.request.RequestLedger;
+import dev.orrery.sim.schedule.Schedule;
+import dev.orrery.sim.time.Durations;
+import dev.orrery.sim.workload.Load;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The warnings about settings, often defaults, that made a run differ from the experiment that its scenario seems to describe. */
+final class SettingWarnings {
+    /** The wait for a busy client from which a request counts as held back, in nanoseconds. */
+    private static final long MIN_WAIT = 1_000_000;
+
+    private static final String POOL = "workload.driver.max-pool-size";
+
+    private SettingWarnings() {}
+
+    static List<FaultWarning> of(Scenario scenario, RunSetup setup, RequestLedger ledger, Verdict verdict) {
+        List<FaultWarning> warnings = new ArrayList<>();
+        heldBackLoad(scenario, ledger, setup.clients().size()).ifPresent(warnings::add);
+        setup.faults().prolonged().stream()
+                .limit(1)
+                .forEach(fault -> warnings.add(FaultWarning.ofSetting(
+                        "heal.core",
+                        "the " + fault.planned().fault().kind() + " at " + Durations.brief(fault.at())
+                                + " never ended, because the heal covered only "
+                                + setup.faults().core().stream()
+                                        .map(NodeId::name)
+                                        .collect(Collectors.joining(", "))
+                                + ": to restart and reconnect every server, set 'heal.core: all'")));
+        outsideTheZones(scenario, setup).ifPresent(warnings::add);
+        if (verdict == Verdict.PASS) {
+            slowWithoutCpu(scenario).ifPresent(warnings::add);
+            setup.cluster()
+                    .safeguards()
+                    .forEach((option, what) -> warnings.add(FaultWarning.ofSetting("system.options." + option, what)));
+        }
+        return warnings;
+    }
+
+    /** Warns if busy clients delayed more than 1% of the requests, which can move the p99, or any request for its whole timeout. */
+    private static Optional<FaultWarning> heldBackLoad(Scenario scenario, RequestLedger ledger, int clients) {
+        WorkloadSpec workload = scenario.workload();
+        boolean hasRate = workload.canBeElastic()
+                || !(workload.provider().setsOwnPace()
+                        || workload.provider().ignoredKeys().contains("rate"));
+        int pool = workload.driver().maxPoolSize();
+        boolean isPooled = pool > 0 && pool < clients;
+        boolean isLimited = isPooled || !workload.load().isElastic() || clients == Load.MAX_ELASTIC_CLIENTS;
+        if (!hasRate || !isLimited || !(workload.load() instanceof Load.Open)) {
+            return Optional.empty();
+        }
+        Map<String, Long> busyUntil = new HashMap<>();
+        long due = 0;
+        long held = 0;
+        long longest = 0;
+        for (Request request : ledger.between(0, ledger.until()).due()) {
+            long blockedUntil = isPooled ? request.sentAt() : busyUntil.getOrDefault(request.client(), 0L);
+            long wait = Math.min(request.sentAt(), blockedUntil) - request.dueAt();
+            busyUntil.merge(request.client(), request.endedAt(), Math::max);
+            if (request.dueAt() >= ledger.from()) {
+                due += request.count();
+                held += wait > MIN_WAIT ? Math.max(1, request.count()) : 0;
+                longest = Math.max(longest, wait);
+            }
+        }
+        if (100 * held <= due && longest <= workload.timeout()) {
+            return Optional.empty();
+        }
+        String what = " held the load back, and delayed " + Counted.grouped(held) + " of " + Counted.of(due, "request")
+                + " by up to " + Durations.brief(longest) + ": ";
+        return Optional.of(
+                isPooled
+                        ? FaultWarning.ofSetting(
+                                POOL, "a pool of " + Counted.of(pool, "connection") + what + "raise '" + POOL + "'")
+                        : FaultWarning.ofSetting(
+                                "workload.clients", Counted.of(clients, "client") + what + advice(scenario)));
+    }
+
+    private static String advice(Scenario scenario) {
+        WorkloadSpec workload = scenario.workload();
+        if (workload.zones().total() > 0) {
+            return "raise the numbers in 'workload.zones'";
+        } else if (workload.load().isElastic()) {
+            return "set a higher 'workload.clients'";
+        }
+        return workload.canBeElastic() && scenario.schedule().equals(Schedule.TIME)
+                ? "omit or raise 'workload.clients'"
+                : "each of 'workload.clients' sends one request at a time";
+    }
+
+    private static Optional<FaultWarning> slowWithoutCpu(Scenario scenario) {
+        for (PlannedFault planned : scenario.faults().faults()) {
+            if (scenario.cpu().isEmpty()
+                    && planned.fault().action() instanceof ProcessFault.Slow slow
+                    && slow.cost() == ProcessFault.Slow.COST) {
+                return Optional.of(FaultWarning.ofSetting(
+                        "cpu",
+                        "without 'cpu', a node that is " + slow.factor() + " times slower takes just "
+                                + Durations.brief(slow.factor() * slow.cost())
+                                + " per message: set 'cpu.service-time', or the fault's 'cost'"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Warns if the protocol runs through a service, such as a proxy, to which no distance applies. */
+    private static Optional<FaultWarning> outsideTheZones(Scenario scenario, RunSetup setup) {
+        if (scenario.network().distances().isEmpty()) {
+            return Optional.empty();
+        }
+        Set<String> services = setup.cluster().services().keySet();
+        return setup.simulation().nodes().stream()
+                .filter(node ->
+                        services.contains(node.name()) && setup.cluster().takesPart(node))
+                .findFirst()
+                .map(
+                        node -> FaultWarning.ofSetting(
+                                "network.distances",
+                                node
+                                        + " is in no zone, so 'network.distances' does not apply to its messages: to put a server further away, add a 'delay' fault"));
+    }
+}
