@@ -25,11 +25,12 @@ function testName(name) {
 function javaTest(name, { scenario, result }) {
   // A trial without the key would get random faults.
   const keys = scenario + (/^faults:/m.test(scenario) ? "" : "faults: []\n");
+  // The Javadoc is an expression, because the build removes lines that look like comments.
   return `import dev.orrery.junit.Trial;
 import dev.orrery.sim.random.Seed;
 import org.junit.jupiter.api.Test;
 
-/** Needs dev.orrery:orrery-junit. */
+${"/** Needs dev.orrery:orrery-junit. */"}
 class ${testName(name)} {
     @Test
     void allChecksHold() {

@@ -15,7 +15,13 @@ public final class RecordReflection implements ReflectionPolicy {
 
     /** The packages whose records describe or judge a run. They are never in a message or a node's state, and would enlarge the download. */
     private static final List<String> WITHOUT_REFLECTION = List.of(
-            "dev.orrery.scenarios.", "dev.orrery.sim.exhibit.", "dev.orrery.sim.fault.", "dev.orrery.sim.request.");
+            "dev.orrery.scenarios.",
+            "dev.orrery.sim.check.explain.",
+            "dev.orrery.sim.check.transaction.dependency.",
+            "dev.orrery.sim.check.unambiguous.",
+            "dev.orrery.sim.exhibit.",
+            "dev.orrery.sim.fault.",
+            "dev.orrery.sim.request.");
 
     @Override
     public Collection<IntrospectMember> classAccessibleMembers(IntrospectClass<?> type) {

@@ -43,6 +43,11 @@ public final class Bundle {
                 .collect(Collectors.joining("\n"));
     }
 
+    /** Removes the comments that fill whole lines of a script, which readers of the site need not download. */
+    static String withoutComments(String script) {
+        return script.replaceAll("(?m)^ *(//.*|/\\*\\*(?>(?s:.*?)\\*/))\n", "");
+    }
+
     /** Returns a template with a text in each place, such as {@code {{title}}}. Places without a text stay. */
     static String fill(String template, Map<String, String> parts) {
         return PLACE.matcher(text(template))

@@ -14,7 +14,7 @@ import java.util.zip.GZIPOutputStream;
  * @param forOldBrowsers a script with the program as JavaScript, for browsers without WebAssembly GC
  */
 public record CompiledEngine(String module, String forOldBrowsers) {
-    private static final int BLOCK_BYTES = 32_768;
+    private static final int BLOCK_BYTES = 16_384;
 
     /** Packs the compiler's output. */
     public static CompiledEngine of(byte[] webAssembly, byte[] javaScript) throws IOException {

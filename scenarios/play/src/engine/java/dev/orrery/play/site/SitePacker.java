@@ -50,7 +50,7 @@ public final class SitePacker {
                 .add(engine.addressForOldBrowsers());
         // A script, since a page that is opened from a file cannot fetch anything else.
         common.put("engine", add("engine.js", "\"use strict\";\nengine.load(..." + parts + ");\n"));
-        common.put("script", add("site.js", Bundle.scripts(SOURCES + "scripts.txt")));
+        common.put("script", add("site.js", Bundle.withoutComments(Bundle.scripts(SOURCES + "scripts.txt"))));
         common.put("policy", CompiledEngine.policy());
         common.put("style", StyleSheet.text() + Bundle.text(SOURCES + "site.css"));
         common.put("version", Version.current().stamp());
