@@ -30,6 +30,10 @@ final class Elections {
         watch.ensureRunning();
     }
 
+    boolean isTimerRunning() {
+        return watch.isRunning();
+    }
+
     void heardFrom(NodeId leader) {
         watch.heardFrom(leader);
     }

@@ -188,7 +188,8 @@ public final class RaftServer implements Process, RaftState, TrackedProcess {
     private void electionTimeout() {
         if (blockingStorage.isBlocked()) {
             blockingStorage.defer(this::electionTimeout);
-        } else if (role != null) {
+        } else if (role != null && !elections.isTimerRunning()) {
+            // A deferred timeout is outdated if an earlier event, such as a heartbeat, has restarted the timer.
             role.electionTimeout();
             blockingStorage.flush();
         }

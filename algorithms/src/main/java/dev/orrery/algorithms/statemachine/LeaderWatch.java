@@ -48,6 +48,11 @@ public final class LeaderWatch {
         }
     }
 
+    /** Whether the timeout was started and has not elapsed yet. */
+    public boolean isRunning() {
+        return timer.isSet();
+    }
+
     /** Records a message from a leader, and restarts the timeout. */
     public void heardFrom(NodeId leader) {
         lastLeader = leader;

@@ -1,0 +1,45 @@
+package dev.orrery.scenarios.library;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.run.RunOptions;
+import dev.orrery.scenarios.run.Runs;
+import dev.orrery.scenarios.run.Subject;
+import dev.orrery.sim.random.Seed;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Scenarios that exposed real bugs in the replication protocols. */
+final class ConsensusRegressionTest {
+
+    /** Asserts that a scenario passes, and that each of its faults has an effect. */
+    private static void assertPasses(long seed, String scenario) throws IOException {
+        String text = "name: regression\n" + scenario;
+        ScenarioReader.Reading reading = ScenarioReader.read("regression", text);
+        assertNotNull(reading.scenario(), reading.problems()::toString);
+        RunResult result = Runs.run(Subject.of(reading.scenario(), text), new Seed(seed), RunOptions.LEAN)
+                .result();
+        assertTrue(result.outcome().expected(), () -> "seed " + seed + ": " + result.outcome());
+        assertEquals(List.of(), result.plan().warnings(), "seed " + seed);
+    }
+
+    @Test
+    void deferredElectionTimeoutDoesNotBreakALease() throws IOException {
+        assertPasses(1, """
+                system: {name: raft-kv, nodes: 3, options: {election-timeout: 150ms..165ms, heartbeat: 100ms, reads: lease, lease: 145ms, leader-stickiness: true, async-storage: false, group-commit: true}}
+                duration: 1s
+                workload: {name: register, clients: 12, think: 10ms, keys: 1, mix: {read: 4, write: 1}, timeout: 10ms}
+                faults:
+                  - {transfer-leadership: {target: n1}, at: 400ms}
+                  - {disk-stall: {target: n2}, at: 610ms, for: 180ms}
+                  - {partition: {between: [n1, n3]}, at: 620ms, for: 370ms}
+                  - {partition: {target: n1, direction: from}, at: 740ms, for: 250ms}
+                  - {partition: {target: n1, direction: to}, at: 795ms, for: 195ms}
+                """);
+    }
+}
