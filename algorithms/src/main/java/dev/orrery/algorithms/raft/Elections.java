@@ -93,7 +93,7 @@ final class Elections {
         if (membership.current().isVoter(server.self())) {
             return true;
         }
-        boolean mayBeNeeded = membership.at(server.commitIndex()).isVoter(server.self());
+        boolean mayBeNeeded = membership.lastCommitted(server.commitIndex()).isVoter(server.self());
         if (mayBeNeeded) {
             server.sometimes("a server stands for election during its own removal");
         }

@@ -1,6 +1,7 @@
 package dev.orrery.algorithms.raft;
 
 import dev.orrery.algorithms.statemachine.Members;
+import dev.orrery.sim.node.NodeId;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,19 @@ final class Membership {
     /** The index of the entry with the configuration in force; 0 if it is the initial one or only in a snapshot. */
     long currentIndex() {
         return persistent.log().lastConfiguration(persistent.log().lastIndex());
+    }
+
+    /**
+     * Returns the latest configuration that is known to be committed. A restart loses the commit index, but a leader appends a
+     * configuration only after the previous configuration is committed.
+     */
+    Configuration lastCommitted(long commitIndex) {
+        return at(Math.max(commitIndex, currentIndex() - 1));
+    }
+
+    /** Whether the latest configuration in the log takes a server's vote away. */
+    boolean removes(NodeId server) {
+        return at(currentIndex() - 1).isVoter(server) && !current().voters().contains(server);
     }
 
     /** Returns the latest configuration up to an index, which must not lie before the snapshot's last entry. */

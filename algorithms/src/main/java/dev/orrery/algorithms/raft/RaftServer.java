@@ -181,6 +181,11 @@ public final class RaftServer implements Process, RaftState, TrackedProcess {
     }
 
     @Override
+    public boolean hasStarted(String command, NodeId subject) {
+        return role != null && command.equals("remove-node") && membership.removes(subject);
+    }
+
+    @Override
     public @Nullable String refusal(String command, NodeId subject) {
         return role == null ? null : role.refusal(command, subject);
     }

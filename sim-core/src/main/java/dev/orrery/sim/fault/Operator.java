@@ -64,6 +64,7 @@ final class Operator {
         private boolean isHandled;
 
         private boolean isFinallyRefused;
+        private boolean wasStarted;
 
         Command(String name, NodeId subject, int fault) {
             this.name = name;
@@ -72,6 +73,7 @@ final class Operator {
         }
 
         void give() {
+            wasStarted = attempts > 0 && isStarted();
             if (context.isHealed()) {
                 return;
             }
@@ -87,6 +89,14 @@ final class Operator {
             } else if (attempts < MAX_ATTEMPTS) {
                 context.agenda.continueFault(fault, context.simulation.now() + RETRY_NANOS, this::give);
             }
+        }
+
+        /** Returns whether the command has had an effect, even if no server has completed it. */
+        private boolean isStarted() {
+            return wasStarted
+                    || servers().stream()
+                            .map(context.simulation::process)
+                            .anyMatch(process -> process != null && process.hasStarted(name, subject));
         }
 
         /** Counts the refusal of the latest attempt; returns whether there was one. */
@@ -119,10 +129,10 @@ final class Operator {
             return problem == null || isPending ? null : "f" + fault + ": " + problem;
         }
 
-        /** Returns why the command has not been carried out so far; null if it has. */
+        /** Returns why the command has not been started or carried out so far; null if it has. */
         @Nullable
         String whyNotCarriedOut() {
-            if (isHandled && !isFinallyRefused) {
+            if (isHandled ? !isFinallyRefused : isStarted()) {
                 return null;
             }
             String latest = isHandled ? null : refusal();

@@ -97,6 +97,11 @@ public interface Process {
         return false;
     }
 
+    /** Returns whether an operator command has had an effect on this process, even if {@link #operate} has not returned true yet. */
+    default boolean hasStarted(String command, NodeId subject) {
+        return false;
+    }
+
     /**
      * Returns the reason why this process rejected the latest command of this kind about a node, as a clause such as
      * {@code it is the last server}; null if it did not.

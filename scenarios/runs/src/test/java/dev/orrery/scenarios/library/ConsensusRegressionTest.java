@@ -42,4 +42,20 @@ final class ConsensusRegressionTest {
                   - {partition: {target: n1, direction: to}, at: 795ms, for: 195ms}
                 """);
     }
+
+    @Test
+    void restartedServerStandsForElectionDuringItsOwnRemoval() throws IOException {
+        assertPasses(1, """
+                system: {name: raft-kv, nodes: 1}
+                duration: 15s
+                workload: {name: register, clients: 2, rate: 10/s}
+                faults:
+                  - {add-node: {name: n2}, at: 1s}
+                  - {transfer-leadership: {target: n2}, at: 2s}
+                  - {kill: {target: n1, restart-after: 500ms}, at: 2999ms}
+                  - {remove-node: {target: n2, leave-after: 1h}, at: 3s}
+                  - {kill: {target: n2, restart-after: 100ms}, at: 3100ms}
+                heal: {at: 4s, core: all, converge-within: 10s}
+                """);
+    }
 }
