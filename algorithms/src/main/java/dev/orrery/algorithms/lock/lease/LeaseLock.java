@@ -110,7 +110,7 @@ final class LeaseLock extends LockClient {
 
     private void fail(String why) {
         poll.cancel();
-        delete();
+        delete(lease, acquisition);
         pending.failed(why);
     }
 
@@ -128,13 +128,11 @@ final class LeaseLock extends LockClient {
         });
     }
 
-    /** Deletes the key, and repeats that until it is confirmed: the lease stays alive, and the key would block all other clients. */
-    private void delete() {
-        Long under = lease;
-        long given = acquisition;
+    /** Deletes an acquisition's key, and retries until that is confirmed: the lease stays alive, and the key would block all other clients. */
+    private void delete(Long under, long given) {
         table.send(LeaseTable.DELETE, under, given, patienceNanos, (sentAt, answer) -> {
             if (answer == CommandClient.UNANSWERED && under.equals(session.id()) && given == acquisition) {
-                delete();
+                delete(under, given);
             }
         });
     }
@@ -155,9 +153,11 @@ final class LeaseLock extends LockClient {
     protected void releaseHeld(long timeoutNanos, Attempt attempt) {
         held = false;
         Attempt release = deadline.begin(timeoutNanos, attempt);
-        table.send(LeaseTable.DELETE, lease, acquisition, timeoutNanos, (sentAt, answer) -> {
+        Long under = lease;
+        long released = acquisition;
+        table.send(LeaseTable.DELETE, under, released, timeoutNanos, (sentAt, answer) -> {
             if (answer == CommandClient.UNANSWERED) {
-                delete();
+                delete(under, released);
             } else {
                 release.succeeded(createRevision);
             }
@@ -168,7 +168,7 @@ final class LeaseLock extends LockClient {
     protected void expire() {
         if (held) {
             held = false;
-            delete();
+            delete(lease, acquisition);
             lost.run();
         }
     }

@@ -1,0 +1,22 @@
+package dev.orrery.scenarios.library;
+
+import static dev.orrery.scenarios.library.InlineScenarios.assertPasses;
+
+import org.junit.jupiter.api.Test;
+
+/** Scenarios that exposed bugs in the locks. */
+final class LockRegressionTest {
+    @Test
+    void retriedReleaseKeepsTheKeyOfANewerAcquisition() {
+        assertPasses(0, """
+                name: late-release
+                system: {name: raft-lease-lock, servers: 3, options: {lease: 60s}}
+                duration: 13s
+                workload: {name: scheduled-job, clients: 2, timeout: 1s, options: {period: 5s, length: 3s, max-hold: 1500ms}}
+                faults:
+                  - {clock-jump: {target: c2, by: -1s}, at: 1s}
+                  - {partition: {between: [holder, servers]}, at: 6400ms, for: 4100ms}
+                checks: [mutual-exclusion]
+                """);
+    }
+}
