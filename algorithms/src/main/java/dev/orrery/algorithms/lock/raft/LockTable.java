@@ -91,7 +91,7 @@ public final class LockTable implements StateMachine {
             known = null;
         }
         if (known == null) {
-            if (!waits && queue.size() >= permits) {
+            if (!waits && queue.size() >= grantable()) {
                 return WAITS;
             }
             queue.put(session, new Place(acquisition, now, WAITS));
@@ -135,9 +135,14 @@ public final class LockTable implements StateMachine {
         grant();
     }
 
+    /** Returns the number of places at the head of the queue that may be granted the lock now. */
+    private int grantable() {
+        return now < restsUntil ? 0 : permits;
+    }
+
     /** Grants the lock to the first sessions in the queue. */
     private void grant() {
-        int free = now < restsUntil ? 0 : permits;
+        int free = grantable();
         for (Map.Entry<Long, Place> each : queue.entrySet()) {
             if (free-- == 0) {
                 return;

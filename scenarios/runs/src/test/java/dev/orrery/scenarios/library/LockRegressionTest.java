@@ -19,4 +19,17 @@ final class LockRegressionTest {
                 checks: [mutual-exclusion]
                 """);
     }
+
+    @Test
+    void failedTryDuringTheLockDelayLeavesNoEntry() {
+        assertPasses(1, """
+                name: try-during-delay
+                system: {name: raft-lock, servers: 3, options: {lease: 15s, lock-delay: 15s}}
+                duration: 3m
+                workload: {name: scheduled-job, clients: 3, options: {period: 30s, length: 1s}}
+                faults:
+                  - {kill: {target: holder, restart-after: 1s}, when: {event: lock-acquired, after: 3ms}}
+                thresholds: {missed-periods: "<= 2"}
+                """);
+    }
 }
