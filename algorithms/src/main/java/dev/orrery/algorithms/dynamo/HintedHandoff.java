@@ -41,7 +41,7 @@ final class HintedHandoff {
     }
 
     private void offer(Hinted hint) {
-        if (replica.host.clock().monotonic() - hint.since() > replica.options.tombstoneGrace()) {
+        if (replica.hasExpired(hint)) {
             replica.journal.add(new HandedOff(hint.home(), hint.object().key()));
             return;
         }

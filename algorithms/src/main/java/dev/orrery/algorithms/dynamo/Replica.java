@@ -78,8 +78,22 @@ final class Replica {
 
     /** Returns the siblings of a key, as an owner or from hints. */
     Siblings known(String key) {
-        Siblings own = keyspace().get(key);
-        return storage.hints().isEmpty() ? own : own.merge(storage.hinted(key));
+        Siblings known = keyspace().get(key);
+        for (NodeId home : storage.hints().keySet()) {
+            Hinted hint = liveHint(home, key);
+            known = hint == null ? known : known.merge(hint.object().siblings());
+        }
+        return known;
+    }
+
+    private @Nullable Hinted liveHint(NodeId home, String key) {
+        Hinted hint = storage.hint(home, key);
+        return hint == null || hasExpired(hint) ? null : hint;
+    }
+
+    /** Returns whether a hint is so old that its key may have been deleted, and the tombstone dropped. */
+    boolean hasExpired(Hinted hint) {
+        return host.clock().monotonic() - hint.since() > options.tombstoneGrace();
     }
 
     /** Applies a write as its coordinator: the new version replaces those that the client had read, and the rest stay siblings. */
@@ -124,7 +138,7 @@ final class Replica {
 
     /** Stores a hint for another server. */
     void keepFor(NodeId home, KeyedObject object) {
-        Hinted earlier = storage.hint(home, object.key());
+        Hinted earlier = liveHint(home, object.key());
         JournalRecord hint = earlier == null
                 ? new Hinted(home, object, host.clock().monotonic())
                 : new Hinted(

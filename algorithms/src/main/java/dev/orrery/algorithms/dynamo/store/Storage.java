@@ -163,7 +163,7 @@ public final class Storage {
     }
 
     /** Returns the siblings of a key in all hints. */
-    public Siblings hinted(String key) {
+    private Siblings hinted(String key) {
         Siblings known = Siblings.UNKNOWN;
         for (SortedMap<String, Hinted> waiting : hints.values()) {
             Hinted hint = waiting.get(key);
