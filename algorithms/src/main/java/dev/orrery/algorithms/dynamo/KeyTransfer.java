@@ -31,6 +31,10 @@ import java.util.function.BooleanSupplier;
  */
 final class KeyTransfer {
     private static final long RETRY_NANOS = 10_000_000;
+    private static final long MAX_RETRY_NANOS = 1_000_000_000;
+
+    /** The number of retries before the delay starts to double. A source usually needs only a moment to adopt the view. */
+    private static final int QUICK_RETRIES = 10;
 
     private final Replica replica;
     private final Membership membership;
@@ -170,6 +174,8 @@ final class KeyTransfer {
         private final NodeId node;
         private final Quorum quorum;
         private String after = "";
+        private int retries;
+        private long retryNanos;
 
         Source(NodeId node, Quorum quorum) {
             this.node = node;
@@ -201,6 +207,7 @@ final class KeyTransfer {
         }
 
         private void take(Batch batch) {
+            retries = 0;
             batch.objects().forEach(replica::store);
             if (batch.more()) {
                 replica.host.sometimes("a partition moves in several batches");
@@ -225,7 +232,8 @@ final class KeyTransfer {
         }
 
         private void retryLater() {
-            replica.host.after("fetch-again", RETRY_NANOS, this::send);
+            retryNanos = ++retries <= QUICK_RETRIES ? RETRY_NANOS : Math.min(2 * retryNanos, MAX_RETRY_NANOS);
+            replica.host.after("fetch-again", retryNanos, this::send);
         }
     }
 }

@@ -1,7 +1,9 @@
 package dev.orrery.scenarios.library;
 
 import static dev.orrery.scenarios.library.InlineScenarios.assertPasses;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.scenarios.result.RunResult;
 import org.junit.jupiter.api.Test;
 
 /** Scenarios that exposed bugs in the store on the hash ring. */
@@ -16,5 +18,18 @@ final class RingRegressionTest {
                 faults:
                   - {kill: {target: n3, restart-after: 2s}, at: 100ms}
                 """);
+    }
+
+    @Test
+    void wipedRingBacksOff() {
+        RunResult result = InlineScenarios.run(1, """
+                name: wiped-ring
+                system: {name: dynamo-kv, nodes: 3, options: {partitions: 8}}
+                duration: 10s
+                workload: {name: mv-register, clients: 1, rate: 1/s}
+                faults: [{kill: {target: all, disk: wipe, restart-after: 100ms}, at: 100ms}]
+                """);
+        long events = result.extent().events();
+        assertTrue(events < 20_000, "seed 1: " + events);
     }
 }
