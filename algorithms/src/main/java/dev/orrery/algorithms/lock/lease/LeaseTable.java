@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>revoke<td>none<td>1; lease and key are deleted
  * <tr><td>put<td>the number of the acquisition<td>the creation revision of its key; negative if older keys exist, 0 if the lease
  *     does not exist
- * <tr><td>delete<td>the number of the acquisition<td>1; its key is deleted
+ * <tr><td>delete<td>the number of the acquisition<td>1; its key, or an earlier acquisition's key, is deleted
  * <tr><td>get<td>the number of the acquisition<td>the creation revision of its key, 0 if it does not exist
  * <tr><td>older<td>a revision<td>the number of keys created before it
  * <tr><td>alive<td>none<td>1 if the lease exists, else 0; the leader renews it
@@ -79,7 +79,9 @@ final class LeaseTable implements StateMachine {
             }
             case PUT -> put(lease, number);
             case DELETE -> {
-                if (created(lease, number) != 0) {
+                // A client stops retrying a deletion when it starts its next acquisition.
+                Key known = keys.get(lease);
+                if (known != null && known.acquisition() <= number) {
                     keys.remove(lease);
                 }
                 yield YES;

@@ -32,4 +32,18 @@ final class LockRegressionTest {
                 thresholds: {missed-periods: "<= 2"}
                 """);
     }
+
+    @Test
+    void failedAcquisitionDeletesTheKeyOfAnUnconfirmedRelease() {
+        assertPasses(1, """
+                name: orphaned-key
+                system: {name: raft-lease-lock, servers: 3, options: {lease: 60s, renewal-interval: 500ms}}
+                duration: 18s
+                workload: {name: scheduled-job, clients: 2, timeout: 1s, options: {period: 5s, length: 1s}}
+                faults:
+                  - {clock-jump: {target: c2, by: -3s}, at: 1s}
+                  - {partition: {between: [c1, servers]}, at: 5500ms, for: 7s}
+                thresholds: {missed-periods: "<= 0"}
+                """);
+    }
 }
