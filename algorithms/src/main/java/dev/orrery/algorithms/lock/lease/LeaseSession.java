@@ -102,11 +102,13 @@ final class LeaseSession {
             if (lease.equals(id) && isOpen()) {
                 if (answer == 0) {
                     leaseTimer.expire();
-                } else {
+                } else if (answer > 0) {
                     keepAliveTimer.set(terms.keepAliveInterval());
-                    if (answer > 0) {
-                        leaseTimer.extendTo(sentAt + terms.validity());
-                    }
+                    leaseTimer.extendTo(sentAt + terms.validity());
+                } else {
+                    // Another whole interval after the timeout would use up the lease.
+                    long waited = host.clock().monotonic() - sentAt;
+                    keepAliveTimer.set(Math.max(0, terms.keepAliveInterval() - waited));
                 }
             }
             then.accept(answer);

@@ -46,4 +46,16 @@ final class LockRegressionTest {
                 thresholds: {missed-periods: "<= 0"}
                 """);
     }
+
+    @Test
+    void holderRetriesAKeepAliveUntilItsLeaseExpires() {
+        assertPasses(1, """
+                name: short-outage
+                system: {name: raft-lease-lock, servers: 3, options: {lease: 9s}}
+                duration: 12s
+                workload: {name: leader-election, clients: 2}
+                faults: [{partition: {between: [holder, servers]}, at: 3s, for: 4s}]
+                thresholds: {needless-losses: "<= 0"}
+                """);
+    }
 }
