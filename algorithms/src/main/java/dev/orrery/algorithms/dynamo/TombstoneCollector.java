@@ -73,8 +73,7 @@ final class TombstoneCollector {
             others.forEach(other ->
                     replica.host.send(other, new Forget(replica.ownership().epoch(), deleted)));
         } else if (graceIsOver && removal.storedBy.containsAll(others)) {
-            removal.isEverywhere = true;
-            removal.since = now;
+            storeLocally(removal, now);
         } else if (graceIsOver) {
             for (NodeId other : others) {
                 if (!removal.storedBy.contains(other) && !replica.suspects(other)) {
@@ -82,6 +81,14 @@ final class TombstoneCollector {
                 }
             }
         }
+    }
+
+    /** Waits for this server's own disk, from which a crash would otherwise bring the value back. */
+    private void storeLocally(Removal removal, long now) {
+        replica.whenStored(() -> {
+            removal.isEverywhere = true;
+            removal.since = now;
+        });
     }
 
     private void sendTombstone(NodeId owner, KeyedObject deleted, Removal removal) {

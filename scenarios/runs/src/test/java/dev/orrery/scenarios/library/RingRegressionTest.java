@@ -32,4 +32,17 @@ final class RingRegressionTest {
         long events = result.extent().events();
         assertTrue(events < 20_000, "seed 1: " + events);
     }
+
+    @Test
+    void tombstoneStaysUntilItsCollectorHasSyncedIt() {
+        assertPasses(1, """
+                name: unsynced-tombstone
+                system: {name: dynamo-kv, nodes: 3, options: {tombstone-grace: 500ms, anti-entropy-every: 200ms, partitions: 8}}
+                duration: 8s
+                workload: {name: mv-register, clients: 3, rate: 60/s, keys: 60, mix: {read: 1, write: 1, delete: 1}}
+                faults:
+                  - {disk-stall: {target: n3}, at: 2s, for: 4s}
+                  - {kill: {target: n3, disk: lose-unsynced, restart-after: 200ms}, at: 5900ms}
+                """);
+    }
 }
