@@ -24,6 +24,9 @@ final class TombstoneCollector {
     private final Replica replica;
     private final SortedMap<String, Removal> removals = new TreeMap<>();
 
+    /** The epoch of all removals. Under another view, an owner may have lost a tombstone that it acknowledged. */
+    private long epoch;
+
     /** The progress of the removal of one tombstone. */
     private static final class Removal {
         private final Siblings tombstone;
@@ -45,6 +48,10 @@ final class TombstoneCollector {
     }
 
     void collect() {
+        if (epoch != replica.ownership().epoch()) {
+            epoch = replica.ownership().epoch();
+            removals.clear();
+        }
         long now = replica.host.clock().monotonic();
         for (int partition = 0; partition < replica.options.partitions(); partition++) {
             if (replica.serves(partition)) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -321,5 +322,38 @@ final class DynamoKvTest {
         assertEquals(
                 "read-quorum: 4 exceeds the 3 replicas of a key",
                 provider.objection(5, Options.of(provider.options(), chosen)));
+    }
+
+    @Test
+    void tombstoneStaysForAnOwnerThatLostItsDiskAfterAcknowledgingIt() {
+        DynamoRun run = new DynamoRun(1, 3, "tombstone-grace", "1s", "partitions", "1");
+        NodeId wiped = run.servers.get(1);
+        NodeId outdated = run.servers.get(2);
+        run.script(SECOND, "write", "delete", "read");
+        runUntil(run, () -> run.server(outdated).storage().keyspace().keys(0) == 1);
+        run.cutOff(outdated);
+        run.simulation.runUntil(8 * SECOND);
+        assertEquals(2, run.tombstones());
+        // The wiped server fetches the value, and is then partitioned before it can fetch the tombstone.
+        run.cutOff(wiped, outdated);
+        run.simulation.kill(wiped, CrashPolicy.WIPE);
+        run.simulation.restart(wiped);
+        run.simulation.runUntil(9 * SECOND);
+        run.cutOff(wiped);
+        run.simulation.runUntil(14 * SECOND);
+        run.simulation.healNetwork();
+        run.simulation.runUntil(17 * SECOND);
+        assertEquals(0, run.server(wiped).storage().keyspace().keys(0), "seed 1");
+    }
+
+    private static void runUntil(DynamoRun run, BooleanSupplier condition) {
+        long end = run.simulation.now() + 5 * SECOND;
+        for (long time = run.simulation.now(); time < end; time += MS / 100) {
+            run.simulation.runUntil(time + 1);
+            if (condition.getAsBoolean()) {
+                return;
+            }
+        }
+        throw new AssertionError("the condition was not met within 5 s");
     }
 }
