@@ -356,4 +356,18 @@ final class DynamoKvTest {
         }
         throw new AssertionError("the condition was not met within 5 s");
     }
+
+    @Test
+    void membershipChangeSurvivesACrashOfTheServerThatAcceptedIt() {
+        DynamoRun run = new DynamoRun(1, 4, "partitions", "8");
+        NodeId first = run.servers.get(0);
+        run.simulation.runUntil(SECOND);
+        run.cutOff(first);
+        assertTrue(run.simulation.operate(first, "remove-node", run.servers.get(3)));
+        run.simulation.kill(first, CrashPolicy.LOSE_UNSYNCED);
+        run.simulation.restart(first);
+        run.simulation.healNetwork();
+        run.simulation.runUntil(3 * SECOND);
+        assertEquals(2, run.server(run.servers.get(1)).storage().ownership().epoch(), "seed 1");
+    }
 }
