@@ -35,7 +35,7 @@ final class HintedHandoff {
                 List.copyOf(replica.storage.hints().values())) {
             List<Hinted> hints = new ArrayList<>(waiting.values());
             // An owner that is considered down gets a single hint, to see whether it is back.
-            int most = replica.suspects(hints.get(0).home()) ? 1 : replica.options.batch();
+            int most = replica.suspects(owner(hints.get(0))) ? 1 : replica.options.batch();
             hints.subList(0, Math.min(most, hints.size())).forEach(this::offer);
         }
     }

@@ -1,6 +1,7 @@
 package dev.orrery.algorithms.dynamo.kv;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.algorithms.dynamo.store.Storage;
@@ -369,5 +370,19 @@ final class DynamoKvTest {
         run.simulation.healNetwork();
         run.simulation.runUntil(3 * SECOND);
         assertEquals(2, run.server(run.servers.get(1)).storage().ownership().epoch(), "seed 1");
+    }
+
+    @Test
+    void hintsForARemovedServerAreDeliveredInBatches() {
+        DynamoRun run = new DynamoRun(1, 4, "hints", "true", "partitions", "8").clients(8, 500);
+        NodeId first = run.servers.get(0);
+        NodeId removed = run.servers.get(3);
+        run.simulation.runUntil(100 * MS);
+        run.simulation.kill(removed, CrashPolicy.KEEP);
+        run.simulation.runUntil(4 * SECOND);
+        assertEquals(1, run.server(first).storage().hints().size());
+        assertTrue(run.simulation.operate(first, "remove-node", removed));
+        run.simulation.runUntil(6 * SECOND);
+        assertFalse(run.server(first).storage().hints().containsKey(removed), "seed 1");
     }
 }
