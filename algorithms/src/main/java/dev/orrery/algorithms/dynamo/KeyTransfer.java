@@ -100,7 +100,9 @@ final class KeyTransfer {
         } else {
             replica.journal.whenDurable(() -> {
                 durable = covered;
-                complete.run();
+                if (isComplete()) {
+                    complete.run();
+                }
             });
         }
     }

@@ -385,4 +385,18 @@ final class DynamoKvTest {
         run.simulation.runUntil(6 * SECOND);
         assertFalse(run.server(first).storage().hints().containsKey(removed), "seed 1");
     }
+
+    @Test
+    void transferUnderAnEarlierViewDoesNotCompleteTheNextOne() {
+        DynamoRun run = new DynamoRun(1, 5, "partitions", "32");
+        NodeId first = run.servers.get(0);
+        run.simulation.runUntil(SECOND);
+        assertTrue(run.simulation.operate(first, "remove-node", run.servers.get(4)));
+        runUntil(run, () -> run.server(first).storage().ownership().missing().isEmpty());
+        // The view changes while the fetched keys are being synced.
+        run.cutOff(first);
+        assertTrue(run.simulation.operate(first, "remove-node", run.servers.get(3)));
+        run.simulation.runUntil(run.simulation.now() + SECOND);
+        assertEquals("joining", run.simulation.role(first), "seed 1");
+    }
 }
