@@ -25,6 +25,9 @@ final class Vote implements Failover {
     /** The term for which this server is a candidate; 0 if it is not a candidate. */
     private long candidacy;
 
+    /** The highest term for which another server has been a candidate. That server no longer votes in earlier terms. */
+    private long highestCandidacy;
+
     Vote(CopyServer server) {
         this.server = server;
         this.host = server.host;
@@ -86,7 +89,7 @@ final class Vote implements Failover {
         if (open == null) {
             return;
         }
-        candidacy = Math.max(server.term(), open.agreed()) + 1;
+        candidacy = Math.max(highestCandidacy, Math.max(server.term(), open.agreed()) + 1);
         supporters.clear();
         watch.restart();
         server.others.forEach(other -> host.send(other, new Candidacy(candidacy, open.last(), open.term(open.last()))));
@@ -95,6 +98,7 @@ final class Vote implements Failover {
 
     /** Votes for a candidate, unless there is a primary or this server has already voted in the term. */
     private void judge(NodeId from, Candidacy candidate, CopyLog open) {
+        highestCandidacy = Math.max(highestCandidacy, candidate.term());
         long lastTerm = open.term(open.last());
         boolean isBehind =
                 candidate.lastTerm() < lastTerm || (candidate.lastTerm() == lastTerm && candidate.last() < open.last());

@@ -58,4 +58,18 @@ final class ConsensusRegressionTest {
                 heal: {at: 4s, core: all, converge-within: 10s}
                 """);
     }
+
+    @Test
+    void replicasElectAPrimaryAfterALostVote() throws IOException {
+        assertPasses(1, """
+                system: {name: primary-copy, nodes: 3, options: {confirm: majority, fencing: true, heartbeat: 100ms, failover-after: 1s..1100ms}}
+                duration: 8s
+                workload: {name: register, clients: 2, rate: 20/s}
+                faults:
+                  - {partition: {between: [n1, n3]}, at: 500ms, for: 500ms}
+                  - {kill: {target: n1}, at: 900ms}
+                  - {partition: {target: n3, direction: from}, at: 1s, for: 1500ms}
+                heal: {at: 3s, core: [n2, n3], converge-within: 4s}
+                """);
+    }
 }
