@@ -37,6 +37,10 @@ final class Vote implements Failover {
     @Override
     public void start(CopyLog opened) {
         log = opened;
+        if (server.options.fencing() && server.term() > 0) {
+            // The primary may still count on a response from before the restart.
+            watch.heardOfOne();
+        }
         watch.restart();
         if (host.self().equals(server.servers.get(0)) && server.term() == 0) {
             // An operator chooses the first primary.
@@ -60,6 +64,7 @@ final class Vote implements Failover {
 
     @Override
     public void heardFrom(NodeId primary) {
+        candidacy = 0;
         watch.heardFrom(primary);
     }
 
@@ -86,7 +91,7 @@ final class Vote implements Failover {
     /** Starts an election, since there is no primary. */
     private void stand() {
         CopyLog open = log;
-        if (open == null) {
+        if (open == null || !server.servers.contains(host.self())) {
             return;
         }
         candidacy = Math.max(highestCandidacy, Math.max(server.term(), open.agreed()) + 1);

@@ -19,13 +19,17 @@ final class ConsensusRegressionTest {
 
     /** Asserts that a scenario passes, and that each of its faults has an effect. */
     private static void assertPasses(long seed, String scenario) throws IOException {
+        assertEquals(List.of(), passing(seed, scenario).plan().warnings(), "seed " + seed);
+    }
+
+    private static RunResult passing(long seed, String scenario) throws IOException {
         String text = "name: regression\n" + scenario;
         ScenarioReader.Reading reading = ScenarioReader.read("regression", text);
         assertNotNull(reading.scenario(), reading.problems()::toString);
         RunResult result = Runs.run(Subject.of(reading.scenario(), text), new Seed(seed), RunOptions.LEAN)
                 .result();
         assertTrue(result.outcome().expected(), () -> "seed " + seed + ": " + result.outcome());
-        assertEquals(List.of(), result.plan().warnings(), "seed " + seed);
+        return result;
     }
 
     @Test
@@ -70,6 +74,49 @@ final class ConsensusRegressionTest {
                   - {kill: {target: n1}, at: 900ms}
                   - {partition: {target: n3, direction: from}, at: 1s, for: 1500ms}
                 heal: {at: 3s, core: [n2, n3], converge-within: 4s}
+                """);
+    }
+
+    @Test
+    void restartedReplicaDoesNotVoteAgainstAFencedPrimary() throws IOException {
+        assertPasses(1, """
+                system: {name: primary-copy, nodes: 3, options: {confirm: majority, fencing: true, heartbeat: 100ms, failover-after: 1s..1010ms}}
+                duration: 3s
+                workload: {name: register, clients: 2, rate: 20/s, mix: {read: 1}}
+                thresholds: {several-leaders: "<= 0s"}
+                faults:
+                  - {partition: {between: [n1, n3]}, at: 450ms, for: 2s}
+                  - {partition: {between: [n1, n2]}, at: 1350ms, for: 1s}
+                  - {kill: {target: n2, restart-after: 10ms}, at: 1350ms}
+                """);
+    }
+
+    @Test
+    void lateVoteDoesNotPromoteAReplicaThatFollowsThePrimaryAgain() throws IOException {
+        assertPasses(1, """
+                system: {name: primary-copy, nodes: 5, options: {confirm: majority, fencing: true, heartbeat: 100ms, failover-after: 1s..1010ms}}
+                duration: 4s
+                workload: {name: register, clients: 2, rate: 20/s, mix: {read: 1}}
+                thresholds: {several-leaders: "<= 0s"}
+                faults:
+                  - {partition: {between: [n1, n4]}, at: 250ms, for: 3s}
+                  - {partition: {between: [n1, n5]}, at: 450ms, for: 1s}
+                  - {delay: {target: n3, direction: to, by: 1200ms}, at: 1380ms, for: 70ms}
+                  - {partition: {between: [n1, n3]}, at: 1370ms, for: 2s}
+                  - {partition: {between: [n1, n5]}, at: 2550ms, for: 1s}
+                """);
+    }
+
+    @Test
+    void serverOutsideTheReplicaSetIsNotPromoted() throws IOException {
+        passing(1, """
+                system: {name: primary-copy, nodes: 3, options: {confirm: majority, fencing: true, heartbeat: 100ms, failover-after: 1s..1010ms}}
+                duration: 3s
+                workload: {name: register, clients: 2, rate: 20/s, mix: {read: 1}}
+                thresholds: {several-leaders: "<= 0s"}
+                faults:
+                  - {partition: {between: [n1, n3]}, at: 10ms, for: 2s}
+                  - {add-node: {name: n4}, at: 20ms}
                 """);
     }
 }
