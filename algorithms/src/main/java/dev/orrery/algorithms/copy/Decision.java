@@ -22,6 +22,9 @@ final class Decision {
     /** The replicas that have every acknowledged write, according to the primary. */
     List<NodeId> inSync = List.of();
 
+    /** Whether the fields were read from disk. */
+    boolean isRecovered;
+
     private final Host host;
     private final List<NodeId> servers;
     private @Nullable WriteAheadLog file;
@@ -49,6 +52,7 @@ final class Decision {
     }
 
     private void read(ByteReader in) {
+        isRecovered = true;
         term = in.getLong();
         voted = in.getLong();
         primary = servers.get((int) in.getLong());

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A write in the log.
  *
- * @param term the term of the primary that accepted it. A primary that restarts keeps its term but may have lost entries, so it sets the upper 32
+ * @param term the term of the primary that accepted it. A primary that restarts under monitors keeps its term but may have lost entries, so it sets the upper 32
  *     bits at random, like a replication ID in Redis
  * @param command the write; null for the mark with which each primary starts
  */

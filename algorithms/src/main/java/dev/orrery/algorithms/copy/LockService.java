@@ -37,6 +37,9 @@ final class LockService implements Process {
     /** The holder's latest renewal, so that a delayed one does not restore an earlier in-sync set. */
     private Renewal newest = new Renewal(0, 0, 0, new Position(false, 0, 0), List.of());
 
+    /** The latest term whose holder may have acted as the primary. */
+    private long servedTerm;
+
     LockService(Host host, List<NodeId> servers, CopyOptions options) {
         this.host = host;
         this.servers = servers;
@@ -52,7 +55,10 @@ final class LockService implements Process {
         host.role("service");
         startedAt = host.clock().monotonic();
         // Like etcd, the service restarts a lease when it has been down.
-        decision.load(this::grant);
+        decision.load(() -> {
+            servedTerm = decision.isRecovered ? decision.term : 0;
+            grant();
+        });
     }
 
     @Override
@@ -72,24 +78,28 @@ final class LockService implements Process {
             // The primary is shutting down, so there is no need to wait for it.
             choice.set(options.heartbeat() / 5);
         } else if (message instanceof Renewal renewal) {
-            boolean isRestart = renewal.term() == newest.term() && renewal.session() != newest.session();
+            boolean isRestart = renewal.term() == servedTerm
+                    && renewal.session() != newest.session()
+                    && !renewal.position().isPrimary();
             // A later term means that this service has lost its data.
             if (renewal.term() > decision.term
                     || (holds && renewal.term() == decision.term && (options.resumes() || !isRestart))) {
                 candidates.add(from, renewal.position(), renewal.position().isPrimary(), now);
-                renew(from, renewal);
+                renew(from, renewal, isRestart);
             } else {
                 host.send(from, lease());
             }
         }
     }
 
-    private void renew(NodeId holder, Renewal renewal) {
+    private void renew(NodeId holder, Renewal renewal, boolean isRestart) {
         if (renewal.session() == newest.session() && renewal.number() < newest.number()) {
             return;
         }
         newest = renewal;
-        decision.term = renewal.term();
+        // A restarted primary may have lost entries that replicas have. Its new entries must outrank them.
+        decision.term = renewal.term() + (isRestart ? 1 : 0);
+        servedTerm = decision.term;
         decision.primary = holder;
         if (renewal.position().isPrimary()) {
             decision.inSync = renewal.inSync();

@@ -119,4 +119,33 @@ final class ConsensusRegressionTest {
                   - {add-node: {name: n4}, at: 20ms}
                 """);
     }
+
+    @Test
+    void delayedEntriesFromBeforeARestartDoNotReplaceAcknowledgedWrites() throws IOException {
+        assertPasses(1, """
+                system: {name: primary-copy, nodes: 3, options: {failover: lease, confirm: majority, fencing: true, heartbeat: 100ms, failover-after: 1s..1010ms}}
+                duration: 4s
+                workload: {name: register, clients: 4, rate: 100/s, mix: {write: 1}, timeout: 20ms}
+                faults:
+                  - {disk-stall: {target: n1}, at: 1s, for: 210ms}
+                  - {delay: {target: n1, direction: from, by: 600ms}, at: 1s, for: 200ms}
+                  - {kill: {target: n1, restart-after: 20ms}, at: 1200ms}
+                  - {kill: {target: n1}, at: 1500ms}
+                """);
+    }
+
+    @Test
+    void writesOfAResumedPrimaryOutrankALongerLogEvenIfTheLockServiceRestarted() throws IOException {
+        assertPasses(1, """
+                system: {name: primary-copy, nodes: 3, options: {failover: lease, confirm: majority, fencing: true, heartbeat: 100ms, failover-after: 1s..1010ms}}
+                duration: 4s
+                workload: {name: register, clients: 4, rate: 100/s, mix: {write: 1}, timeout: 20ms}
+                faults:
+                  - {disk-stall: {target: n1}, at: 500ms, for: 710ms}
+                  - {kill: {target: n1, restart-after: 20ms}, at: 1200ms}
+                  - {partition: {between: [n1, n2]}, at: 1200ms, for: 400ms}
+                  - {kill: {target: n1}, at: 1350ms}
+                  - {kill: {target: lock-service, restart-after: 5ms}, at: 1200ms}
+                """);
+    }
 }
