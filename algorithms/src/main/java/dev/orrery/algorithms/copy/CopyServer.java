@@ -70,6 +70,9 @@ final class CopyServer implements Process {
     /** The index up to which the primary itself counts as having the log. */
     private long own;
 
+    /** Whether the primary's latest sync has failed, so that a read would wait until the next write. */
+    private boolean hasSyncFailed;
+
     private String lost = "";
 
     private record Waiting(long index, NodeId client, ClientReply reply) {}
@@ -236,6 +239,8 @@ final class CopyServer implements Process {
         confirm();
         if (!isRead) {
             replicas.sendNew(open);
+        } else if (hasSyncFailed) {
+            storeOwn(open);
         }
     }
 
@@ -247,14 +252,21 @@ final class CopyServer implements Process {
     /** Appends an entry as the primary. */
     private @Nullable Object take(Entry entry, CopyLog open) {
         open.append(entry);
+        storeOwn(open);
+        return apply(entry, open.last());
+    }
+
+    private void storeOwn(CopyLog open) {
         long index = open.last();
+        long startedIn = entryTerm;
+        hasSyncFailed = false;
         whenDurable(open, error -> {
-            if (error == null) {
+            hasSyncFailed = error != null;
+            if (error == null && startedIn == entryTerm) {
                 own = Math.max(own, index);
                 confirm();
             }
         });
-        return apply(entry, index);
     }
 
     private void whenDurable(CopyLog open, Disk.Done done) {

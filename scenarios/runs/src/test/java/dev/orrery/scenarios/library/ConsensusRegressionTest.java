@@ -148,4 +148,17 @@ final class ConsensusRegressionTest {
                   - {kill: {target: lock-service, restart-after: 5ms}, at: 1200ms}
                 """);
     }
+
+    @Test
+    void primaryServesReadsAfterAFailedSync() throws IOException {
+        assertPasses(1, """
+                system: {name: primary-copy, nodes: 3, options: {failover: lease, confirm: majority, fencing: true, heartbeat: 100ms, failover-after: 1s..1010ms}}
+                duration: 4s
+                workload: {name: register, clients: 2, rate: 20/s, mix: {read: 1}}
+                faults:
+                  - {disk-sync-error: {target: n2}, at: 600ms, for: 1300ms}
+                  - {kill: {target: n1}, at: 500ms}
+                heal: {at: 2s, converge-within: 1s}
+                """);
+    }
 }
