@@ -56,7 +56,10 @@ final class LeadershipTransfer {
         target = wanted;
         deadline =
                 server.clock().monotonic() + server.options().electionTimeout().max();
-        handOver(progress);
+        // A server that waits for its disk sends nothing. Its next heartbeat continues the transfer.
+        if (!server.blockingStorage().isBlocked()) {
+            handOver(progress);
+        }
         return true;
     }
 

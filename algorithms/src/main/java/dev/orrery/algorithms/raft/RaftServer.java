@@ -173,7 +173,7 @@ public final class RaftServer implements Process, RaftState, TrackedProcess {
     @Override
     public boolean operate(String command, NodeId subject) {
         Role running = role;
-        boolean acted = running != null && !blockingStorage.isBlocked() && running.operate(command, subject);
+        boolean acted = running != null && running.operate(command, subject);
         if (acted) {
             blockingStorage.flush();
         }

@@ -161,4 +161,16 @@ final class ConsensusRegressionTest {
                 heal: {at: 2s, converge-within: 1s}
                 """);
     }
+
+    @Test
+    void leaderThatIsAlwaysSyncingAcceptsOperatorCommands() throws IOException {
+        assertPasses(1, """
+                system: {name: raft-kv, nodes: 3, options: {async-storage: false, group-commit: true}}
+                duration: 1500ms
+                workload: {name: register, rate: 1000/s}
+                faults:
+                  - {disk-slow: {target: {mode: all}, factor: 10}, at: 500ms, for: 990ms}
+                  - {transfer-leadership: {target: {role: follower}}, at: 1s}
+                """);
+    }
 }
