@@ -99,6 +99,10 @@ public final class GroupMember<S extends GroupMember.Service> {
         @Override
         public void send(NodeId to, Message message) {
             if (message instanceof ClientReply reply && to.equals(host.self())) {
+                if (current != null && reply.status() != ClientReply.Status.OK) {
+                    // Other events may run before the reply is handled, and their commands must not overtake this one.
+                    current.firstRefused = Math.min(current.firstRefused, reply.sequenceNum());
+                }
                 replies.add(reply);
                 raftChanged.set(0);
             } else {
@@ -171,16 +175,20 @@ public final class GroupMember<S extends GroupMember.Service> {
             Proposal proposal =
                     new Proposal(new ClientRequest(new Command(session, ++sequenceNum, f, key, value)), then);
             unanswered.put(sequenceNum, proposal);
-            if (firstRefused == Long.MAX_VALUE) {
+            if (acceptsCommands()) {
                 raft.receive(host.self(), proposal.request());
             }
         }
 
         @Override
         public void proposeOrDrop(String f, @Nullable Object key, @Nullable Object value) {
-            if (firstRefused == Long.MAX_VALUE) {
+            if (acceptsCommands()) {
                 raft.receive(host.self(), new ClientRequest(new Command(session, ++sequenceNum, f, key, value)));
             }
+        }
+
+        private boolean acceptsCommands() {
+            return firstRefused == Long.MAX_VALUE && !isOver();
         }
 
         void answered(ClientReply reply) {
@@ -191,7 +199,6 @@ public final class GroupMember<S extends GroupMember.Service> {
                 }
             } else if (!isOver()) {
                 // While leadership is transferred, the log takes no commands.
-                firstRefused = Math.min(firstRefused, reply.sequenceNum());
                 repeat.set(RETRY_NANOS);
             }
         }

@@ -13,6 +13,7 @@ import dev.orrery.algorithms.statemachine.KeyValueStore;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.SimulationConfig;
 import dev.orrery.sim.disk.CrashPolicy;
+import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Seed;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ final class GroupMemberTest {
 
     private final Simulation simulation = new Simulation(new Seed(1), SimulationConfig.DEFAULT);
     private final List<GroupMember<Writer>> members = new ArrayList<>();
+    private final List<Host> hosts = new ArrayList<>();
 
     GroupMemberTest() {
         for (NodeId server : SERVERS) {
@@ -40,6 +42,7 @@ final class GroupMemberTest {
                         EffectListener.NONE,
                         Writer::new);
                 members.add(member);
+                hosts.add(host);
                 return member.raft();
             });
         }
@@ -118,5 +121,38 @@ final class GroupMemberTest {
         assertTrue(writer.isOver);
         assertNull(former.service());
         assertFalse(writer(leader()).isOver);
+    }
+
+    @Test
+    void commandDoesNotOvertakeARejectedCommandWhenAPausedLeaderAbortsATransfer() {
+        GroupMember<Writer> leader = leader();
+        Writer writer = writer(leader);
+        int index = members.indexOf(leader);
+        assertTrue(simulation.operate(SERVERS.get(index), "transfer-leadership", next(leader)));
+        simulation.kill(next(leader), CrashPolicy.LOSE_UNSYNCED);
+        // The heartbeat that aborts the transfer is due between the two commands.
+        hosts.get(index).after("write", 1, writer::write);
+        hosts.get(index).after("write", SECOND / 2, writer::write);
+        simulation.pause(SERVERS.get(index));
+        simulation.runUntil(2 * SECOND);
+        simulation.resume(SERVERS.get(index));
+        simulation.runUntil(3 * SECOND);
+
+        assertEquals(List.of(1L, 2L, 3L), writer.applied);
+    }
+
+    @Test
+    void serviceOfAnEarlierTermCannotPropose() {
+        GroupMember<Writer> leader = leader();
+        Writer ended = writer(leader);
+        NodeId self = SERVERS.get(members.indexOf(leader));
+        simulation.operate(self, "transfer-leadership", next(leader));
+        simulation.runUntil(2 * SECOND);
+        simulation.operate(next(leader), "transfer-leadership", self);
+        simulation.runUntil(3 * SECOND);
+        long last = leader.raft().log().lastIndex();
+        ended.write();
+
+        assertEquals(last, leader.raft().log().lastIndex());
     }
 }
