@@ -102,6 +102,10 @@ final class Regeneration {
         if (inquiry.generation() > promised) {
             promise(inquiry.generation(), () -> answer(from, inquiry));
         } else {
+            if (inquiry.generation() + peers < promised && !peer.lacksToken()) {
+                // The sender would need a timeout for each generation that it has missed.
+                host.send(from, new Inquiry(promised, peer.lastRequest()));
+            }
             peer.tokenRequested(from, inquiry.sequence());
         }
     }

@@ -97,4 +97,18 @@ final class SuzukiKasamiTest {
             run.assertRecovers(20 * SECOND, 35 * SECOND, 11, "seed " + seed);
         }
     }
+
+    @Test
+    void tokenIsRegeneratedSoonAlthoughAnIdlePeerHasPromisedAMuchLaterGeneration() {
+        LockRun run = run(1, 2, "lease", "500ms", "token-timeout", "200ms").clients(2, 100 * MS, SECOND);
+        run.simulation.partition(List.of(List.of(run.servers.get(1), run.clients.get(1))));
+        run.until(10 * SECOND);
+        run.simulation.kill(run.clients.get(1), CrashPolicy.KEEP);
+        for (NodeId server : run.servers) {
+            run.simulation.kill(server, CrashPolicy.KEEP);
+            run.simulation.restart(server);
+        }
+        run.simulation.healNetwork();
+        run.assertRecovers(12 * SECOND, 14 * SECOND, 1, "seed 1");
+    }
 }
