@@ -45,7 +45,7 @@ final class LeaseLock extends LockClient {
 
     @Override
     protected void request(boolean waits, long timeoutNanos, Attempt attempt) {
-        acquisition++;
+        acquisition = table.nextAcquisition();
         pending = deadline.begin(timeoutNanos, attempt, late -> fail("the lock did not come in time"));
         session.whenOpen(() -> {
             // If the attempt has timed out, the key would never be deleted.

@@ -21,12 +21,13 @@ public final class CommandClient {
     private final SessionClient table;
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private boolean busy;
+    private long acquisition;
 
     /** The receiver of an answer. */
     @FunctionalInterface
     public interface Answered {
         /**
-         * Called once per command.
+         * Called once per command, unless {@link CommandClient#nextAcquisition} drops it.
          *
          * @param sentAt the time at which it was sent, in nanoseconds by this node's monotonic clock
          * @param answer the table's, 0 if it has none, or {@link #UNANSWERED}
@@ -34,7 +35,7 @@ public final class CommandClient {
         void with(long sentAt, long answer);
     }
 
-    private record Waiting(Invocation command, long timeout, Answered then) {}
+    private record Waiting(long acquisition, Invocation command, long timeout, Answered then) {}
 
     /**
      * Creates a client.
@@ -53,8 +54,17 @@ public final class CommandClient {
      * @param timeout its timeout from then on, in nanoseconds, more than 0
      */
     public void send(String f, Long key, long value, long timeout, Answered then) {
-        waiting.add(new Waiting(new Invocation(f, key, value), timeout, then));
+        waiting.add(new Waiting(acquisition, new Invocation(f, key, value), timeout, then));
         sendNext();
+    }
+
+    /**
+     * Starts an acquisition, and returns its number. Drops the unsent commands from before the previous acquisition, whose release covers
+     * them. Otherwise they would pile up during an outage, and delay new requests beyond their timeouts.
+     */
+    public long nextAcquisition() {
+        waiting.removeIf(each -> each.acquisition() < acquisition);
+        return ++acquisition;
     }
 
     private void sendNext() {

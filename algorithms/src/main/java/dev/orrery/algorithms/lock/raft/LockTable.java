@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <tr><th>f<th>argument<th>answer
  * <tr><td>enqueue<td>the number of the acquisition<td>the fencing token if the session owns the lock, 0 while it waits
  * <tr><td>try<td>the number of the acquisition<td>the same, but the session is not queued
- * <tr><td>leave<td>the number of the acquisition<td>null; the session releases the lock or leaves the queue
+ * <tr><td>leave<td>the number of the acquisition<td>null; the session releases the lock or leaves the queue, also for earlier acquisitions
  * <tr><td>alive<td>the number of the acquisition<td>the fencing token if the session owns the lock, else 0
  * <tr><td>tick<td>the nanoseconds that a leader has led since its last tick<td>null
  * </table>
@@ -111,7 +111,7 @@ public final class LockTable implements StateMachine {
 
     private @Nullable Object leave(Long session, long acquisition) {
         Place known = queue.get(session);
-        if (known != null && known.acquisition() == acquisition) {
+        if (known != null && known.acquisition() <= acquisition) {
             drop(session);
         }
         return null;

@@ -49,7 +49,7 @@ final class RaftLockClient extends LockClient {
 
     @Override
     protected void request(boolean waits, long timeoutNanos, Attempt attempt) {
-        acquisition++;
+        acquisition = table.nextAcquisition();
         command = waits ? LockTable.ENQUEUE : LockTable.TRY;
         pending = deadline.begin(timeoutNanos, attempt, late -> {
             poll.cancel();
