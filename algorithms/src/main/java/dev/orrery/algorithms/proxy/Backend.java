@@ -83,11 +83,15 @@ final class Backend implements Server, CpuDemand {
 
     @Override
     public long serviceNanos(Message message, long configuredNanos) {
-        if (hasEnded || !(message instanceof Forward forward)) {
+        if (hasEnded || !(message instanceof Forward forward) || !traffic.isConnected(host.self(), forward.attempt())) {
             return 0;
         }
         Lookup lookup = lookUp(forward.request().key());
         started.put(forward.attempt(), lookup);
+        return workNanos(forward, lookup, configuredNanos);
+    }
+
+    private long workNanos(Forward forward, Lookup lookup, long configuredNanos) {
         return Durations.plus(forward.request().workOr(configuredNanos), lookup == Lookup.MISS ? missNanos : 0);
     }
 
@@ -105,19 +109,15 @@ final class Backend implements Server, CpuDemand {
         } else if (!(message instanceof Forward forward)) {
             reply.with(new Probe());
         } else if (started.containsKey(forward.attempt())) {
-            respond(forward, reply);
-        } else {
+            respond(forward, started.remove(forward.attempt()), reply);
+        } else if (traffic.isConnected(host.self(), forward.attempt())) {
             // Without a CPU model, work still takes time, but nothing waits for it.
-            host.after("work", serviceNanos(forward, 0), () -> respond(forward, reply));
+            Lookup lookup = lookUp(forward.request().key());
+            host.after("work", workNanos(forward, lookup, 0), () -> respond(forward, lookup, reply));
         }
     }
 
-    private void respond(Forward forward, Reply reply) {
-        Lookup lookup = started.remove(forward.attempt());
-        if (lookup == null) {
-            // The network has duplicated the request.
-            return;
-        }
+    private void respond(Forward forward, Lookup lookup, Reply reply) {
         if (lookup != Lookup.NONE) {
             store(forward.request().key());
         }

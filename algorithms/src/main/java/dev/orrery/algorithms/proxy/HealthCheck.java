@@ -14,6 +14,7 @@ final class HealthCheck implements Response {
     private final Pool pool;
     private final Options options;
     private final Traffic traffic;
+    private boolean isFirst = true;
 
     HealthCheck(Host host, Upstream server, Pool pool, Options options, Traffic traffic) {
         this.host = host;
@@ -51,7 +52,10 @@ final class HealthCheck implements Response {
     }
 
     private void finish(boolean passed) {
-        server.checked(passed, options.get(passed ? ProxyOptions.RISE : ProxyOptions.FALL));
+        // HAProxy does not trust a server that has never passed a check.
+        long fall = isFirst && ProxyOptions.isHaproxy(options) ? 1 : options.get(ProxyOptions.FALL);
+        isFirst = false;
+        server.checked(passed, passed ? options.get(ProxyOptions.RISE) : fall);
         schedule(options.get(ProxyOptions.CHECK_INTERVAL));
     }
 }

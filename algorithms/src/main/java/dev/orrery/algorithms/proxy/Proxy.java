@@ -164,13 +164,11 @@ final class Proxy implements Server {
         private final Exchange exchange;
         private final Upstream server;
         private final Traffic.Entry entry;
-        private final boolean isConnected;
 
         Attempt(Exchange exchange, Upstream server) {
             this.exchange = exchange;
             this.server = server;
-            this.entry = traffic.begin(server.config.node());
-            this.isConnected = traffic.canConnect(host.self(), server.config.node());
+            this.entry = traffic.begin(host.self(), server.config.node());
         }
 
         void send() {
@@ -183,7 +181,7 @@ final class Proxy implements Server {
             host.request(
                     node,
                     new Forward(entry.index, exchange.request()),
-                    isConnected ? options.get(ProxyOptions.TIMEOUT) : connectTimeout,
+                    entry.isConnected ? options.get(ProxyOptions.TIMEOUT) : connectTimeout,
                     this);
         }
 
@@ -212,19 +210,20 @@ final class Proxy implements Server {
             server.failed();
             long retriesLeft =
                     options.get(ProxyOptions.RETRIES) + 1 - exchange.tried().size();
-            if (retriesLeft == 0 || (isConnected && exchange.isSentOnce())) {
+            if (retriesLeft == 0 || (entry.isConnected && exchange.isSentOnce())) {
                 addLoad(server, -1);
                 exchange.reply()
                         .with(new Unavailable(
                                 timedOut
                                         ? "the server timed out"
-                                        : "the server " + (isConnected ? "reset" : "refused") + " the connection"));
+                                        : "the server " + (entry.isConnected ? "reset" : "refused")
+                                                + " the connection"));
             } else if (choosesAgain(retriesLeft)) {
                 retry(/* onSameServer= */ false);
             } else {
                 host.after(
                         "retry",
-                        timedOut || isConnected ? 0 : Math.min(TURNAROUND_NANOS, connectTimeout),
+                        timedOut || entry.isConnected ? 0 : Math.min(TURNAROUND_NANOS, connectTimeout),
                         () -> retry(isInPool(server)));
             }
         }

@@ -25,6 +25,8 @@ final class Traffic implements Observer {
     final class Entry {
         /** The number of earlier attempts on the same backend. */
         final int index;
+        /** Whether the handshake succeeded. Otherwise, the backend never sees the request. */
+        final boolean isConnected;
 
         private final long sentAt = now();
         private long nanos;
@@ -32,8 +34,9 @@ final class Traffic implements Observer {
         private boolean isUnfinished;
         private Lookup lookup = Lookup.NONE;
 
-        private Entry(int index) {
+        private Entry(int index, boolean isConnected) {
             this.index = index;
+            this.isConnected = isConnected;
         }
 
         void end(Lookup result) {
@@ -69,10 +72,15 @@ final class Traffic implements Observer {
                         && simulation.canReach(backend, proxy));
     }
 
-    Entry begin(NodeId backend) {
-        Entry entry = new Entry(attempts(backend));
+    Entry begin(NodeId proxy, NodeId backend) {
+        Entry entry = new Entry(attempts(backend), canConnect(proxy, backend));
         to(backend).add(entry);
         return entry;
+    }
+
+    boolean isConnected(NodeId backend, int attempt) {
+        // A corrupted message may have any index.
+        return attempt >= 0 && attempt < attempts(backend) && to(backend).get(attempt).isConnected;
     }
 
     int attempts(NodeId backend) {

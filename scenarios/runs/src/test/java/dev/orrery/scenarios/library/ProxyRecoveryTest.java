@@ -1,0 +1,48 @@
+package dev.orrery.scenarios.library;
+
+import static dev.orrery.scenarios.library.RecoveryRuns.sent;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.orrery.scenarios.run.FinishedRun;
+import org.junit.jupiter.api.Test;
+
+/** Tests of the load balancer with restarts and network faults. */
+final class ProxyRecoveryTest {
+    @Test
+    void serverWithoutAConnectionDoesNotExecuteTheRequest() {
+        FinishedRun run = RecoveryRuns.run(1, """
+                system: {name: load-balancer, nodes: 2, options: {non-idempotent: 100, connect-timeout: 100ms}}
+                duration: 2s
+                workload: {name: requests, arrivals: [1s]}
+                faults: [{partition: {between: [n1, proxy-1], direction: from}, at: 500ms}]
+                """);
+
+        // One response from n2, which the proxy passes on.
+        assertEquals(2, sent(run, "Served"), "seed 1");
+    }
+
+    @Test
+    void duplicateDoesNotShortenTheWork() {
+        FinishedRun run = RecoveryRuns.run(1, """
+                system: {name: load-balancer, nodes: 1}
+                duration: 2s
+                network: {latency: 0s, deliveries: [{from: proxy-1, to: n1, kind: Forward, number: 1, after: 0s, again: 1ms}]}
+                workload: {name: requests, arrivals: [1s 300ms]}
+                """);
+
+        assertEquals(1_300_000_000L, run.history().get(0).completedAt(), "seed 1");
+    }
+
+    @Test
+    void restartedHaproxyExcludesADeadServerAfterOneCheck() {
+        FinishedRun run = RecoveryRuns.run(1, """
+                system: {name: load-balancer, nodes: 2, options: {rules: haproxy, check-interval: 1s, retries: 0}}
+                duration: 8s
+                warm-up: 5100ms
+                workload: {name: requests, rate: 20/s}
+                faults: [{stop: n1, at: 500ms}, {kill: proxy-1, at: 4s, for: 1s}]
+                """);
+
+        assertEquals(0, run.backends().get(0).failures(), "seed 1");
+    }
+}
