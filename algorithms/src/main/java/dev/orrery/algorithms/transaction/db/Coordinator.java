@@ -72,6 +72,7 @@ final class Coordinator {
     private int restarting;
 
     private long nextNumber;
+    private boolean isStopped;
 
     private record Answer(RequestId request, DbMessage message) {}
 
@@ -97,6 +98,19 @@ final class Coordinator {
                 committed.remove(entry.transaction());
             }
         }
+    }
+
+    /** Abandons all delayed steps and restarts, because another server has taken over. */
+    void stop() {
+        isStopped = true;
+    }
+
+    private void after(String name, long delayNanos, Runnable action) {
+        host.after(name, delayNanos, () -> {
+            if (!isStopped) {
+                action.run();
+            }
+        });
     }
 
     void decline(Run message) {
@@ -147,7 +161,7 @@ final class Coordinator {
             return;
         }
         long now = host.clock().monotonic();
-        host.after("next-step", Math.max(0, transaction.begunAt + next - now), () -> {
+        after("next-step", Math.max(0, transaction.begunAt + next - now), () -> {
             if (running.containsValue(transaction)) {
                 executeNext(transaction);
             }
@@ -343,7 +357,7 @@ final class Coordinator {
             return;
         }
         restarting++;
-        host.after("restart-transaction", pause, () -> {
+        after("restart-transaction", pause, () -> {
             restarting--;
             long age = rules.keepsAge() ? transaction.id.age() : host.clock().wall();
             transaction.clear(new TransactionId(age, host.self(), nextNumber++));

@@ -54,10 +54,11 @@ final class GroupHost extends ForwardingHost {
 
     /** Sends a message that a server has returned to the next member of its group. */
     void sendElsewhere(NodeId from, Message message) {
-        if (message instanceof Ping) {
+        NodeId group = groups.of(from);
+        // A message to its own group belongs to a term that has ended, and would only return to this server again.
+        if (message instanceof Ping || group.equals(self)) {
             return;
         }
-        NodeId group = groups.of(from);
         leader(group).leave(from);
         // Several copies could multiply if the network doubles some, while the group has no leader.
         if (returned.add(message)) {

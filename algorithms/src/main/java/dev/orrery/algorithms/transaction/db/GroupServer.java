@@ -39,8 +39,8 @@ final class GroupServer implements RaftGroups, TransactionProcess {
 
     /** By session of a client, the latest request that it was told to send elsewhere. A copy of the message may arrive when this server leads. */
     private final Map<Long, Run> declined = new TreeMap<>();
-    /** By session of a client, the number of the latest request that came while this server led. A copy of the message may arrive when it does not. */
-    private final Map<Long, Long> executed = new TreeMap<>();
+    /** By client session, the number of the latest request in any term or role. Only the first copy of a request may be executed. */
+    private final Map<Long, Long> received = new TreeMap<>();
 
     /**
      * Creates a server.
@@ -125,10 +125,9 @@ final class GroupServer implements RaftGroups, TransactionProcess {
                 return;
             }
             groupHost.leads(from);
-            if (transaction instanceof Run run) {
-                executed.merge(run.request().session(), run.request().number(), Math::max);
+            if (!(transaction instanceof Run run) || recordIfNew(run.request())) {
+                engine.receive(groups.of(from), transaction);
             }
-            engine.receive(groups.of(from), transaction);
         } else {
             member.raft().receive(from, message);
         }
@@ -140,17 +139,22 @@ final class GroupServer implements RaftGroups, TransactionProcess {
      */
     private DbMessage returned(DbMessage message) {
         if (message instanceof Run run) {
-            RequestId request = run.request();
-            if (request.number() <= executed.getOrDefault(request.session(), 0L)) {
-                return new Question(request);
+            if (!recordIfNew(run.request())) {
+                return returned(new Question(run.request()));
             }
-            declined.put(request.session(), run);
+            declined.put(run.request().session(), run);
         }
         if (message instanceof Question question) {
             Run latest = declined.get(question.request().session());
             return latest != null && latest.request().equals(question.request()) ? latest : question;
         }
         return message;
+    }
+
+    private boolean recordIfNew(RequestId request) {
+        boolean isNew = request.number() > received.getOrDefault(request.session(), 0L);
+        received.merge(request.session(), request.number(), Math::max);
+        return isNew;
     }
 
     @Override

@@ -29,12 +29,6 @@ final class Part {
     /** The number of the latest batch of steps. */
     int batch = -1;
 
-    /** The latest batch whose reads are certain to be from the latest values; only while it has no writes. */
-    int confirmedBatch = -1;
-
-    /** Whether it has ended, and votes as soon as its reads are confirmed. */
-    boolean votesWhenConfirmed;
-
     List<Object> steps = List.of();
     List<Object> results = new ArrayList<>();
     /** Whether a lock is being requested, so that a grant is seen when the call ends. */

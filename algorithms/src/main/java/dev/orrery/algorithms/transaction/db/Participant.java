@@ -196,9 +196,6 @@ final class Participant implements LockTable.Listener {
             }
         }
         host.send(part.id.coordinator(), new Executed(part.id, part.batch, part.results, epoch));
-        if (part.writes.isEmpty()) {
-            confirmReads(part, part.batch);
-        }
     }
 
     private boolean isUnlockedRead(Part part, List<?> step) {
@@ -267,8 +264,8 @@ final class Participant implements LockTable.Listener {
         } else if (part.phase == Phase.ACTIVE && part.writes.isEmpty()) {
             parts.remove(id);
             ended.put(id, End.READ_ONLY);
-            part.votesWhenConfirmed = true;
-            voteAsReader(part);
+            // The read locks must have lasted until the transaction had all its locks. A new leader does not know them.
+            log.confirm(() -> vote(id, Vote.Kind.READ_ONLY));
             release(part);
         } else if (part.phase == Phase.ACTIVE) {
             part.phase = Phase.PREPARING;
@@ -284,21 +281,6 @@ final class Participant implements LockTable.Listener {
     private void recordPrepared(Part part) {
         log.append(new Entry(
                 Kind.PREPARED, part.id, new ArrayList<>(part.reads), new LinkedHashMap<>(part.writes), List.of()));
-    }
-
-    /** Makes sure that what was read were not old values, which another leader had already replaced. It begins before the vote, which then waits less. */
-    private void confirmReads(Part part, int batch) {
-        log.confirm(() -> {
-            part.confirmedBatch = batch;
-            voteAsReader(part);
-        });
-    }
-
-    private void voteAsReader(Part part) {
-        if (part.votesWhenConfirmed && part.confirmedBatch == part.batch) {
-            part.votesWhenConfirmed = false;
-            vote(part.id, Vote.Kind.READ_ONLY);
-        }
     }
 
     /** Returns whether the locks of the service still hold. If so, they are also here from now on, until the decision. */

@@ -99,6 +99,7 @@ final class TransactionEngine implements ResourceManager {
         host.state("in-doubt", 0);
         tick.cancel();
         detect.cancel();
+        coordinator.stop();
     }
 
     /** Remembers that a client was sent elsewhere with its transaction, so that a duplicate of the request has no effect here. */

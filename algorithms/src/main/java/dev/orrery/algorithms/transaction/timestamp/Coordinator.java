@@ -89,7 +89,7 @@ final class Coordinator {
         }
 
         void begin() {
-            setup.source().begin(run.seen(), time -> {
+            setup.source().begin(run.seen(), deadline::isSet, time -> {
                 if (!deadline.isSet()) {
                     return;
                 }

@@ -339,7 +339,7 @@ final class GroupLeader implements GroupMember.Service {
         long timestamp = staged.timestamp();
         List<Boolean> placed = new ArrayList<>();
         for (int participant : staged.participants()) {
-            calls.call(new ConfirmIntents(participant, transaction, timestamp), () -> !isOver, answer -> {
+            calls.call(new ConfirmIntents(participant, transaction, timestamp), untilNextRound(), answer -> {
                 placed.add(answer instanceof GroupAnswer.Confirmed confirmed && confirmed.isPlaced());
                 if (placed.size() == staged.participants().size() && !isOver) {
                     boolean isCommitted = !placed.contains(false);
@@ -351,6 +351,12 @@ final class GroupLeader implements GroupMember.Service {
                 }
             });
         }
+    }
+
+    /** Limits a request's retries to one round of {@link #settleIntents}, because each round sends the request again. */
+    private BooleanSupplier untilNextRound() {
+        long start = host.clock().monotonic();
+        return () -> !isOver && host.clock().monotonic() - start < options.resendNanos();
     }
 
     private void await(Runnable request) {
@@ -380,12 +386,10 @@ final class GroupLeader implements GroupMember.Service {
         Map<TransactionId, Integer> deciders = new LinkedHashMap<>();
         store.intents().forEach(intent -> deciders.put(intent.transaction(), intent.decider()));
         since.keySet().retainAll(deciders.keySet());
-        // A question looks for the leader until the next one is due.
-        BooleanSupplier isWanted = () -> !isOver && host.clock().monotonic() - now < options.resendNanos();
         deciders.forEach((transaction, decider) -> {
             long known = since.computeIfAbsent(transaction, first -> now);
             if (now - known >= options.resendNanos()) {
-                calls.call(new AskOutcome(decider, transaction), isWanted, answer -> {
+                calls.call(new AskOutcome(decider, transaction), untilNextRound(), answer -> {
                     if (!isOver && answer instanceof GroupAnswer.Ended ended) {
                         proposals.end(transaction, ended.timestamp(), outcome -> wake());
                     }

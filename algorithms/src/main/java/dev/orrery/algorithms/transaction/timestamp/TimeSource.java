@@ -2,6 +2,7 @@ package dev.orrery.algorithms.transaction.timestamp;
 
 import dev.orrery.algorithms.transaction.timestamp.GroupRequest.TakeTimestamp;
 import dev.orrery.sim.node.Clock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
@@ -21,8 +22,9 @@ interface TimeSource {
      * Takes the time of a new transaction.
      *
      * @param seen the latest timestamp that its client has seen
+     * @param isWanted returns whether to retry after a failure
      */
-    void begin(long seen, Consumer<ReadTime> then);
+    void begin(long seen, BooleanSupplier isWanted, Consumer<ReadTime> then);
 
     /** Takes a timestamp for a transaction that cannot commit at its present one, because keys were read or written later. */
     void atLeast(long timestamp, LongConsumer then);
@@ -45,13 +47,17 @@ interface TimeSource {
     /** Numbers from the first group (Percolator §2.2). They agree with the order of real time, whatever clocks show. */
     record Oracle(GroupCalls calls) implements TimeSource {
         @Override
-        public void begin(long seen, Consumer<ReadTime> then) {
-            atLeast(0, number -> then.accept(new ReadTime(number, number)));
+        public void begin(long seen, BooleanSupplier isWanted, Consumer<ReadTime> then) {
+            take(0, isWanted, number -> then.accept(new ReadTime(number, number)));
         }
 
         @Override
         public void atLeast(long timestamp, LongConsumer then) {
-            calls.call(new TakeTimestamp(0, timestamp), () -> true, answer -> {
+            take(timestamp, () -> true, then);
+        }
+
+        private void take(long atLeast, BooleanSupplier isWanted, LongConsumer then) {
+            calls.call(new TakeTimestamp(0, atLeast), isWanted, answer -> {
                 if (answer instanceof GroupAnswer.Timestamp taken) {
                     then.accept(taken.timestamp());
                 }
@@ -78,7 +84,7 @@ interface TimeSource {
         }
 
         @Override
-        public void begin(long seen, Consumer<ReadTime> then) {
+        public void begin(long seen, BooleanSupplier isWanted, Consumer<ReadTime> then) {
             last = Math.max(clock.wall(), Math.max(last, seen) + 1);
             then.accept(new ReadTime(last, last + 2 * boundNanos + COUNTER_NANOS));
         }
@@ -103,7 +109,7 @@ interface TimeSource {
     /** Clocks that know their error, as TrueTime does: the true time is between the earliest and the latest. */
     record Interval(Clock clock, long boundNanos) implements TimeSource {
         @Override
-        public void begin(long seen, Consumer<ReadTime> then) {
+        public void begin(long seen, BooleanSupplier isWanted, Consumer<ReadTime> then) {
             long latest = Math.max(1, clock.wall() + boundNanos);
             then.accept(new ReadTime(latest, latest));
         }
