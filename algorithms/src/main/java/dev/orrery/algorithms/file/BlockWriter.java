@@ -101,6 +101,8 @@ final class BlockWriter {
                 return;
             }
             isOver = true;
+            // Other servers may have joined, and only the metadata servers can report that.
+            names.forgetRing();
             if (isFull) {
                 operation.completion().fail("no space left on the disks");
             } else if (names.isLate(operation)) {

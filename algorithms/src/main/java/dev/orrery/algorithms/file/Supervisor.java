@@ -76,7 +76,9 @@ final class Supervisor implements GroupMember.Service {
         View view = namespace.view();
         List<NodeId> silent =
                 view.members().stream().filter(server -> isSilent(server, now)).toList();
-        if (!silent.isEmpty() && 2 * silent.size() < view.members().size()) {
+        // A proposal that the namespace rejects would be repeated forever, and block the proposals below.
+        int members = view.members().size();
+        if (!silent.isEmpty() && 2 * silent.size() < members && members > options.copies()) {
             propose("expel", silent.get(0));
         }
         view.leaving().stream()
