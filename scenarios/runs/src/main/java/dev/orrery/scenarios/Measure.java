@@ -32,9 +32,9 @@ public enum Measure {
             "p99",
             Unit.NANOSECONDS,
             -1,
-            "The 99th percentile latency of all requests, from the time at which they were due. A request without"
+            "A latency percentile of all requests, from the time at which they were due. A request without"
                     + " success counts with the time that it waited. You can"
-                    + " use any percentile: p999 is 99.9%. For one operation type, start with its name, as in"
+                    + " use any percentile: p50 is the median, and p999 is 99.9%. For one operation type, start with its name, as in"
                     + " read-latency.p99. For broadcast and g-set, stable-latency.p99 is the time from the"
                     + " acknowledgement of an element to the last read that lacks it."),
     MAX(
