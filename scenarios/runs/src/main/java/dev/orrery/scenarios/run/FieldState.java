@@ -1,5 +1,8 @@
 package dev.orrery.scenarios.run;
 
+import dev.orrery.sim.Observer;
+import dev.orrery.sim.Simulation;
+import dev.orrery.sim.node.Inspectable;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.node.StatePanel;
 import dev.orrery.sim.system.ClientProcess;
@@ -45,15 +48,29 @@ public final class FieldState implements BiConsumer<Process, StatePanel> {
     private final PlainValues values = new PlainValues();
     private final Map<Class<?>, List<Field>> fields = new HashMap<>();
     private final Map<Class<?>, Optional<Project>> projects = new HashMap<>();
+    private final IdentityHashMap<Object, List<Inspectable>> inspected = new IdentityHashMap<>();
+    private final boolean inspects;
     private long read;
 
     private record Named(String path, @Nullable Object value) {}
 
-    private FieldState() {}
+    private FieldState(boolean inspects) {
+        this.inspects = inspects;
+    }
 
     /** Returns a reader for one run. */
     static BiConsumer<Process, StatePanel> reader() {
-        return new FieldState();
+        return new FieldState(false);
+    }
+
+    /** Returns an observer that adds {@link Inspectable} state to a run with steps. Do not store that trace, because a replay would differ. */
+    public static Observer inspecting() {
+        return new Observer() {
+            @Override
+            public void enters(Simulation simulation) {
+                simulation.recordSteps(new FieldState(true));
+            }
+        };
     }
 
     @Override
@@ -65,11 +82,41 @@ public final class FieldState implements BiConsumer<Process, StatePanel> {
         Optional<Project> project = projects.computeIfAbsent(root.getClass(), FieldState::reflectedProject);
         if (project.isEmpty()) {
             process.describe(panel);
-        } else if (read > MAX_VALUES_PER_RUN) {
-            panel.show(INCOMPLETE, "the run is too long: shrink it, or implement describe");
+            if (inspects && Project.of(root.getClass().getName()).isOrrery()) {
+                inspect(root, panel);
+            }
         } else {
-            walk(root, project.get(), panel);
+            walk(root, "", project.get(), panel);
         }
+    }
+
+    private void inspect(Object root, StatePanel panel) {
+        Project project = Project.of(root.getClass().getName());
+        for (Inspectable part : inspected.computeIfAbsent(root, first -> inspectables(root, project))) {
+            part.inspect().forEach((name, value) -> walk(value, name, project, panel));
+        }
+    }
+
+    private List<Inspectable> inspectables(Object root, Project project) {
+        List<Object> found = new ArrayList<>(List.of(root));
+        for (int i = 0; i < found.size(); i++) {
+            for (Named field : fields(found.get(i), "")) {
+                Object part = field.value();
+                if (part != null && isPart(part, project) && found.stream().noneMatch(other -> other == part)) {
+                    found.add(part);
+                }
+            }
+        }
+        return found.stream()
+                .filter(Inspectable.class::isInstance)
+                .map(Inspectable.class::cast)
+                .toList();
+    }
+
+    private static boolean isPart(Object value, Project project) {
+        return project.contains(value.getClass().getName())
+                && !value.getClass().isSynthetic()
+                && !(value instanceof SystemProvider || value instanceof Cluster);
     }
 
     /** An object of Orrery that stands in for a user's client. */
@@ -86,10 +133,16 @@ public final class FieldState implements BiConsumer<Process, StatePanel> {
         return Optional.of(Project.of(type.getName())).filter(project -> !describes && !project.isOrrery());
     }
 
-    private void walk(Object root, Project project, StatePanel panel) {
+    private void walk(Object root, String name, Project project, StatePanel panel) {
+        if (read > MAX_VALUES_PER_RUN) {
+            panel.show(INCOMPLETE, "the run is too long: shrink it, or implement describe");
+            return;
+        }
         Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        seen.add(root);
-        Deque<Named> waiting = new ArrayDeque<>(fields(root, ""));
+        if (name.isEmpty()) {
+            seen.add(root);
+        }
+        Deque<Named> waiting = new ArrayDeque<>(name.isEmpty() ? fields(root, "") : List.of(new Named(name, root)));
         for (int count = 0; count < MAX_VALUES && !waiting.isEmpty(); count++) {
             Named next = waiting.remove();
             Object value = unwrap(next.value());
@@ -150,9 +203,7 @@ public final class FieldState implements BiConsumer<Process, StatePanel> {
             all.stream().limit(MAX_VALUES).forEach(part -> parts.add(new Named(path + "[" + parts.size() + "]", part)));
         } else if (value.getClass().isArray()) {
             return List.of(new Named(path, PlainValues.elements(value)));
-        } else if (project.contains(value.getClass().getName())
-                && !value.getClass().isSynthetic()
-                && !(value instanceof SystemProvider || value instanceof Cluster)) {
+        } else if (isPart(value, project)) {
             return fields(value, path + ".");
         }
         return parts;
