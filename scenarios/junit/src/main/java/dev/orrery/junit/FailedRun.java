@@ -225,7 +225,7 @@ final class FailedRun {
             add("  suspect lines (hints from similar runs):");
             (suspects == null
                             ? List.of("none: the similar runs took too long (-Dorrery.shrink raises the limit)")
-                            : suspects.lines())
+                            : suspects.lines(false))
                     .forEach(line -> add("    " + line));
         }
     }

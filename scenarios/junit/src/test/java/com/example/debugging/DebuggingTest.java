@@ -38,7 +38,7 @@ final class DebuggingTest {
     @Test
     void failureShowsTheOldAndNewValuesOfFields() {
         assertTrue(
-                Pattern.compile("writes: 2 → 3; values\\[\\d+]: \\d+ → none")
+                Pattern.compile("values\\[\\d+]: \\d+ → none;?\\s+writes: 2 → 3")
                         .matcher(failure)
                         .find(),
                 failure);

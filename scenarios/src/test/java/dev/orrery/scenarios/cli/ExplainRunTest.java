@@ -70,7 +70,7 @@ final class ExplainRunTest {
         String text = orrery("explain", file.toString(), "--seed", "1", "--points", "2", "--tries", "1")
                 .out();
         assertTrue(text.contains("c1 wrote too late"), text);
-        assertTrue(text.matches("(?s).*n4 receives WriteCells [^\n]* from c1;.*"), text);
+        assertTrue(text.matches("(?s).*n4 receives WriteCells ((?!from).)*from\\s+c1\\b.*"), text);
     }
 
     @Test

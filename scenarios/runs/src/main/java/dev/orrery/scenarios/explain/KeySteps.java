@@ -42,7 +42,7 @@ final class KeySteps {
 
     private final List<TraceStep> steps;
     private final List<StepTraits> traits;
-    private final Predicate<Change> isChecked;
+    private final Focus focus;
     private final Predicate<TraceStep> isEvidence;
     private final String message;
     private final Map<String, Integer> mentions = new HashMap<>();
@@ -51,13 +51,12 @@ final class KeySteps {
     /**
      * Creates a selection.
      *
-     * @param isChecked selects the changes of the state that the violated check reads
      * @param isEvidence selects the steps that show the violation
      * @param message the violation's message
      */
-    KeySteps(List<TraceStep> steps, Predicate<Change> isChecked, Predicate<TraceStep> isEvidence, String message) {
+    KeySteps(List<TraceStep> steps, Focus focus, Predicate<TraceStep> isEvidence, String message) {
         this.steps = steps;
-        this.isChecked = isChecked;
+        this.focus = focus;
         this.isEvidence = isEvidence;
         this.message = message;
         traits = StepTraits.of(steps);
@@ -90,6 +89,7 @@ final class KeySteps {
             }
         }
         return rows.keySet().stream()
+                .filter(i -> scores[i] >= 0 || steps.size() <= count)
                 .sorted(bestFirst(scores))
                 .limit(count)
                 .sorted()
@@ -118,7 +118,12 @@ final class KeySteps {
                     .mapToDouble(number -> clues.getOrDefault(number, 0.0))
                     .reduce(0, Math::max);
             scores[i] = (scores[i] + RARE_NUMBER * clue) * interest(i) + (step.isSetback() ? SETBACK : 0);
-            byShape.computeIfAbsent(step.shape(), first -> new ArrayList<>()).add(i);
+            if (focus.isUnrelated(steps.get(i))) {
+                scores[i] = -1;
+            } else {
+                byShape.computeIfAbsent(step.shape(), first -> new ArrayList<>())
+                        .add(i);
+            }
         }
         for (List<Integer> alike : byShape.values()) {
             int first = alike.get(0);
@@ -159,7 +164,7 @@ final class KeySteps {
                 // The last change of a checked value matters, however long ago it was.
                 own = Math.max(
                         own,
-                        ofValues.getOrDefault(step.node() + " " + change.name(), isChecked.test(change) ? 1.0 : 0.0));
+                        ofValues.getOrDefault(step.node() + " " + change.name(), focus.isChecked(change) ? 1.0 : 0.0));
             }
             for (Change change : step.changes()) {
                 ofValues.put(step.node() + " " + change.name(), own * TO_STATE);
@@ -181,7 +186,7 @@ final class KeySteps {
             // The list of faults already says when they start and end.
             return NO_EFFECT;
         } else if (traits.get(index).changesNode() || !step.effects().isEmpty()) {
-            return factor * (step.isFault() || step.changes().stream().anyMatch(isChecked) ? CHECKED : 1);
+            return factor * (step.isFault() || step.changes().stream().anyMatch(focus::isChecked) ? CHECKED : 1);
         }
         return factor * NO_EFFECT;
     }

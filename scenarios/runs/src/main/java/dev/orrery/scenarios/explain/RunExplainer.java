@@ -50,7 +50,7 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
 
     /** Explains a run: its failure, otherwise its longest outage, otherwise its refused operations; returns empty if there is none. */
     public Optional<Explanation> explain(Subject subject, Seed seed) {
-        FinishedRun run = Runs.run(subject, seed, RunOptions.DEFAULT.recording(Timeline.RECORDING));
+        FinishedRun run = Runs.run(subject, seed, Timeline.recording(RunOptions.DEFAULT));
         RunResult result = run.result();
         Optional<Signature> signature = Signature.of(result);
         Optional<CheckVerdict> failed = signature.flatMap(failure -> result.checks().stream()
@@ -131,7 +131,7 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
                         ? probability(
                                 run.executedScenario(),
                                 result.extent().events(),
-                                new Timeline(run.trace().steps(), List.of(), null),
+                                new Timeline(run.trace().steps(), List.of(), null, new Focus(List.of(), "", List.of())),
                                 variations)
                         : null,
                 variations.runs() + 1,

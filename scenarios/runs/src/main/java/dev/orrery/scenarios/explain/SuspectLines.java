@@ -168,10 +168,12 @@ public record SuspectLines(List<Suspect> best, int failing, int passing, String 
         return failing == 0 ? 0 : failing / Math.sqrt(failing + passing);
     }
 
-    /** Returns a line of text for each suspect, or the reason why there is none. */
-    public List<String> lines() {
-        return best.isEmpty()
-                ? List.of("none: " + problem)
+    /** Describes the suspects. Unless all are wanted, a line must stand out: it is the only suspect, and every failing run executes it. */
+    public List<String> lines(boolean isComplete) {
+        boolean standsOut = best.size() == 1 && best.get(0).failing() == failing;
+        return best.isEmpty() || !(isComplete || standsOut)
+                ? List.of("none: "
+                        + (best.isEmpty() ? problem : "no line stands out (orrery explain -v lists the candidates)"))
                 : best.stream()
                         .map(each ->
                                 "step " + each.step() + "  " + each.file() + ":" + each.line() + " in " + each.method()

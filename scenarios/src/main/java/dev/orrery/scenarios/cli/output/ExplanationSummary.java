@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
 public final class ExplanationSummary {
     private static final String INDENT = TextLayout.INDENT;
     private static final int BAR_LENGTH = 30;
+    private static final int MAX_WIDTH = 110;
 
     /** The smallest rise of the failure probability that is shown by default, in percentage points. */
     private static final int MIN_JUMP = 30;
@@ -97,7 +98,11 @@ public final class ExplanationSummary {
             lines.add("skipped for lack of time: " + String.join(", ", explanation.skipped())
                     + ". Raise --budget to see them.");
         }
-        return lines;
+        return verbose
+                ? lines
+                : lines.stream()
+                        .flatMap(line -> TextLayout.fit(line, MAX_WIDTH).stream())
+                        .toList();
     }
 
     private void addFailure() {
@@ -195,11 +200,14 @@ public final class ExplanationSummary {
     private void addSteps(Timeline timeline) {
         boolean isAll = verbose || timeline.key().size() == timeline.all().size();
         addHeading(isAll ? "Steps" : "Key steps (-v shows all)");
-        timeline.lines(verbose).forEach(line -> lines.add(INDENT + MessageFormatter.plain(line)));
+        List<String> steps = verbose
+                ? timeline.lines(true)
+                : timeline.lines(Math.min(Timeline.WIDTH, Math.max(width, Terminal.columns()) - INDENT.length()));
+        steps.forEach(line -> lines.add(INDENT + MessageFormatter.plain(line)));
         SuspectLines suspects = timeline.suspects();
         if (suspects != null) {
             addHeading("Suspect lines (hints from similar runs)");
-            suspects.lines().forEach(line -> lines.add(INDENT + line));
+            suspects.lines(verbose).forEach(line -> lines.add(INDENT + line));
         }
     }
 

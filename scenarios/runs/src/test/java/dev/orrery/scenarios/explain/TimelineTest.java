@@ -1,0 +1,110 @@
+package dev.orrery.scenarios.explain;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.orrery.sim.trace.TraceKind;
+import dev.orrery.sim.trace.TraceStep;
+import dev.orrery.sim.trace.TraceStep.Change;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class TimelineTest {
+    private static final String VIOLATION = "key 0: stale";
+
+    private final List<TraceStep> steps = new ArrayList<>();
+
+    private void step(String trigger, Change... changes) {
+        steps.add(new TraceStep(
+                steps.size() + 1L, 0, "n1", TraceKind.RECV, trigger, -1, List.of(changes), List.of(), List.of()));
+    }
+
+    private static Change change(String name, @Nullable String before, @Nullable String after) {
+        return new Change(name, before, after, false);
+    }
+
+    private Timeline timeline(int count) {
+        Focus focus = new Focus(steps, VIOLATION, List.of());
+        return new Timeline(
+                steps,
+                new KeySteps(steps, focus, step -> step.number() == steps.size(), VIOLATION).select(count, Set.of()),
+                null,
+                focus);
+    }
+
+    private List<Long> selected(int count) {
+        return timeline(count).key().stream().map(TraceStep::number).toList();
+    }
+
+    private List<String> lastChanges() {
+        List<String> phrases = new StepText(timeline(1)).phrases(List.of(steps.get(steps.size() - 1)));
+        return phrases.subList(1, phrases.size());
+    }
+
+    @Test
+    void stepOfAnotherKeyIsOmittedUnlessItChangesTheViolatedKey() {
+        step("Put {key: 1}", change("slots[1]", null, "5"));
+        step("Put {key: 1}", change("slots[1]", "5", "6"), change("slots[0]", "7", null));
+        step("Put {key: 1}", change("slots[1]", "6", "8"));
+        step("Get {key: 0}");
+        assertEquals(List.of(2L, 4L), selected(3));
+    }
+
+    @Test
+    void violatedKeyComesFirstAndOtherKeysAreOmitted() {
+        step("Put {key: 0}", change("slots[0]", null, "5"));
+        step("Put {key: 1}", change("slots[1]", null, "6"));
+        step("flush", change("log[1]", null, "x"), change("slots[1]", "6", null), change("slots[0]", "5", null));
+        assertEquals(List.of("slots[0]: 5 → none", "log[1]: none → x"), lastChanges());
+    }
+
+    @Test
+    void removedObjectIsShownOnce() {
+        step("Done", change("round.ballot", "7", null), change("round.votes", "[n1]", null));
+        assertEquals(List.of("round: {ballot: 7, votes: [n1]} → none"), lastChanges());
+    }
+
+    @Test
+    void recordShowsOnlyItsChangedComponents() {
+        step("Prepare", change("slot", "{promised: 1, value: 3}", "{promised: 2, value: 3}"));
+        assertEquals(List.of("slot: {promised: 1 → 2}"), lastChanges());
+    }
+
+    @Test
+    void stepThatActsOnAReplacedBallotIsSelected() {
+        step("Op", change("round.ballot", "10", "20"));
+        for (int vote = 0; vote < 5; vote++) {
+            step("Promise {ballot: " + (vote == 1 ? 10 : 20) + "}", change("votes", "" + vote, "" + (vote + 1)));
+        }
+        step("Result");
+        assertEquals(List.of(3L, 7L), selected(2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"x", "term: 1, "})
+    void onlyTheCompleteTimelineExceedsTheWidth(String part) {
+        step(part.repeat(300), change("term", "1", "2"));
+        assertTrue(timeline(1).lines(60).stream().allMatch(line -> line.length() <= 60));
+        assertTrue(timeline(1).lines(true).get(0).contains(part.repeat(300)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 100, true", "2, 100, false", "1, 90, false"})
+    void suspectIsShownByDefaultOnlyIfItStandsOut(int count, int failing, boolean isShown) {
+        SuspectLines suspects = new SuspectLines(
+                Collections.nCopies(count, new SuspectLines.Suspect(1, "A.java", 7, "a", failing, 2)), 100, 100, "");
+        assertEquals(
+                List.of(isShown),
+                suspects.lines(false).stream()
+                        .map(line -> line.contains(".java"))
+                        .toList());
+        assertEquals(count, suspects.lines(true).size());
+    }
+}
