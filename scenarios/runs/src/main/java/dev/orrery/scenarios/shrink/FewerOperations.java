@@ -150,14 +150,19 @@ final class FewerOperations implements Reduction {
                 .flatMap(verdict -> verdict.operations().stream())
                 .map(run.history()::get)
                 .toList();
-        List<Operation> all = run.history().operations().stream()
-                .filter(one ->
-                        run.executedScenario().workload().planned().stream().noneMatch(planned -> isSame(one, planned)))
-                .toList();
+        List<Operation> all = load(run);
         return List.of(
                 turns(run, all, named::contains),
                 turns(run, all, one -> named.stream().anyMatch(other -> Objects.equals(one.key(), other.key()))),
                 turns(run, all, one -> true));
+    }
+
+    /** Returns the operations of a run that the scenario does not list individually. */
+    static List<Operation> load(FinishedRun run) {
+        return run.history().operations().stream()
+                .filter(one ->
+                        run.executedScenario().workload().planned().stream().noneMatch(planned -> isSame(one, planned)))
+                .toList();
     }
 
     private static boolean isSame(Operation operation, PlannedOperation planned) {
