@@ -2,12 +2,15 @@ package dev.orrery.algorithms.lock;
 
 import dev.orrery.sim.node.Clock;
 import dev.orrery.sim.node.Host;
+import dev.orrery.sim.node.Inspectable;
 import dev.orrery.sim.node.Timer;
+import dev.orrery.sim.time.Durations;
+import java.util.Map;
 
 /**
  * The client's timer for a lease, by its own clock. It reports once if the lease expires before the lock is released.
  */
-public final class LeaseTimer {
+public final class LeaseTimer implements Inspectable {
     private static final long NONE = Long.MIN_VALUE;
 
     private final Clock clock;
@@ -85,5 +88,15 @@ public final class LeaseTimer {
         } else {
             expire();
         }
+    }
+
+    @Override
+    public Map<String, Object> inspect() {
+        return until == NONE ? Map.of() : Map.of("leaseEnd", readable(until));
+    }
+
+    /** Formats a time in nanoseconds, truncated to milliseconds. */
+    public static String readable(long time) {
+        return Durations.format(time - time % 1_000_000);
     }
 }

@@ -2,10 +2,12 @@ package dev.orrery.algorithms.statemachine;
 
 import dev.orrery.algorithms.encoding.ByteReader;
 import dev.orrery.algorithms.encoding.ByteWriter;
+import dev.orrery.sim.node.Inspectable;
 import dev.orrery.sim.random.Mix;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Sessions are part of the replicated state: all replicas have the same ones after the same commands. They never expire, since
  * a run has a bounded number of clients.
  */
-public class Sessions {
+public class Sessions implements Inspectable {
     private final StateMachine stateMachine;
     private final EffectListener effects;
     /** A hash table of sessions by client, with open addressing, since one is looked up for every command. */
@@ -159,5 +161,10 @@ public class Sessions {
             }
             place = (place + 1) & mask;
         }
+    }
+
+    @Override
+    public Map<String, Object> inspect() {
+        return Map.of("", stateMachine);
     }
 }

@@ -3,6 +3,7 @@ package dev.orrery.scenarios.cli;
 import static dev.orrery.scenarios.cli.CommandLineRun.orrery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.jdi.Bootstrap;
 import com.sun.jdi.VirtualMachine;
@@ -98,6 +99,13 @@ final class StepsTest {
         JsonNode explanation = explain("stale-read-case");
         assertEquals(1, stepsWith(explanation, "n3", "candidate → leader").size());
         assertFalse(stepsWith(explanation, "n3", "value: 79").isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"stale-read-case, values[0]: 49 → 79", "release-case, leaseEnd: none → 9.918s"})
+    void explanationShowsStateThatTheTraceOmits(String name, String change) {
+        String text = orrery("explain", file(name), "--budget", "0s").out();
+        assertTrue(text.contains(change), text);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.orrery.algorithms.lock.queue;
 
+import dev.orrery.algorithms.lock.LeaseTimer;
 import dev.orrery.algorithms.lock.queue.LockQueueMessage.AcquireLock;
 import dev.orrery.algorithms.lock.queue.LockQueueMessage.KeepAlive;
 import dev.orrery.algorithms.lock.queue.LockQueueMessage.KeptAlive;
@@ -8,6 +9,7 @@ import dev.orrery.algorithms.lock.queue.LockQueueMessage.LockGranted;
 import dev.orrery.algorithms.lock.queue.LockQueueMessage.LockReleased;
 import dev.orrery.algorithms.lock.queue.LockQueueMessage.ReleaseLock;
 import dev.orrery.sim.node.Host;
+import dev.orrery.sim.node.Inspectable;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.StatePanel;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * A server's queue of clients that want a lock. The server acquires the lock for the first one, which holds it until it releases it or
  * its lease expires.
  */
-public final class LockQueue {
+public final class LockQueue implements Inspectable {
     private final Host host;
     private final Lease lease;
     private final Lock lock;
@@ -208,5 +210,10 @@ public final class LockQueue {
         if (next != Long.MAX_VALUE) {
             expiry.set(next - now);
         }
+    }
+
+    @Override
+    public Map<String, Object> inspect() {
+        return holder == null ? Map.of() : Map.of("leaseEnd", LeaseTimer.readable(holder.until));
     }
 }

@@ -2,6 +2,7 @@ package dev.orrery.algorithms.lock.redlock;
 
 import dev.orrery.algorithms.encoding.ByteReader;
 import dev.orrery.algorithms.encoding.ByteWriter;
+import dev.orrery.algorithms.lock.LeaseTimer;
 import dev.orrery.algorithms.lock.LockRules;
 import dev.orrery.algorithms.lock.StableNumber;
 import dev.orrery.algorithms.lock.redlock.StoreMessage.CompareAndDelete;
@@ -12,6 +13,7 @@ import dev.orrery.sim.disk.DiskError;
 import dev.orrery.sim.disk.Recovery;
 import dev.orrery.sim.disk.WriteAheadLog;
 import dev.orrery.sim.node.Host;
+import dev.orrery.sim.node.Inspectable;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Redis receives a client's commands in order, over a connection. Here a delete may overtake its set, or a duplicate of it, so such a
  * set is ignored. Otherwise the key would block other clients until it expires.
  */
-final class Store implements Process {
+final class Store implements Process, Inspectable {
     private static final String FILE = "key";
     private static final long RETRY_NANOS = 50_000_000;
     private static final long NEVER = Long.MIN_VALUE;
@@ -165,5 +167,11 @@ final class Store implements Process {
                 host.note("disk-failed");
             }
         });
+    }
+
+    @Override
+    public Map<String, Object>
+            inspect() { // This replaces the nanoseconds that describe shows, which stored traces contain.
+        return value.isEmpty() ? Map.of() : Map.of("expiresAt", LeaseTimer.readable(expiresAt));
     }
 }
