@@ -6,6 +6,7 @@ import dev.orrery.sim.check.Check;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.time.DurationRange;
@@ -83,10 +84,11 @@ public final class PrimaryCopy implements SystemProvider {
             "Number of monitors that must agree that the primary is down. 0 means a majority. A failover also needs"
                     + " the votes of a majority.");
     private static final Option<DurationRange> SWITCH_AFTER = Option.delay(
-            "switch-after",
-            "0s",
-            "Time for which a replica keeps waiting for an unresponsive primary after a failover, before it"
-                    + " replicates from the new primary.");
+                    "switch-after",
+                    "0s",
+                    "Time for which a replica keeps waiting for an unresponsive primary after a failover, before it"
+                            + " replicates from the new primary.")
+            .varied(AnyDuration.SAFE);
     private static final Option<String> STORAGE = Option.choice(
             "storage",
             "log",
@@ -110,13 +112,18 @@ public final class PrimaryCopy implements SystemProvider {
     private static final Option<Boolean> DURABLE = Option.flag(
             "durable", true, "Whether a server syncs a write to disk before the write counts as stored" + " there.");
     private static final Option<DurationRange> FAILOVER_AFTER = Option.range(
-            "failover-after",
-            "5s..6s",
-            "Time without a response from the primary after which a failover starts, or the duration of its lease.");
-    private static final Option<Long> HEARTBEAT =
-            Option.duration("heartbeat", "500ms", "Time between the primary's heartbeats.");
+                    "failover-after",
+                    "5s..6s",
+                    "Time without a response from the primary after which a failover starts, or the duration of its lease.")
+            .varied(AnyDuration.SAFE);
+    private static final Option<Long> HEARTBEAT = Option.duration(
+                    "heartbeat", "500ms", "Time between the primary's heartbeats.")
+            .varied(AnyDuration.SAFE);
     private static final Option<Long> CLIENT_RETRY = Option.duration(
-            "client-retry", "500ms", "Time that a client waits for a response before it retries on another server.");
+                    "client-retry",
+                    "500ms",
+                    "Time that a client waits for a response before it retries on another server.")
+            .varied(AnyDuration.SAFE);
 
     /** Creates an option for a duration that may be 0. */
     private static Option<Long> optional(String name, String description) {
@@ -132,7 +139,7 @@ public final class PrimaryCopy implements SystemProvider {
     public String description() {
         return "A key-value store with primary-replica replication, like MySQL, PostgreSQL, Redis and MongoDB."
                 + " Replicas may lag. If the primary fails, a replica is promoted, and any writes that it lacks are"
-                + " lost. With confirm: majority, fencing: true, promote: latest and durable: true, no write is"
+                + " lost. With failover: vote, confirm: majority, fencing: true, promote: latest and durable: true, no write is"
                 + " lost. The servers, separate monitors or a lease decide a failover.";
     }
 
@@ -205,6 +212,18 @@ public final class PrimaryCopy implements SystemProvider {
                 "The primary has every write that was acknowledged to a client. A violation means that a replica"
                         + " without the write was promoted, or that the primary lost the write in a restart.",
                 NoConfirmedWriteLost::new));
+    }
+
+    /** Excludes fast clocks and early timers, because fencing is a lease: the primary must stop before the others replace it. */
+    @Override
+    public boolean tolerates(String fault, Options options) {
+        return SystemProvider.super.tolerates(fault, options)
+                && !List.of("clock-drift", "timeout").contains(fault);
+    }
+
+    @Override
+    public boolean reliesOnTiming(Options options) {
+        return !options.get(FENCING) || !options.get(FAILOVER).equals(Deciders.VOTE);
     }
 
     @Override

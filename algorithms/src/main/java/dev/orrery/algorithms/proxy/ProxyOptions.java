@@ -2,6 +2,7 @@ package dev.orrery.algorithms.proxy;
 
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.time.Durations;
 import java.util.List;
@@ -77,13 +78,15 @@ final class ProxyOptions {
             "Number of proxies, named proxy-1, proxy-2 and so on. Each request goes to a random proxy, and proxies"
                     + " share no state.");
 
-    static final Option<Long> TIMEOUT =
-            Option.duration("timeout", "60s", "Time that a proxy waits for a server's response.");
+    static final Option<Long> TIMEOUT = Option.duration(
+                    "timeout", "60s", "Time that a proxy waits for a server's response.")
+            .varied(AnyDuration.SAFE);
 
     static final Option<Long> CONNECT_TIMEOUT = optional(
-            "connect-timeout",
-            "0s",
-            "Time that a proxy waits for a machine that is off or partitioned. 0s means timeout.");
+                    "connect-timeout",
+                    "0s",
+                    "Time that a proxy waits for a machine that is off or partitioned. 0s means timeout.")
+            .varied(AnyDuration.SAFE);
 
     static final Option<Long> RETRIES = Option.count(
             "retries", 3, 0, 100_000, "Maximum number of retries of a request. nginx tries each server at most once.");
@@ -123,13 +126,16 @@ final class ProxyOptions {
                     "fail-timeout",
                     "10s",
                     "Time for which a failed server is skipped. As in nginx, it lasts until the next full second.")
-            .ignoredWith("rules", "haproxy");
+            .ignoredWith("rules", "haproxy")
+            .varied(AnyDuration.SAFE);
 
-    static final Option<Long> CHECK_INTERVAL =
-            optional("check-interval", "0s", "Time between active health checks of a server. 0s disables them.");
+    static final Option<Long> CHECK_INTERVAL = optional(
+                    "check-interval", "0s", "Time between active health checks of a server. 0s disables them.")
+            .varied(AnyDuration.SAFE);
 
     static final Option<Long> CHECK_TIMEOUT = forChecks(optional(
-            "check-timeout", "0s", "Time that an HTTP check waits for its response. 0s means check-interval."));
+                    "check-timeout", "0s", "Time that an HTTP check waits for its response. 0s means check-interval."))
+            .varied(AnyDuration.SAFE);
 
     static final Option<String> CHECK = forChecks(Option.choice(
             "check",
@@ -139,7 +145,12 @@ final class ProxyOptions {
                     + " hung server passes it."));
 
     static final Option<Long> FALL = forChecks(Option.count(
-            "check-fall", 3, 1, 1_000_000, "Number of consecutive failed checks that mark a server as down."));
+            "check-fall",
+            3,
+            1,
+            1_000_000,
+            "Number of consecutive failed checks that mark a server as down."
+                    + " With rules: haproxy, a server that fails its very first check is down immediately."));
 
     static final Option<Long> RISE = forChecks(Option.count(
             "check-rise", 2, 1, 1_000_000, "Number of consecutive passed checks that mark a server as up."));

@@ -91,6 +91,12 @@ public record WorkloadSpec(
         return new WorkloadSpec(provider, load, other, timeout, keys, mix, options, zones, driver, planned);
     }
 
+    /** Returns this workload with another timeout, in nanoseconds. */
+    @API(status = API.Status.INTERNAL)
+    public WorkloadSpec withTimeout(long other) {
+        return new WorkloadSpec(provider, load, only, other, keys, mix, options, zones, driver, planned);
+    }
+
     /** Returns this workload with another key distribution. */
     public WorkloadSpec withKeys(Keys other) {
         return new WorkloadSpec(provider, load, only, timeout, other, mix, options, zones, driver, planned);

@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An option of a system or a workload, with the format of its values. Options with the same name are equal.
@@ -32,6 +33,7 @@ public final class Option<T> {
     private final String description;
     private final Function<String, T> parser;
     private final List<String> variations;
+    private final @Nullable AnyDuration anyDuration;
     private final Map<String, List<String>> disabledBy;
 
     /** The format of an option's value, for schemas and reference pages. */
@@ -70,11 +72,20 @@ public final class Option<T> {
         record Several(Form of) implements Form {}
     }
 
+    /** The guarantees that a system keeps with any duration of an option, unless its provider rejects the value or warns about it. */
+    @API(status = EXPERIMENTAL, since = "0.5.0")
+    public enum AnyDuration {
+        /** The system stays safe, but may stop making progress, as with a timeout that is too short. Such a variation has no heal. */
+        SAFE,
+        /** The system also recovers after a heal, at most four times the duration later than it would otherwise. */
+        LIVE
+    }
+
     /** The form of lines. It is recognized by its identity, because the sealed type must not get another case. */
     private static final Form LINES = new Form.Text();
 
     private Option(String name, Form form, String initial, String description, Function<String, T> parser) {
-        this(name, form, initial, description, parser, List.of(), Collections.emptyMap());
+        this(name, form, initial, description, parser, List.of(), null, Collections.emptyMap());
     }
 
     private Option(
@@ -84,6 +95,7 @@ public final class Option<T> {
             String description,
             Function<String, T> parser,
             List<String> variations,
+            @Nullable AnyDuration anyDuration,
             Map<String, List<String>> disabledBy) {
         this.name = name;
         this.form = form;
@@ -91,6 +103,7 @@ public final class Option<T> {
         this.description = description;
         this.parser = parser;
         this.variations = variations;
+        this.anyDuration = anyDuration;
         this.disabledBy = disabledBy;
         this.initialValue = parser.apply(initial);
     }
@@ -242,14 +255,32 @@ public final class Option<T> {
      */
     public Option<T> varied(String... values) {
         List.of(values).forEach(this::parse);
-        return new Option<>(name, form, initial, description, parser, List.of(values), disabledBy);
+        return new Option<>(name, form, initial, description, parser, List.of(values), anyDuration, disabledBy);
+    }
+
+    /**
+     * Returns a copy for which a hunt chooses durations near the other durations of the system and the workload. Many bugs need such a ratio,
+     * for example work that outlasts a lease.
+     *
+     * @throws IllegalArgumentException if the option does not accept a duration
+     */
+    @API(status = EXPERIMENTAL, since = "0.5.0")
+    public Option<T> varied(AnyDuration guarantees) {
+        parse("1s");
+        return new Option<>(name, form, initial, description, parser, variations, guarantees, disabledBy);
+    }
+
+    /** Returns the value passed to {@link #varied(AnyDuration)}; null if there is none. */
+    @API(status = API.Status.INTERNAL)
+    public @Nullable AnyDuration anyDuration() {
+        return anyDuration;
     }
 
     /** Returns a copy that has no effect while another option has one of the given values. A scenario that sets it then gets a warning. */
     public Option<T> ignoredWith(String other, String... values) {
         Map<String, List<String>> all = new TreeMap<>(disabledBy);
         all.put(other, List.of(values));
-        return new Option<>(name, form, initial, description, parser, variations, all);
+        return new Option<>(name, form, initial, description, parser, variations, anyDuration, all);
     }
 
     /** Returns the setting that leaves this option without an effect, such as {@code reads: log}; empty if there is none. */
@@ -261,7 +292,7 @@ public final class Option<T> {
                 .findFirst();
     }
 
-    /** Returns the values passed to {@link #varied}. */
+    /** Returns the values passed to {@link #varied(String...)}. */
     public List<String> variations() {
         return variations;
     }

@@ -121,6 +121,15 @@ public interface SystemProvider {
     }
 
     /**
+     * Returns whether the system's safety depends on its timing with the given options, as with a lock without fencing. A hunt then chooses no
+     * {@linkplain Option.AnyDuration durations} for the system or the workload. The default is false.
+     */
+    @API(status = EXPERIMENTAL, since = "0.5.0")
+    default boolean reliesOnTiming(Options options) {
+        return false;
+    }
+
+    /**
      * Returns whether the system keeps its data and stays available if one server is lost permanently, so that a hunt may kill that server
      * without restarting it. By default the system needs all of its servers.
      *

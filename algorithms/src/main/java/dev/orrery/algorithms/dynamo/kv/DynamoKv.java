@@ -10,6 +10,7 @@ import dev.orrery.sim.check.transaction.isolation.IsolationLevel;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import java.util.Collections;
@@ -72,13 +73,19 @@ public final class DynamoKv implements SystemProvider {
                     "anti-entropy-every",
                     "500ms",
                     "Interval at which a server compares its Merkle trees with another owner's.")
-            .ignoredWith("anti-entropy", "false");
+            .ignoredWith("anti-entropy", "false")
+            .varied(AnyDuration.SAFE);
     private static final Option<Long> GOSSIP_EVERY = Option.duration(
-            "gossip-every", "200ms", "Interval at which a server gossips its view of the ring to a random peer.");
-    private static final Option<Long> HANDOFF_EVERY =
-            Option.duration("handoff-every", "200ms", "Time between attempts to deliver hinted writes.");
+                    "gossip-every",
+                    "200ms",
+                    "Interval at which a server gossips its view of the ring to a random peer.")
+            .varied(AnyDuration.SAFE);
+    private static final Option<Long> HANDOFF_EVERY = Option.duration(
+                    "handoff-every", "200ms", "Time between attempts to deliver hinted writes.")
+            .varied(AnyDuration.SAFE);
     private static final Option<Long> REPLICA_TIMEOUT = Option.duration(
-            "replica-timeout", "100ms", "Time after which an unresponsive replica is considered" + " down.");
+                    "replica-timeout", "100ms", "Time after which an unresponsive replica is considered" + " down.")
+            .varied(AnyDuration.SAFE);
     private static final Option<Long> TOMBSTONE_GRACE = Option.duration(
                     "tombstone-grace",
                     "5m",
@@ -89,7 +96,8 @@ public final class DynamoKv implements SystemProvider {
                     "hint-window",
                     "240h",
                     "Time for which a replica may be unresponsive before coordinators stop keeping hints for it.")
-            .ignoredWith("hints", "false");
+            .ignoredWith("hints", "false")
+            .varied(AnyDuration.SAFE);
     private static final Option<Boolean> ACROSS_ZONES = Option.flag(
             "across-zones",
             true,
@@ -118,11 +126,15 @@ public final class DynamoKv implements SystemProvider {
                             + " fourfold.")
             .varied("2000");
     private static final Option<Long> CLIENT_RETRY = Option.duration(
-            "client-retry", "500ms", "Time that a client waits for a response before it retries on another server.");
+                    "client-retry",
+                    "500ms",
+                    "Time that a client waits for a response before it retries on another server.")
+            .varied(AnyDuration.SAFE);
     private static final Option<Long> CLIENT_REST = Option.duration(
-            "client-rest",
-            "2s",
-            "Time for which a client avoids an unresponsive server, like a load balancer with health checks.");
+                    "client-rest",
+                    "2s",
+                    "Time for which a client avoids an unresponsive server, like a load balancer with health checks.")
+            .varied(AnyDuration.SAFE);
     private static final Option<Boolean> READ_FIRST = Option.flag(
             "read-first",
             true,

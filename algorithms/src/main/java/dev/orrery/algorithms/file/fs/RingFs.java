@@ -13,6 +13,7 @@ import dev.orrery.sim.check.Check;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.time.DurationRange;
@@ -51,37 +52,45 @@ public final class RingFs implements SystemProvider {
             "Whether the replicas of a block are spread over as many zones as possible, so that a whole zone may"
                     + " fail. Without zones, this has no effect.");
     private static final Option<Long> BLOCK_TIMEOUT = Option.duration(
-            "block-timeout",
-            "100ms",
-            "Time after which a client skips an unresponsive server and uses the next one on the ring. Blocks that"
-                    + " belong to no file are kept for 20 times as long, because an append stores its blocks first.");
+                    "block-timeout",
+                    "100ms",
+                    "Time after which a client skips an unresponsive server and uses the next one on the ring. Blocks that"
+                            + " belong to no file are kept for 20 times as long, because an append stores its blocks first.")
+            .varied(AnyDuration.SAFE);
     private static final Option<Long> BLOCK_HEARTBEAT = Option.duration(
-            "block-heartbeat", "200ms", "Interval at which block servers report to the metadata servers.");
+                    "block-heartbeat", "200ms", "Interval at which block servers report to the metadata servers.")
+            .varied(AnyDuration.SAFE);
     private static final Option<Long> DEAD_AFTER = Option.duration(
                     "dead-after",
                     "2s",
                     "Time without a heartbeat after which a block server is considered lost and its blocks are"
                             + " re-replicated.")
-            .varied("500ms");
+            .varied("500ms")
+            .varied(AnyDuration.SAFE);
     private static final Option<Long> REPAIR_EVERY = Option.duration(
-            "repair-every",
-            "500ms",
-            "Interval at which a block server compares its blocks with the other owners, and offers those that they"
-                    + " lack.");
+                    "repair-every",
+                    "500ms",
+                    "Interval at which a block server compares its blocks with the other owners, and offers those that they"
+                            + " lack.")
+            .varied(AnyDuration.SAFE);
     private static final Option<Long> LEASE = Option.duration(
                     "lease",
                     "1s",
                     "Time without a keep-alive after which a client loses the files that it has open for writing, so"
                             + " that others can write to them.")
-            .varied("60ms", "200ms");
+            .varied("60ms", "200ms")
+            .varied(AnyDuration.SAFE);
     private static final Option<DurationRange> ELECTION_TIMEOUT = Option.electionTimeout(
-            "150ms..300ms", "Time without a leader after which a metadata server starts an election.");
-    private static final Option<Long> HEARTBEAT =
-            Option.duration("heartbeat", "50ms", "Time between heartbeats from the metadata leader.");
+                    "150ms..300ms", "Time without a leader after which a metadata server starts an election.")
+            .varied(AnyDuration.SAFE);
+    private static final Option<Long> HEARTBEAT = Option.duration(
+                    "heartbeat", "50ms", "Time between heartbeats from the metadata leader.")
+            .varied(AnyDuration.SAFE);
     private static final Option<Long> CLIENT_RETRY = Option.duration(
-            "client-retry",
-            "500ms",
-            "Time that a client waits for a response before it retries on another metadata server.");
+                    "client-retry",
+                    "500ms",
+                    "Time that a client waits for a response before it retries on another metadata server.")
+            .varied(AnyDuration.SAFE);
     private static final Option<String> MUTANT = FileMutants.ALL.option();
 
     @Override

@@ -35,6 +35,12 @@ public final class OncePerPeriod implements HistoryCheck {
         return NAME;
     }
 
+    /** Returns true, because a client that a fault delays for longer than the minimum hold runs the job again. */
+    @Override
+    public boolean hasDeadline() {
+        return true;
+    }
+
     /** Returns the runs in a history. A period without a run is included if it was over, or every client had skipped it. Times are nanoseconds. */
     public JobRuns runs(History history, List<LockTerm> terms, long endedAt) {
         Map<Long, JobRuns.Period> periods = new TreeMap<>();

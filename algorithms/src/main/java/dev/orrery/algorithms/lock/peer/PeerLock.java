@@ -12,6 +12,7 @@ import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,9 +21,10 @@ import java.util.List;
 public abstract class PeerLock extends LockProvider {
     /** The time after which an unacknowledged message is sent again. */
     protected static final Option<Long> RETRANSMIT = Option.duration(
-            "retransmit",
-            "1s",
-            "Time after which a peer resends an unacknowledged message. Should exceed a round trip.");
+                    "retransmit",
+                    "1s",
+                    "Time after which a peer resends an unacknowledged message. Should exceed a round trip.")
+            .varied(AnyDuration.SAFE);
 
     /** The time after which a silent peer is considered crashed. */
     protected static final Option<Long> LEAVE_OUT = Option.duration(

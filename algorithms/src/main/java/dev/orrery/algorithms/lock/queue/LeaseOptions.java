@@ -1,6 +1,7 @@
 package dev.orrery.algorithms.lock.queue;
 
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.time.Durations;
 
@@ -8,10 +9,11 @@ import dev.orrery.sim.time.Durations;
 public final class LeaseOptions {
     /** The duration of a lease. */
     public static final Option<Long> LEASE = Option.duration(
-            "lease",
-            "10s",
-            "Time for which a client keeps the lock, or its position in the queue, without a keep-alive. By default,"
-                    + " a client sends three keep-alives per lease.");
+                    "lease",
+                    "10s",
+                    "Time for which a client keeps the lock, or its position in the queue, without a keep-alive. By default,"
+                            + " a client sends three keep-alives per lease.")
+            .varied(AnyDuration.SAFE);
     /** The bound on clock drift. */
     public static final Option<Long> DRIFT = Option.count(
             "drift-bound-ppm",
@@ -23,25 +25,30 @@ public final class LeaseOptions {
 
     /** The time after which a holder gives the lock up. */
     public static final Option<Long> RENEWAL_TIMEOUT = timeOrNone(
-            "renewal-timeout",
-            "Time without a response to a keep-alive after which a holder gives up the lock. With 0s, it retries"
-                    + " until its lease expires, so it keeps the lock through short outages.");
+                    "renewal-timeout",
+                    "Time without a response to a keep-alive after which a holder gives up the lock. With 0s, it retries"
+                            + " until its lease expires, so it keeps the lock through short outages.")
+            .varied(AnyDuration.SAFE);
 
     /** The interval between a holder's keep-alives. */
     public static final Option<Long> RENEWAL_INTERVAL = timeOrNone(
-            "renewal-interval", "The interval between a holder's keep-alives. With 0s, it sends three per lease.");
+                    "renewal-interval",
+                    "The interval between a holder's keep-alives. With 0s, it sends three per lease.")
+            .varied(AnyDuration.SAFE);
 
     /** The interval at which servers look for expired sessions. */
     public static final Option<Long> EXPIRY_INTERVAL = timeOrNone(
-            "expiry-interval",
-            "The interval at which the leader looks for expired sessions. A session outlasts its lease by two to three intervals. With 0s, it"
-                    + " is a tenth of the lease.");
+                    "expiry-interval",
+                    "The interval at which the leader looks for expired sessions. A session outlasts its lease by two to three intervals. With 0s, it"
+                            + " is a tenth of the lease.")
+            .varied(AnyDuration.LIVE);
 
     /** The time for which a lock rests. */
     public static final Option<Long> LOCK_DELAY = timeOrNone(
-            "lock-delay",
-            "Time for which the lock is not granted after its holder's session expires, because that client may"
-                    + " still be working. Consul waits for 15s.");
+                    "lock-delay",
+                    "Time for which the lock is not granted after its holder's session expires, because that client may"
+                            + " still be working. Consul waits for 15s.")
+            .varied(AnyDuration.LIVE);
 
     private LeaseOptions() {}
 

@@ -9,6 +9,7 @@ import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import java.util.ArrayList;
@@ -21,8 +22,9 @@ public abstract class ReplicatedLock extends LockProvider {
     private static final SystemProvider SERVERS = new RaftKv();
 
     /** The interval at which a waiting client polls. */
-    protected static final Option<Long> POLL =
-            Option.duration("poll", "20ms", "Interval at which a waiting client checks whether its turn has come.");
+    protected static final Option<Long> POLL = Option.duration(
+                    "poll", "20ms", "Interval at which a waiting client checks whether its turn has come.")
+            .varied(AnyDuration.SAFE);
 
     @Override
     protected List<EventType> ownEvents() {

@@ -11,6 +11,7 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.node.Response;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.time.DurationRange;
 import dev.orrery.sim.time.Durations;
@@ -20,10 +21,11 @@ import org.jspecify.annotations.Nullable;
 /** The system {@code redlock}. */
 public final class Redlock extends LockProvider {
     private static final Option<Long> TTL = Option.duration(
-            "ttl",
-            "10s",
-            "Time after which a key expires in a store. If it is not longer than a round trip plus the drift, the"
-                    + " lock can never be acquired.");
+                    "ttl",
+                    "10s",
+                    "Time after which a key expires in a store. If it is not longer than a round trip plus the drift, the"
+                            + " lock can never be acquired.")
+            .varied(AnyDuration.SAFE);
     private static final Option<Long> QUORUM = Option.count(
             "quorum",
             0,
@@ -31,17 +33,22 @@ public final class Redlock extends LockProvider {
             1000,
             "Number of stores that a client must lock, from a majority to all. 0 means a majority.");
     private static final Option<Long> STORE_TIMEOUT = Option.duration(
-            "store-timeout", "50ms", "Time that a client waits for a store. Should be small compared with the ttl.");
+                    "store-timeout",
+                    "50ms",
+                    "Time that a client waits for a store. Should be small compared with the ttl.")
+            .varied(AnyDuration.SAFE);
     private static final Option<DurationRange> RETRY_DELAY = Option.range(
-            "retry-delay", "50ms..200ms", "Delay before a client's next attempt, chosen at random each time.");
+                    "retry-delay", "50ms..200ms", "Delay before a client's next attempt, chosen at random each time.")
+            .varied(AnyDuration.SAFE);
     private static final Option<Boolean> PROLONG =
             Option.flag("prolong", false, "Whether a holder extends the lock when half of its time has passed.");
     private static final Option<Long> RENEWAL_INTERVAL = Option.parsed(
-            "renewal-interval",
-            "0s",
-            "Interval at which a holder extends the lock, like Redisson's watchdog. With 0s, prolong decides whether"
-                    + " it does.",
-            Durations::parse);
+                    "renewal-interval",
+                    "0s",
+                    "Interval at which a holder extends the lock, like Redisson's watchdog. With 0s, prolong decides whether"
+                            + " it does.",
+                    Durations::parse)
+            .varied(AnyDuration.SAFE);
     private static final Option<Boolean> DURABLE = Option.flag(
             "durable",
             false,

@@ -11,6 +11,7 @@ import dev.orrery.sim.check.model.LockModels.SemaphoreModel;
 import dev.orrery.sim.check.model.Model;
 import dev.orrery.sim.system.Invocation;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.time.DurationRange;
 import dev.orrery.sim.time.Durations;
@@ -28,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 /** The workload {@code critical-section}: clients acquire a lock and use the resource that it protects. */
 public final class CriticalSection implements WorkloadProvider {
     private static final Option<DurationRange> LENGTH = Option.range(
-            "length", "10ms", "Time that a client works in its critical section, between reading and writing.");
+                    "length", "10ms", "Time that a client works in its critical section, between reading and writing.")
+            .varied(AnyDuration.SAFE);
     private static final long SECOND = 1_000_000_000;
     private static final String BANK = "bank";
     private static final String NOTHING = "nothing";

@@ -9,6 +9,7 @@ import dev.orrery.sim.node.Clock;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.system.Invocation;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.time.DurationRange;
 import dev.orrery.sim.workload.OperationMix;
@@ -21,9 +22,10 @@ import org.jspecify.annotations.Nullable;
 /** The workload {@code leader-election}: one client holds the lock and works, and the others wait to take over. */
 public final class LeaderElection implements WorkloadProvider {
     private static final Option<DurationRange> LENGTH = Option.range(
-            "length",
-            "1s",
-            "Time between the leader's read and its write. The leader repeats this work until it loses the lock.");
+                    "length",
+                    "1s",
+                    "Time between the leader's read and its write. The leader repeats this work until it loses the lock.")
+            .varied(AnyDuration.SAFE);
 
     /** The timeout of a standby, which waits for as long as the leader is healthy: one year. */
     private static final long STANDBY_NANOS = 365 * 86_400_000_000_000L;

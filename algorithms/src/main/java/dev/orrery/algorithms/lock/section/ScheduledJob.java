@@ -9,6 +9,7 @@ import dev.orrery.sim.node.Clock;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.system.Invocation;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.time.DurationRange;
 import dev.orrery.sim.time.Durations;
@@ -22,24 +23,28 @@ import org.jspecify.annotations.Nullable;
 /** The workload {@code scheduled-job}: each client starts the same job on a schedule, and skips it if the lock is taken. */
 public final class ScheduledJob implements WorkloadProvider {
     private static final Option<Long> PERIOD = Option.duration(
-            "period",
-            "1m",
-            "Interval of the schedule. Each client starts the job when its own wall clock shows a multiple of it."
-                    + " In a run of at most 1m, the default is a sixth of the run.");
-    private static final Option<DurationRange> LENGTH =
-            Option.range("length", "100ms", "Duration of the job, from its read to its write.");
+                    "period",
+                    "1m",
+                    "Interval of the schedule. Each client starts the job when its own wall clock shows a multiple of it."
+                            + " In a run of at most 1m, the default is a sixth of the run.")
+            .varied(AnyDuration.LIVE);
+    private static final Option<DurationRange> LENGTH = Option.range(
+                    "length", "100ms", "Duration of the job, from its read to its write.")
+            .varied(AnyDuration.SAFE);
     private static final Option<Long> MIN_HOLD = Option.parsed(
-            "min-hold",
-            "0s",
-            "Minimum time for which a client keeps the lock, even if its job is shorter, like ShedLock's"
-                    + " lockAtLeastFor. If you set none of these options, it is 1s, at most half the period.",
-            Durations::parse);
+                    "min-hold",
+                    "0s",
+                    "Minimum time for which a client keeps the lock, even if its job is shorter, like ShedLock's"
+                            + " lockAtLeastFor. If you set none of these options, it is 1s, at most half the period.",
+                    Durations::parse)
+            .varied(AnyDuration.SAFE);
     private static final Option<Long> MAX_HOLD = Option.parsed(
-            "max-hold",
-            "0s",
-            "Time after which the lock is released even if the job is still running, like ShedLock's lockAtMostFor."
-                    + " 0s means no limit. A crashed client's lock expires after the system's lease or ttl.",
-            Durations::parse);
+                    "max-hold",
+                    "0s",
+                    "Time after which the lock is released even if the job is still running, like ShedLock's lockAtMostFor."
+                            + " 0s means no limit. A crashed client's lock expires after the system's lease or ttl.",
+                    Durations::parse)
+            .varied(AnyDuration.SAFE);
     private static final long MIN_PERIOD_NANOS = 10_000_000;
 
     /** The default timeout of an operation, and thus the longest wait of a try. */

@@ -7,6 +7,7 @@ import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,10 +15,11 @@ import java.util.List;
 /** The system {@code suzuki-kasami-lock}. */
 public final class SuzukiKasamiLock extends PeerLock {
     private static final Option<Long> TOKEN_TIMEOUT = Option.duration(
-            "token-timeout",
-            "5s",
-            "Time after which a peer that is waiting for the token asks the others whether it is lost. The token is"
-                    + " regenerated once all peers have promised to reject the old one.");
+                    "token-timeout",
+                    "5s",
+                    "Time after which a peer that is waiting for the token asks the others whether it is lost. The token is"
+                            + " regenerated once all peers have promised to reject the old one.")
+            .varied(AnyDuration.SAFE);
 
     @Override
     public String name() {

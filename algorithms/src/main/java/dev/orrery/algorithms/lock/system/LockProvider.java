@@ -11,6 +11,7 @@ import dev.orrery.sim.check.Check;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import java.util.ArrayList;
@@ -39,7 +40,8 @@ public abstract class LockProvider implements SystemProvider {
             "Whether a holder checks before each step that its lease has not expired. Many applications do not, so"
                     + " after a pause or a slow request they keep working while another client holds the lock.");
     private static final Option<Long> RETRY = Option.duration(
-            "client-retry", "200ms", "Time after which a client retries a request to a server or the resource.");
+                    "client-retry", "200ms", "Time after which a client retries a request to a server or the resource.")
+            .varied(AnyDuration.SAFE);
     private static final Option<String> MUTANT = Option.choice(
             "mutant",
             Mutants.NONE,
@@ -90,6 +92,12 @@ public abstract class LockProvider implements SystemProvider {
     @Override
     public boolean tolerates(String fault, Options options) {
         return SystemProvider.super.tolerates(fault, options) && !fault.equals("clock-drift");
+    }
+
+    /** Returns true without fencing, because the resource then accepts a write that arrives after the lease has ended. */
+    @Override
+    public boolean reliesOnTiming(Options options) {
+        return !options.get(FENCING);
     }
 
     @Override

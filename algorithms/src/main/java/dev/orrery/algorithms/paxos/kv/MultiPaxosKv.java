@@ -12,6 +12,7 @@ import dev.orrery.sim.check.Check;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.time.DurationRange;
@@ -26,12 +27,15 @@ public final class MultiPaxosKv implements SystemProvider {
     private static final int MAX_NODES = 100_000;
 
     private static final Option<DurationRange> ELECTION_TIMEOUT = Option.electionTimeout(
-            "150ms..300ms", "Time without a leader after which a server starts phase 1, chosen at random each time.");
+                    "150ms..300ms",
+                    "Time without a leader after which a server starts phase 1, chosen at random each time.")
+            .varied(AnyDuration.SAFE);
     private static final Option<Long> HEARTBEAT = Option.duration(
-            "heartbeat",
-            "50ms",
-            "Time between a leader's heartbeats, which also resend unacknowledged proposals. Should be well below"
-                    + " the election timeout.");
+                    "heartbeat",
+                    "50ms",
+                    "Time between a leader's heartbeats, which also resend unacknowledged proposals. Should be well below"
+                            + " the election timeout.")
+            .varied(AnyDuration.SAFE);
     private static final Option<Long> MAX_ENTRIES = Option.count(
                     "max-entries", 64, 1, 100_000, "Maximum number of instances in one message.")
             .varied("1", "4");
@@ -85,7 +89,10 @@ public final class MultiPaxosKv implements SystemProvider {
             .varied("3")
             .ignoredWith("snapshot-after", "0");
     private static final Option<Long> CLIENT_RETRY = Option.duration(
-            "client-retry", "500ms", "Time that a client waits for a response before it retries on another server.");
+                    "client-retry",
+                    "500ms",
+                    "Time that a client waits for a response before it retries on another server.")
+            .varied(AnyDuration.SAFE);
     private static final Option<String> MUTANT = PaxosMutants.ALL.option();
 
     @Override

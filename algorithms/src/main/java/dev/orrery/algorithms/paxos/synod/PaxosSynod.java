@@ -6,6 +6,7 @@ import dev.orrery.sim.check.Check;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.time.DurationRange;
@@ -21,11 +22,15 @@ public final class PaxosSynod implements SystemProvider {
             100,
             "Number of servers, starting with n1, that are proposers and learners. The others are acceptors.");
     private static final Option<DurationRange> TIMEOUT = Option.range(
-            "propose-timeout",
-            "100ms..300ms",
-            "Time after which a proposer retries with a higher number, chosen at random each time.");
+                    "propose-timeout",
+                    "100ms..300ms",
+                    "Time after which a proposer retries with a higher number, chosen at random each time.")
+            .varied(AnyDuration.SAFE);
     private static final Option<Long> CLIENT_RETRY = Option.duration(
-            "client-retry", "500ms", "Time that a client waits for a response before it retries on another proposer.");
+                    "client-retry",
+                    "500ms",
+                    "Time that a client waits for a response before it retries on another proposer.")
+            .varied(AnyDuration.SAFE);
     private static final Option<String> MUTANT = PaxosMutants.ALL.option();
 
     @Override

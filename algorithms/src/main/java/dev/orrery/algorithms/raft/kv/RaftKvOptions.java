@@ -8,6 +8,7 @@ import dev.orrery.algorithms.raft.RaftOptions.ReplicationOptions;
 import dev.orrery.algorithms.raft.mutant.RaftMutants;
 import dev.orrery.algorithms.statemachine.snapshot.SnapshotOptions;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.time.DurationRange;
 import java.util.List;
@@ -16,12 +17,14 @@ import java.util.Locale;
 /** The options of {@code raft-kv}. */
 final class RaftKvOptions {
     static final Option<DurationRange> ELECTION_TIMEOUT = Option.electionTimeout(
-            "150ms..300ms",
-            "Time without a leader after which a server starts an election, chosen at random each time (Raft §5.2).");
+                    "150ms..300ms",
+                    "Time without a leader after which a server starts an election, chosen at random each time (Raft §5.2).")
+            .varied(AnyDuration.SAFE);
     static final Option<Long> HEARTBEAT = Option.duration(
-            "heartbeat",
-            "50ms",
-            "Time between a leader's heartbeats. Should be well below the election timeout (Raft §5.6).");
+                    "heartbeat",
+                    "50ms",
+                    "Time between a leader's heartbeats. Should be well below the election timeout (Raft §5.6).")
+            .varied(AnyDuration.SAFE);
     static final Option<Long> MAX_ENTRIES = Option.count(
                     "max-entries",
                     ReplicationOptions.DEFAULT.maxEntries(),
@@ -80,7 +83,8 @@ final class RaftKvOptions {
                             + " heartbeat round that a majority acknowledged. Must not exceed the minimum election"
                             + " timeout divided by 1 + clock-drift-bound.")
             .varied("10ms", "30ms")
-            .ignoredWith("reads", "log", "read-index", "local");
+            .ignoredWith("reads", "log", "read-index", "local")
+            .varied(AnyDuration.SAFE);
     static final Option<Long> CLOCK_DRIFT_BOUND = Option.count(
                     "clock-drift-bound",
                     10_000,
@@ -145,7 +149,10 @@ final class RaftKvOptions {
                             + " Entries committed in the meantime form the next batch (dissertation §10.1.1).")
             .varied("1ms..20ms");
     static final Option<Long> CLIENT_RETRY = Option.duration(
-            "client-retry", "500ms", "Time that a client waits for a response before it retries on another server.");
+                    "client-retry",
+                    "500ms",
+                    "Time that a client waits for a response before it retries on another server.")
+            .varied(AnyDuration.SAFE);
     static final Option<String> MUTANT = RaftMutants.ALL.option();
 
     static final List<Option<?>> ALL = List.of(

@@ -2,6 +2,7 @@ package dev.orrery.algorithms.transaction.db;
 
 import dev.orrery.algorithms.transaction.lock.DeadlockPolicy;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
 import java.util.Arrays;
 import java.util.List;
@@ -65,7 +66,8 @@ record DbOptions(
 
     private static final Option<Long> LOCK_TIMEOUT = Option.duration(
                     "lock-timeout", "1s", "Time after which a transaction that waits for a lock is aborted.")
-            .varied("60ms", "200ms");
+            .varied("60ms", "200ms")
+            .varied(AnyDuration.SAFE);
 
     private static final Option<Long> DETECT_EVERY = Option.duration(
                     "detect-every",
@@ -73,12 +75,14 @@ record DbOptions(
                     "Interval at which servers look for distributed deadlocks. With deadlock: detect, each server sends its"
                             + " wait-for graph to the first server. With deadlock: probes, each waiting transaction sends"
                             + " probes.")
-            .ignoredWith("deadlock", "wait-die", "wound-wait", "no-wait", "timeout");
+            .ignoredWith("deadlock", "wait-die", "wound-wait", "no-wait", "timeout")
+            .varied(AnyDuration.SAFE);
 
     static final Option<Long> RESEND = Option.duration(
-            "resend",
-            "100ms",
-            "Time after which a server resends a message that got no response. Should exceed a round trip.");
+                    "resend",
+                    "100ms",
+                    "Time after which a server resends a message that got no response. Should exceed a round trip.")
+            .varied(AnyDuration.SAFE);
 
     private static final Option<Long> CHECKPOINT_EVERY = Option.count(
                     "checkpoint-every",

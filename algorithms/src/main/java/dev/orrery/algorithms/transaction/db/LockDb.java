@@ -5,6 +5,7 @@ import dev.orrery.sim.check.Check;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import java.util.ArrayList;
@@ -38,7 +39,8 @@ public final class LockDb implements SystemProvider {
                     "With locks: service, the time without a keep-alive from a coordinator after which the service"
                             + " grants its locks to others.")
             .varied("100ms")
-            .ignoredWith("locks", "here");
+            .ignoredWith("locks", "here")
+            .varied(AnyDuration.SAFE);
 
     private static final String TWO_PHASE = "two-phase";
 

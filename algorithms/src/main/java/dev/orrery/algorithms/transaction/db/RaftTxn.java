@@ -5,6 +5,7 @@ import dev.orrery.algorithms.raft.RaftOptions;
 import dev.orrery.algorithms.raft.RaftOptions.ReadOptions.ReadMode;
 import dev.orrery.algorithms.raft.group.GroupInvariant;
 import dev.orrery.algorithms.raft.group.Groups;
+import dev.orrery.algorithms.statemachine.leader.ElectionWarning;
 import dev.orrery.algorithms.statemachine.snapshot.SnapshotOptions;
 import dev.orrery.algorithms.transaction.timestamp.TimestampCluster;
 import dev.orrery.algorithms.transaction.timestamp.TimestampMutants;
@@ -13,6 +14,7 @@ import dev.orrery.sim.check.Check;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.time.DurationRange;
@@ -44,10 +46,12 @@ public final class RaftTxn implements SystemProvider {
             "Number of Raft groups if groups share servers, as in a cluster with many key ranges. With 0, groups do"
                     + " not share servers. Sharing requires a time option other than locks.");
 
-    private static final Option<DurationRange> ELECTION_TIMEOUT =
-            Option.electionTimeout("150ms..300ms", "Time without a leader after which a server starts an election.");
+    private static final Option<DurationRange> ELECTION_TIMEOUT = Option.electionTimeout(
+                    "150ms..300ms", "Time without a leader after which a server starts an election.")
+            .varied(AnyDuration.SAFE);
 
-    private static final Option<Long> HEARTBEAT = Option.duration("heartbeat", "50ms", "Interval between heartbeats.");
+    private static final Option<Long> HEARTBEAT =
+            Option.duration("heartbeat", "50ms", "Interval between heartbeats.").varied(AnyDuration.SAFE);
 
     private static final String LOCKS = "locks";
     private static final String ORACLE = "oracle";
@@ -74,7 +78,8 @@ public final class RaftTxn implements SystemProvider {
                     "keep-versions",
                     "10s",
                     "With time other than locks, the time for which old versions of keys are kept. Transactions that read older ones are aborted.")
-            .varied("30ms", "200ms");
+            .varied("30ms", "200ms")
+            .varied(AnyDuration.SAFE);
 
     private static final String TWO_PHASE = "two-phase";
 
@@ -139,6 +144,11 @@ public final class RaftTxn implements SystemProvider {
                 .map(option -> option.equals(DbOptions.MUTANT) ? MUTANT : option)
                 .forEach(options::add);
         return options;
+    }
+
+    @Override
+    public @Nullable String doubt(Options options) {
+        return ElectionWarning.of(options.get(HEARTBEAT), options.get(ELECTION_TIMEOUT));
     }
 
     @Override

@@ -14,7 +14,6 @@ import dev.orrery.sim.fault.Target;
 import dev.orrery.sim.fault.Timing;
 import dev.orrery.sim.fault.Trigger;
 import dev.orrery.sim.random.RandomStream;
-import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.time.DurationRange;
 import dev.orrery.sim.time.Durations;
@@ -22,13 +21,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The random faults of a variation. The system tolerates each of them, and none does permanent damage. */
 final class DrawnFaults {
-    /** The kinds from which half of the faults are drawn, since most bugs need a crash or a partition. */
+    /** The kinds that are drawn most often, since most bugs need a crash or a partition. */
     private static final List<String> USUAL = List.of("kill", "partition");
+
+    /** The other kinds of faults that stop a node, its disk or its messages for a while. */
+    private static final List<String> INTERRUPTING = List.of("stop", "pause", "clog", "disk-stall");
+
+    /** The parameters of partitions: complete, in one direction, and partial. */
+    private static final List<String> PARTITIONS =
+            List.of("{}", "{}", "{shape: halves}", "{shape: bridge}", "{direction: from}", "{direction: to}");
 
     /** The kinds of faults that hit clients. */
     private static final List<String> OF_CLIENTS = List.of("kill", "stop", "pause", "slow", "partition", "clog");
@@ -36,12 +43,19 @@ final class DrawnFaults {
     /** The roles of a server on which the others depend. */
     private static final List<String> LEADERS = List.of("leader", "primary");
 
+    /** The same for a client. */
+    private static final String HOLDER = "holder";
+
     /** The maximum number of times that a fault happens. */
     private static final int MAX_TIMES = 100;
 
     /** The same for changes of the membership, each of which starts a server or leaves one that is out of use. */
     private static final int MAX_CHANGES = 4;
 
+    /** The number of kinds to try until the system tolerates one. */
+    private static final int MAX_TRIES = 200;
+
+    private static final int MAX_CLIENTS = 8;
     private static final long MILLISECOND = 1_000_000;
     private static final long SHORTEST_PERIOD = 20 * MILLISECOND;
 
@@ -51,10 +65,15 @@ final class DrawnFaults {
     /** The time at which the faults end, in virtual nanoseconds. */
     private final long end;
 
+    /** The durations of the system and the workload that a fault can outlast, in nanoseconds. */
+    private final List<Long> timeouts;
+
     DrawnFaults(Scenario base, long end) {
         this.base = base;
         this.end = end;
         system = base.system().provider();
+        timeouts = new ArrayList<>(DrawnDurations.of(base, end / 2, (owner, option) -> true));
+        timeouts.add(Math.max(MILLISECOND, Math.min(end / 4, base.workload().timeout())));
     }
 
     /** The time between the starts of a fault and its duration, in nanoseconds. */
@@ -71,7 +90,7 @@ final class DrawnFaults {
     }
 
     private PlannedFault ofServers(RandomStream random, Rhythm rhythm, @Nullable Trigger report) {
-        Fault drawn = survivable(random, () -> random.below(2) == 0 ? USUAL : FaultKeys.simpleKinds(), rhythm.length());
+        Fault drawn = survivable(random, () -> random.below(4) == 0 ? USUAL : FaultKeys.simpleKinds(), rhythm.length());
         boolean changesMembers = drawn.action() instanceof MembershipFault;
         long times = random.between(1, changesMembers ? MAX_CHANGES : MAX_TIMES);
         Timing timing = report == null
@@ -82,10 +101,29 @@ final class DrawnFaults {
                 drawn.aimedAt(changesMembers ? Target.one() : target(random, report != null)), timing, rhythm.length());
     }
 
+    /** Returns a few faults that overlap again and again on the scale of a timeout, with time to recover in between. */
+    List<PlannedFault> burst(RandomStream random) {
+        long scale = Math.max(MILLISECOND, Math.min(end / 8, nearTimeout(random)));
+        long period = scale * random.between(3, 6);
+        List<PlannedFault> faults = new ArrayList<>();
+        for (long count = random.between(2, 4); count > 0; count--) {
+            Timing timing = new Timing.Every(DurationRange.exactly(period), period + random.below(scale), MAX_TIMES);
+            faults.add(interruption(
+                    random, random.pick(USUAL), target(random, false), timing, random.between(scale / 2, 2 * scale)));
+        }
+        return faults;
+    }
+
+    /** Returns a fault that stops a node or its messages for some nanoseconds. In two thirds of the cases it has the usual kind. */
+    PlannedFault interruption(RandomStream random, String usual, Target target, Timing timing, long length) {
+        Fault fault = survivable(random, () -> random.below(3) != 0 ? List.of(usual) : INTERRUPTING, length);
+        return planned(fault.aimedAt(target), timing, length);
+    }
+
     /** Returns a trigger that fires at an event or a new role, immediately or a moment later; null if the system reports neither. */
     @Nullable
     Trigger report(RandomStream random, long times) {
-        DurationRange after = new DurationRange(0, random.below(2) == 0 ? 0 : moment(random));
+        DurationRange after = new DurationRange(0, random.pick(List.of(0L, 0L, moment(random), nearTimeout(random))));
         if (!system.roles().isEmpty() && (system.events().isEmpty() || random.below(4) == 0)) {
             return new Trigger(Trigger.Source.ROLE, random.pick(system.roles()), null, after, times);
         }
@@ -94,11 +132,22 @@ final class DrawnFaults {
                 : new Trigger(Trigger.Source.EVENT, random.pick(system.events()).name(), null, after, times);
     }
 
-    /** Returns a fault that hits one client again and again. */
+    /** Returns a fault that hits a client again and again: always the same client, any of the first few, or a lock's holder. */
     PlannedFault ofClient(RandomStream random) {
         Rhythm rhythm = rhythm(random);
-        String client = "c" + random.between(1, base.workload().load().clients());
-        Fault fault = survivable(random, () -> OF_CLIENTS, rhythm.length()).aimedAt(Target.nodes(client));
+        List<String> clients = LongStream.rangeClosed(
+                        1, Math.min(MAX_CLIENTS, base.workload().load().clients()))
+                .mapToObj(number -> "c" + number)
+                .toList();
+        Target target = random.below(3) == 0
+                ? Target.nodes(random.pick(clients))
+                : new Target(
+                        clients, null, null, false, random.pick(List.of(Target.Mode.ONE, Target.Mode.MAJORITY)), 0);
+        if (system.roles().contains(HOLDER) && random.below(2) == 0) {
+            target = Target.role(HOLDER);
+        }
+        Fault fault = survivable(random, () -> random.below(2) == 0 ? USUAL : OF_CLIENTS, rhythm.length())
+                .aimedAt(target);
         return planned(fault, repeated(random, rhythm.period(), MAX_TIMES), rhythm.length());
     }
 
@@ -137,32 +186,19 @@ final class DrawnFaults {
         return logarithmic(random, MILLISECOND / 10, 200 * MILLISECOND);
     }
 
-    /** Draws times of any scale or, in a third of the cases, a duration near one of the system's timeouts, which may expire during the fault. */
+    /** Draws times of any scale or, in half of the cases, a duration near a timeout, which may expire during the fault. */
     private Rhythm rhythm(RandomStream random) {
-        List<Long> timeouts = timeouts();
-        if (!timeouts.isEmpty() && random.below(3) == 0) {
-            long timeout = random.pick(timeouts);
-            long length = Math.min(end / 2, logarithmic(random, timeout / 2, 4 * timeout));
+        if (random.below(2) == 0) {
+            long length = nearTimeout(random);
             return new Rhythm(Math.max(SHORTEST_PERIOD, length + 1), length);
         }
         long period = logarithmic(random, SHORTEST_PERIOD, Math.max(SHORTEST_PERIOD, end / 3));
         return new Rhythm(period, logarithmic(random, period / 10, period - 1));
     }
 
-    /** Returns the durations among the system's options that a fault can outlast, in nanoseconds. */
-    private List<Long> timeouts() {
-        List<Long> timeouts = new ArrayList<>();
-        for (Option<?> option : system.options()) {
-            Object value = base.system().options().get(option);
-            if (value instanceof DurationRange range) {
-                timeouts.add(range.max());
-            } else if (option.form() instanceof Option.Form.Duration && value instanceof Long nanos) {
-                timeouts.add(nanos);
-            }
-        }
-        return timeouts.stream()
-                .filter(nanos -> nanos >= MILLISECOND && nanos < end / 2)
-                .toList();
+    /** Returns nanoseconds near one of the durations of the system or the workload. */
+    private long nearTimeout(RandomStream random) {
+        return Math.min(end / 2, DrawnDurations.near(random, random.pick(timeouts)));
     }
 
     private Timing repeated(RandomStream random, long period, long times) {
@@ -179,13 +215,13 @@ final class DrawnFaults {
      * running.
      */
     private Fault survivable(RandomStream random, Supplier<List<String>> kinds, long length) {
-        while (true) {
+        for (int attempt = 0; attempt < MAX_TRIES; attempt++) {
             String name = random.pick(kinds.get());
             if (!tolerates(base, name)) {
                 continue;
             }
             Key<PlannedFault, Fault> kind = kind(name);
-            Fault fault = Flow.read(kind.form(), random.pick(kind.examples()));
+            Fault fault = Flow.read(kind.form(), random.pick(name.equals("partition") ? PARTITIONS : kind.examples()));
             FaultAction action = fault.action();
             if (action instanceof ProcessFault.Shutdown shutdown) {
                 fault = shutdown.restartingAfter(DurationRange.exactly(length)).on(fault.target());
@@ -197,6 +233,7 @@ final class DrawnFaults {
                 return fault;
             }
         }
+        throw new IllegalArgumentException("the system tolerates none of these faults");
     }
 
     private static Key<PlannedFault, Fault> kind(String name) {
@@ -210,16 +247,22 @@ final class DrawnFaults {
         return scenario.system().provider().tolerates(fault, scenario.system().options());
     }
 
-    private Target target(RandomStream random, boolean atReport) {
+    Target target(RandomStream random, boolean atReport) {
         if (atReport && random.below(2) == 0) {
             return Target.ofReport();
         }
+
+        return leaderOr(
+                Target.servers(random.pick(
+                        List.of(Target.Mode.ONE, Target.Mode.MINORITY, Target.Mode.MAJORITY, Target.Mode.ALL))),
+                random);
+    }
+
+    /** Returns the system's leader in half of the cases, if it has one. */
+    Target leaderOr(Target other, RandomStream random) {
         Optional<String> leader =
                 LEADERS.stream().filter(system.roles()::contains).findFirst();
-        return leader.isPresent() && random.below(2) == 0
-                ? Target.role(leader.get())
-                : Target.servers(random.pick(
-                        List.of(Target.Mode.ONE, Target.Mode.MINORITY, Target.Mode.MAJORITY, Target.Mode.ALL)));
+        return leader.isPresent() && random.below(2) == 0 ? Target.role(leader.get()) : other;
     }
 
     /** Draws a number such that each doubling has about the same probability. */

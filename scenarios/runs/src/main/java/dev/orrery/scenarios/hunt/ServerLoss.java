@@ -114,9 +114,7 @@ final class ServerLoss {
     private boolean isPossible(Operation operation) {
         return switch (operation) {
             case REPORTED, RECOVERY -> true;
-            case TRANSFER ->
-                tolerates(base, "transfer-leadership")
-                        && base.system().provider().roles().contains("leader");
+            case TRANSFER -> InterruptedChanges.canTransfer(base);
             case MEMBERSHIP ->
                 Stream.of("add-node", "remove-node", "replace-node").allMatch(kind -> tolerates(base, kind));
         };

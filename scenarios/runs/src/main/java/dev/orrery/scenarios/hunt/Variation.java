@@ -23,26 +23,36 @@ import dev.orrery.sim.random.Probability;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Option;
-import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.workload.Load;
+import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.Rate;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Draws a variation of a scenario: other faults, size, load and network, and other values of options that the scenario does not set.
  *
- * <p>Faults that cause permanent damage are omitted. Instead, one server dies permanently in a quarter of the variations. A system declares its
+ * <p>Faults that cause permanent damage are omitted. Instead, one server dies permanently in a fifth of the variations. A system declares its
  * limits with {@code SystemProvider.tolerates}, {@code SystemProvider.survivesLossOf} and {@code Option.varied}.
  */
 public final class Variation {
     /** The number of variations to draw until one is valid. */
     private static final int TRIES = 20;
 
-    private static final int MAX_FAULTS = 4;
+    /** The interval of the seeds that run as written if variations omit a check, so that a hunt never ignores a check entirely. */
+    private static final int UNVARIED_EVERY = 20;
+
+    private static final int MAX_PATTERNS = 4;
+
+    /** The largest weight of an operation in a mix. */
+    private static final int MAX_WEIGHT = 15;
 
     /** The number of operations that a higher rate may lead to. Longer runs take so much time that a hunt tries few variations. */
     private static final long MANY_OPERATIONS = 20_000;
@@ -55,9 +65,17 @@ public final class Variation {
 
     private final DrawnFaults drawnFaults;
 
+    /** Whether the servers are replaced one after the other. */
+    private final boolean isRolling;
+
     private Variation(Scenario written, long key) {
         this.key = key;
-        base = withFewerClients(withFewerServers(written.withSystem(withOptions(written.system()))));
+        isRolling = InterruptedChanges.canReplace(written) && random("rolling").below(5) == 0;
+        Scenario featured = withOptions(written);
+        // A change of the membership often fails by never ending, so it needs the heal that other durations could
+        // remove.
+        base = withFewerClients(withFewerServers(
+                isRolling ? featured : DrawnDurations.applyTo(featured, written, random("durations"))));
         Heal heal = base.faults().heal();
         end = heal == null ? base.duration() : heal.at();
         drawnFaults = new DrawnFaults(base, end);
@@ -68,10 +86,18 @@ public final class Variation {
         if (!scenario.hunt()) {
             return scenario;
         }
-        Scenario base =
-                scenario.withHunt(false).withCriteria(withoutDeadlines(scenario.checks()), scenario.goals(), List.of());
+        Scenario base = scenario.withHunt(false).withCriteria(withoutDeadlines(scenario), scenario.goals(), List.of());
+        if (base.checks().size() < scenario.checks().size() && seed.value() % UNVARIED_EVERY == 0) {
+            return base.withCriteria(scenario.checks(), scenario.goals(), List.of());
+        }
+        // Otherwise the scenarios of a campaign would all get the same faults for the same seed.
+        long key = Mix.combine(
+                seed.key("hunt"),
+                Mix.hash(base.system().provider().name()
+                        + base.workload().provider().name()
+                        + base.duration()));
         for (int attempt = 0; attempt < TRIES; attempt++) {
-            Scenario drawn = draw(base, Mix.combine(seed.key("hunt"), attempt));
+            Scenario drawn = draw(base, Mix.combine(key, attempt));
             if (drawn != null) {
                 return drawn;
             }
@@ -79,11 +105,14 @@ public final class Variation {
         return base;
     }
 
-    /** Returns the checks that hold under any faults; all of them if none does. */
-    private static List<Check> withoutDeadlines(List<Check> checks) {
+    /** Returns the checks that hold under any faults or are expected to fail; all checks if there is no such check. */
+    static List<Check> withoutDeadlines(Scenario scenario) {
+        List<Check> checks = scenario.checks();
         List<Check> timeless = checks.stream()
-                .filter(check -> !(check instanceof Check.OnHistory history
-                        && history.make().get().hasDeadline()))
+                .filter(check ->
+                        scenario.expectedFailure().filter(check.name()::equals).isPresent()
+                                || !(check instanceof Check.OnHistory history
+                                        && history.make().get().hasDeadline()))
                 .toList();
         return timeless.isEmpty() ? checks : timeless;
     }
@@ -96,8 +125,8 @@ public final class Variation {
     private Scenario withFewerServers(Scenario written) {
         List<SystemSpec.Node> servers = written.system().nodes();
         RandomStream random = random("servers");
-        return tolerates(written, "remove-node") && random.below(3) == 0
-                ? NodeRemoval.withServers(written, servers.subList(0, (int) random.between(1, servers.size())))
+        return isRolling || (tolerates(written, "remove-node") && random.below(3) == 0)
+                ? NodeRemoval.withServers(written, servers.subList(0, (int) logarithmic(random, 1, servers.size())))
                 : written;
     }
 
@@ -105,7 +134,7 @@ public final class Variation {
     private Scenario withFewerClients(Scenario written) {
         RandomStream random = random("clients");
         int clients = written.workload().load().clients();
-        return random.below(2) == 0 ? NodeRemoval.withClients(written, (int) logarithmic(random, 1, clients)) : written;
+        return random.below(3) == 0 ? NodeRemoval.withClients(written, (int) logarithmic(random, 1, clients)) : written;
     }
 
     /** Returns a variation; null if the scenario language refuses it, or if its options are not made for its faults. */
@@ -143,34 +172,27 @@ public final class Variation {
     }
 
     /** Changes half of the options that the scenario leaves open or, in a third of the variations, nearly all of them together. */
-    private SystemSpec withOptions(SystemSpec written) {
+    private Scenario withOptions(Scenario written) {
         int oneInUnchanged = random("features").below(3) == 0 ? 8 : 2;
-        SystemSpec system = written;
+        Scenario scenario = written;
         // A value may be valid only together with that of a later option, as lease reads are with a short lease.
         for (int pass = 0; pass < 2; pass++) {
-            for (Option<?> option : system.provider().options()) {
-                RandomStream random = random("option " + option.name());
-                if (!option.variations().isEmpty()
-                        && !system.options().isChosen(option)
-                        && random.below(oneInUnchanged) != 0) {
-                    SystemSpec changed = system.with(option.name(), random.pick(option.variations()));
-                    if (isSensible(changed, written)) {
-                        system = changed;
+            for (OptionOwner owner : OptionOwner.values()) {
+                for (Option<?> option : owner.declared(written)) {
+                    RandomStream random = random("option " + option.name());
+                    if (!option.variations().isEmpty()
+                            && owner.isOpen(scenario, option)
+                            && random.below(oneInUnchanged) != 0) {
+                        scenario = Objects.requireNonNullElse(
+                                owner.with(scenario, option, random.pick(option.variations())), scenario);
                     }
                 }
             }
         }
-        return system;
+        return scenario;
     }
 
-    /** Returns whether the system accepts the changed options, and has no new warning about them. */
-    private static boolean isSensible(SystemSpec changed, SystemSpec written) {
-        SystemProvider provider = changed.provider();
-        return changed.providerForNodes().objection(changed.nodes().size(), changed.options()) == null
-                && Objects.equals(provider.doubt(changed.options()), provider.doubt(written.options()));
-    }
-
-    /** Returns the workload with fewer keys, so that clients compete more, and with a higher rate. */
+    /** Returns the workload with fewer keys, so that clients compete more, with other weights of its operations, and with a higher rate. */
     private WorkloadSpec workload() {
         WorkloadSpec workload = base.workload();
         WorkloadSpec.Keys keys = workload.keys();
@@ -179,7 +201,12 @@ public final class Variation {
             int fewer = (int) logarithmic(random, 1, keys.count());
             workload = workload.withKeys(keys.first(fewer));
         }
-        if (workload.load() instanceof Load.Open open) {
+        if (random.below(3) == 0) {
+            Map<String, Long> parts = new LinkedHashMap<>(workload.mix().parts());
+            parts.replaceAll((operation, weight) -> weight == 0 ? 0 : logarithmic(random, 1, MAX_WEIGHT));
+            workload = workload.withMix(new OperationMix(parts));
+        }
+        if (workload.load() instanceof Load.Open open && !workload.provider().setsOwnPace()) {
             long factor = Math.min(1L << random.below(3), Math.max(1, MANY_OPERATIONS / operations(open)));
             List<Load.Stage> stages = open.stages().stream()
                     .map(stage -> new Load.Stage(
@@ -243,23 +270,28 @@ public final class Variation {
             }
         }
         Nemesis nemesis = random.below(2) == 0 ? own.nemesis() : null;
-        long more = random.between(faults.isEmpty() && nemesis == null ? 1 : 0, MAX_FAULTS);
-        for (int i = 0; i < more; i++) {
-            faults.addAll(drawnFaults.ofServers(random("fault " + i)));
+
+        List<Function<RandomStream, List<PlannedFault>>> patterns =
+                new ArrayList<>(Collections.nCopies(4, drawnFaults::ofServers));
+        patterns.addAll(Collections.nCopies(3, each -> List.of(drawnFaults.ofClient(each))));
+        patterns.addAll(Collections.nCopies(2, drawnFaults::burst));
+        patterns.add(drawnFaults::duplicatesAcrossRestarts);
+        if (InterruptedChanges.canTransfer(base)) {
+            patterns.add(each -> new InterruptedChanges(drawnFaults, end, each).transfers(base));
         }
-        RandomStream ofClient = random("fault of a client");
-        if (ofClient.below(3) == 0) {
-            faults.add(drawnFaults.ofClient(ofClient));
-        }
-        RandomStream duplicates = random("duplicates");
-        if (duplicates.below(6) == 0) {
-            faults.addAll(drawnFaults.duplicatesAcrossRestarts(duplicates));
+        // With more patterns, the system is hardly ever up.
+        for (long count = random.between(1, MAX_PATTERNS); count > 0; count--) {
+            faults.addAll(patterns.remove(random.below(patterns.size())).apply(random("fault " + count)));
         }
         // Outside the core of a heal, the drawn faults would stay for ever.
         Heal heal = own.heal();
         FaultPlan plan = new FaultPlan(
                 faults, nemesis, heal == null ? null : new Heal(heal.at(), Heal.ALL, heal.convergeWithin()));
+        if (isRolling) {
+            return new FaultPlan(
+                    new InterruptedChanges(drawnFaults, end, random("replacements")).replacements(), null, plan.heal());
+        }
         RandomStream loss = random("loss of a server");
-        return loss.below(4) == 0 ? ServerLoss.addTo(plan, base, drawnFaults, loss) : plan;
+        return loss.below(5) == 0 ? ServerLoss.addTo(plan, base, drawnFaults, loss) : plan;
     }
 }

@@ -128,6 +128,7 @@ final class VariationTest {
                 variations("raft-kv", "workload: {name: register}\nheal: {at: 1s, converge-within: 1s}");
         assertTrue(kinds(variations).contains("loss"));
         assertTrue(variations.stream()
+                .filter(VariationTest::hasHeal)
                 .allMatch(variation -> variation.network().loss().isNever()));
     }
 
@@ -139,8 +140,13 @@ final class VariationTest {
                                 "lock-db, nodes: 3",
                                 "workload: {name: list-append}\nheal: {at: 1s, core: [n1, n2], converge-within: 1s}")
                         .stream()
+                        .filter(VariationTest::hasHeal)
                         .map(VariationTest::core)
                         .collect(Collectors.toSet()));
+    }
+
+    private static boolean hasHeal(Scenario variation) {
+        return variation.faults().heal() != null;
     }
 
     private static List<String> core(Scenario variation) {
@@ -164,7 +170,10 @@ final class VariationTest {
             List<String> others = Stream.of("n1", "n2", "n3", "n4")
                     .filter(name -> !killed.contains(name))
                     .toList();
-            assertEquals(killed.isEmpty() ? Heal.ALL : others, core(variation));
+            // Every twentieth seed runs as written.
+            if (faults(variation).findAny().isPresent()) {
+                assertEquals(killed.isEmpty() ? Heal.ALL : others, core(variation));
+            }
         }
         // n4 is the protected resource.
         assertEquals(Set.of(Set.of(), Set.of("n1"), Set.of("n2"), Set.of("n3")), lost);
@@ -175,6 +184,7 @@ final class VariationTest {
         assertEquals(
                 Set.of("all"),
                 variations("dynamo-kv, nodes: 5", "workload: {name: mv-register}" + HEAL, 100).stream()
+                        .filter(VariationTest::hasHeal)
                         .filter(variation -> !core(variation).equals(Heal.ALL))
                         .map(variation -> variation.system().options().texts().getOrDefault("ask", ""))
                         .collect(Collectors.toSet()));
@@ -187,7 +197,19 @@ final class VariationTest {
                 .filter(planned -> planned.timing() instanceof Timing.At at && at.time() > 0)
                 .map(planned -> planned.fault().kind())
                 .collect(Collectors.toSet());
-        assertEquals(Set.of("kill", "transfer-leadership", "add-node", "remove-node", "replace-node"), interrupted);
+        assertEquals(
+                Set.of(
+                        "kill",
+                        "stop",
+                        "pause",
+                        "partition",
+                        "clog",
+                        "disk-stall",
+                        "transfer-leadership",
+                        "add-node",
+                        "remove-node",
+                        "replace-node"),
+                interrupted);
     }
 
     @Test
@@ -292,5 +314,14 @@ final class VariationTest {
                 .result()
                 .extent()
                 .digest();
+    }
+
+    @Test
+    void singleServerIsReplacedSeveralTimesDuringPartitions() {
+        assertTrue(variations("raft-kv, nodes: 1", "workload: {name: register}" + HEAL, 60).stream()
+                .map(variation ->
+                        faults(variation).map(planned -> planned.fault().kind()).toList())
+                .anyMatch(kinds -> Collections.frequency(kinds, "remove-node") > 2
+                        && kinds.containsAll(List.of("partition", "kill"))));
     }
 }

@@ -57,6 +57,11 @@ final class ToldInTime implements HistoryCheck {
     }
 
     @Override
+    public boolean hasDeadline() {
+        return true;
+    }
+
+    @Override
     public CheckResult check(History history) {
         Map<String, Map<String, Watcher>> byKey = new LinkedHashMap<>();
         List<Delay> delays = new ArrayList<>();

@@ -253,7 +253,8 @@ final class PartitionKeys {
                 .filter(ServiceSystem.class::isInstance)
                 .isPresent();
         List<List<String>> groups = values.find(GROUPS);
-        if (servers == 1 && !namesClients(values) && !hasTest) {
+        boolean grows = !scope.known(Facts.ADDED_SERVERS).orElse(List.of()).isEmpty();
+        if (servers == 1 && !grows && !namesClients(values) && !hasTest) {
             scope.problem(ProblemCode.CUTS_OFF_NO_NODE, values.mapping(), "a partition needs at least two servers");
         } else if (groups != null && groups.size() == 1) {
             Set<String> rest = new LinkedHashSet<>();

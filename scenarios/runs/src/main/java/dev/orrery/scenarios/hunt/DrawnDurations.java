@@ -1,0 +1,171 @@
+package dev.orrery.scenarios.hunt;
+
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.WorkloadSpec;
+import dev.orrery.sim.fault.FaultPlan;
+import dev.orrery.sim.fault.Heal;
+import dev.orrery.sim.random.RandomStream;
+import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Option.AnyDuration;
+import dev.orrery.sim.time.DurationRange;
+import dev.orrery.sim.time.Durations;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiPredicate;
+
+/**
+ * The random durations of a variation's system and workload. Each is near another duration of the same variation, because a bug usually
+ * depends on which of two timers expires first. Durations from independent ranges are rarely close enough.
+ */
+final class DrawnDurations {
+    private static final long MILLISECOND = 1_000_000;
+
+    /** The number of values to try for an option until the system and the workload accept one. */
+    private static final int TRIES = 4;
+
+    /** The multiple of a {@link AnyDuration#LIVE} duration by which it may delay the recovery. */
+    private static final int RECOVERY_FACTOR = 4;
+
+    private final Scenario written;
+    private final RandomStream random;
+
+    /** The bounds of a duration in nanoseconds. Shorter timers make a run expensive, and longer timers hardly expire. */
+    private final long min;
+
+    private final long max;
+
+    /** The durations near which the next one may be, in nanoseconds. */
+    private final List<Long> related = new ArrayList<>();
+
+    /** Whether only {@link AnyDuration#LIVE} durations change. */
+    private final boolean staysLive;
+
+    private Scenario scenario;
+
+    private DrawnDurations(Scenario written, Scenario scenario, RandomStream random) {
+        this.written = written;
+        this.scenario = scenario;
+        this.random = random;
+        // Final reads need a system that has recovered.
+        staysLive = random.below(2) == 0
+                || scenario.workload().workload(scenario.duration()).finalReads() != null;
+        min = Math.max(10 * MILLISECOND, scenario.duration() / 1000);
+        max = Math.max(min, scenario.duration() / 2);
+        // A timer must expire many times in a run, so a long duration is the scale only if it cannot change.
+        List<Long> scales = new ArrayList<>(of(scenario, max, (owner, option) -> !mayChange(owner, option)));
+        scales.addAll(of(scenario, max / 8, this::mayChange));
+        scales.add(DrawnFaults.logarithmic(random, min, Math.max(min, max / 8)));
+        related.add(random.pick(scales));
+    }
+
+    /**
+     * Returns a scenario with other durations. Half of the variations change only durations that keep the system live, so that the heal's
+     * checks still apply.
+     *
+     * @param written the original scenario, whose explicit options stay
+     */
+    static Scenario applyTo(Scenario scenario, Scenario written, RandomStream random) {
+        return scenario.system().provider().reliesOnTiming(scenario.system().options())
+                ? scenario
+                : new DrawnDurations(written, scenario, random).draw();
+    }
+
+    private Scenario draw() {
+
+        // The more timers of a system change, the more often it does no useful work, so some variations change only a
+        // few.
+        int eighthsOfSystem = staysLive ? 5 : random.pick(List.of(2, 3, 6));
+        boolean isLive = true;
+        for (OptionOwner owner : OptionOwner.values()) {
+            for (Option<?> option : owner.declared(scenario)) {
+                if (mayChange(owner, option)
+                        && option.ignoredBecauseOf(owner.values(scenario)).isEmpty()
+                        && random.below(8) < (owner == OptionOwner.SYSTEM ? eighthsOfSystem : 7)) {
+                    change(owner, option);
+                    isLive = staysLive;
+                }
+            }
+        }
+        return isLive ? withTimeToRecover() : withoutDeadline();
+    }
+
+    private boolean mayChange(OptionOwner owner, Option<?> option) {
+        return (staysLive ? option.anyDuration() == AnyDuration.LIVE : option.anyDuration() != null)
+                && owner.isOpen(written, option);
+    }
+
+    private void change(OptionOwner owner, Option<?> option) {
+        for (int attempt = 0; attempt < TRIES; attempt++) {
+            // A timer that never expires shows what it normally repairs in passing.
+            boolean neverExpires =
+                    owner == OptionOwner.SYSTEM && option.anyDuration() == AnyDuration.SAFE && random.below(4) == 0;
+            long nanos = neverExpires ? scenario.duration() : next();
+            String text = option.form() instanceof Option.Form.Range
+                    ? new DurationRange(nanos, nanos + nanos / random.pick(List.of(1, 4, 10))).toString()
+                    : Durations.format(nanos);
+            Scenario changed = owner.with(scenario, option, text);
+            if (changed != null) {
+                scenario = changed;
+                if (!neverExpires) {
+                    related.add(nanos);
+                }
+                return;
+            }
+        }
+    }
+
+    private long next() {
+        long nanos = near(random, random.pick(related));
+        return Math.max(min, Math.min(max, nanos)) / MILLISECOND * MILLISECOND;
+    }
+
+    /** Allows more time after the heal. The run grows by more than that, so that a system which never recovers still exceeds the limit. */
+    private Scenario withTimeToRecover() {
+        FaultPlan plan = scenario.faults();
+        Heal heal = plan.heal();
+        long extra = RECOVERY_FACTOR
+                * related.stream().skip(1).mapToLong(Long::longValue).sum();
+        return heal == null
+                ? scenario
+                : scenario.withDuration(scenario.duration() + extra * 3 / 2)
+                        .withFaults(new FaultPlan(
+                                plan.faults(),
+                                plan.nemesis(),
+                                new Heal(heal.at(), heal.core(), heal.convergeWithin() + extra)));
+    }
+
+    /** Removes the heal. Nothing then depends on the clients' success, so their timeout can vary too. */
+    private Scenario withoutDeadline() {
+        FaultPlan plan = scenario.faults();
+        WorkloadSpec workload = scenario.workload();
+        return scenario.withFaults(new FaultPlan(plan.faults(), plan.nemesis(), null))
+                .withWorkload(random.below(4) == 0 ? workload : workload.withTimeout(next()));
+    }
+
+    /** Returns nanoseconds within a quarter of a duration or, more often, from a quarter of it to four times as much. */
+    static long near(RandomStream random, long nanos) {
+        return random.below(4) == 0
+                ? random.between(nanos - nanos / 4, nanos + nanos / 4)
+                : DrawnFaults.logarithmic(random, nanos / 4, nanos / 4 * 16 - 1);
+    }
+
+    /** Returns some duration options of a scenario's system and workload from 1 ms up to a limit, in nanoseconds. */
+    static List<Long> of(Scenario scenario, long limit, BiPredicate<OptionOwner, Option<?>> isWanted) {
+        List<Long> durations = new ArrayList<>();
+        for (OptionOwner owner : OptionOwner.values()) {
+            for (Option<?> option : owner.declared(scenario)) {
+                Object value =
+                        isWanted.test(owner, option) ? owner.values(scenario).get(option) : null;
+                if (value instanceof DurationRange range) {
+                    durations.add(range.max());
+                } else if (value instanceof Long nanos
+                        && (option.form() instanceof Option.Form.Duration || option.anyDuration() != null)) {
+                    durations.add(nanos);
+                }
+            }
+        }
+        return durations.stream()
+                .filter(nanos -> nanos >= MILLISECOND && nanos < limit)
+                .toList();
+    }
+}

@@ -1,0 +1,43 @@
+package dev.orrery.scenarios.hunt;
+
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.sim.check.Check;
+import dev.orrery.sim.system.Option;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The parts of a scenario that its hunt does not test.
+ *
+ * @param set the options that a hunt would vary if the scenario did not set them
+ * @param fixed the options for which the system or the workload declares no other safe values
+ * @param skipped the checks and thresholds whose limits are meant for the scenario's own load and faults
+ */
+public record HuntScope(List<String> set, List<String> fixed, List<String> skipped) {
+    /** Returns the scope of a scenario's hunt. */
+    public static HuntScope of(Scenario scenario) {
+        boolean reliesOnTiming =
+                scenario.system().provider().reliesOnTiming(scenario.system().options());
+        List<String> set = new ArrayList<>();
+        List<String> fixed = new ArrayList<>();
+        for (OptionOwner owner : OptionOwner.values()) {
+            for (Option<?> option : owner.declared(scenario)) {
+                if (option.variations().isEmpty() && (option.anyDuration() == null || reliesOnTiming)) {
+                    fixed.add(option.name());
+                } else if (!owner.isOpen(scenario, option)) {
+                    set.add(option.name());
+                }
+            }
+        }
+        List<Check> kept = Variation.withoutDeadlines(scenario);
+        List<String> skipped = new ArrayList<>();
+        scenario.checks().stream().filter(check -> !kept.contains(check)).forEach(check -> skipped.add(check.name()));
+        scenario.thresholds().forEach(threshold -> skipped.add(threshold.label()));
+        return new HuntScope(set, fixed, skipped);
+    }
+
+    /** Returns whether enough variations tested something for a hunt to pass: at least a third. Its own faults can block every request of a run. */
+    public static boolean isEnough(long tested, long variations) {
+        return 3 * tested >= variations;
+    }
+}
