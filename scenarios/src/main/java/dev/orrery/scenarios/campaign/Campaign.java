@@ -2,6 +2,7 @@ package dev.orrery.scenarios.campaign;
 
 import dev.orrery.algorithms.mutant.Mutants;
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.campaign.Search.Turn;
 import dev.orrery.scenarios.coverage.Coverage;
 import dev.orrery.scenarios.folder.FolderException;
@@ -24,12 +25,14 @@ import dev.orrery.scenarios.version.Version;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Options;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,13 +87,22 @@ public final class Campaign {
      * @param progress receives the number of runs, and may cancel the campaign
      */
     public static CampaignResult run(MutantFamily family, String mutant, RunRange range, int jobs, Progress progress) {
-        return run(scenarios(family), Search.MIXED, mutant, range, jobs, progress);
+        return run(scenarios(family, mutant), Search.MIXED, mutant, range, jobs, progress);
     }
 
     /** Returns the scenarios of a family by name, in the order of execution. */
     public static Map<String, Scenario> scenarios(MutantFamily family) {
         Map<String, Scenario> scenarios = new LinkedHashMap<>();
         family.scenarios().forEach(name -> scenarios.put(name, read(name)));
+        return scenarios;
+    }
+
+    /** Returns the scenarios of a search. The search for an unknown bug also runs each system with each of its workloads. */
+    static Map<String, Scenario> scenarios(MutantFamily family, String mutant) {
+        Map<String, Scenario> scenarios = scenarios(family);
+        if (mutant.equals(Mutants.NONE)) {
+            scenarios.putAll(PlainScenarios.of(family));
+        }
         return scenarios;
     }
 
@@ -108,7 +120,7 @@ public final class Campaign {
             Scenario scenario = Objects.requireNonNull(scenarios.get(turn.scenario()));
             campaign.subjects.put(turn, subject(turn.varied() ? scenario.withHunt(true) : scenario, mutant));
         }
-        return campaign.run(new Batches(turns, range));
+        return campaign.run(new Batches(turns, name -> PlainScenarios.weight(name, scenarios), range));
     }
 
     /**
@@ -132,7 +144,9 @@ public final class Campaign {
     }
 
     static Subject subject(Scenario scenario, String mutant) {
-        Scenario changed = scenario.withSystem(scenario.system().with(MUTANT, mutant));
+        Scenario changed = canPlant(Mutants.NONE, scenario)
+                ? scenario.withSystem(scenario.system().with(MUTANT, mutant))
+                : scenario;
         return Subject.of(changed, ScenarioWriter.write(changed));
     }
 
@@ -145,7 +159,23 @@ public final class Campaign {
     }
 
     private static Scenario read(String name) {
-        return Objects.requireNonNull(ScenarioText.bundled(name).scenario());
+        return withOpenDurations(
+                Objects.requireNonNull(ScenarioText.bundled(name).scenario()));
+    }
+
+    /** Turns the system's durations into defaults, which a variation may change. A campaign's scenario sets them only to keep its runs short. */
+    static Scenario withOpenDurations(Scenario scenario) {
+        SystemSpec system = scenario.system();
+        Options options = Options.initial(system.provider().options());
+        for (Option<?> option : system.provider().options()) {
+            String text = Objects.requireNonNull(system.options().texts().get(option.name()));
+            if (system.options().isChosen(option)) {
+                options = option.anyDuration() == null
+                        ? options.with(option.name(), text)
+                        : options.withDefault(option, text);
+            }
+        }
+        return scenario.withSystem(system.withOptions(options));
     }
 
     private CampaignResult run(Batches batches) {
@@ -233,6 +263,7 @@ public final class Campaign {
         private static final List<Long> SIZES = List.of(2L, 6L, 12L, 40L, 80L, 160L, 320L);
 
         private final List<Turn> turns;
+        private final ToIntFunction<String> weights;
         private long remaining;
         private int scenario;
         private long firstSeed;
@@ -246,9 +277,11 @@ public final class Campaign {
          * Creates the batches.
          *
          * @param turns the scenarios, at least one
+         * @param weights returns the factor for the number of seeds of a scenario
          * @param range the runs to return
          */
-        Batches(List<Turn> turns, RunRange range) {
+        Batches(List<Turn> turns, ToIntFunction<String> weights, RunRange range) {
+            this.weights = weights;
             this.turns = turns;
             remaining = range.skipped();
             while (remaining > 0) {
@@ -271,12 +304,13 @@ public final class Campaign {
         }
 
         private Batch take() {
-            long first = firstSeed + taken;
-            long count = Math.min(size - taken, remaining);
+            int weight = weights.applyAsInt(turns.get(scenario).scenario());
+            long first = firstSeed * weight + taken;
+            long count = Math.min(size * weight - taken, remaining);
             Batch batch = new Batch(turns.get(scenario), new SeedRange(first, first + count - 1));
             remaining -= count;
             taken += count;
-            if (taken == size) {
+            if (taken == size * weight) {
                 advance();
             }
             return batch;

@@ -50,7 +50,7 @@ public record MutantSearch(
 
     /** Searches for one bug. */
     public MutantOutcome run(MutantFamily family, String code, Progress progress) throws FolderException {
-        Map<String, Scenario> scenarios = base == null ? Campaign.scenarios(family) : Map.of(base.name(), base);
+        Map<String, Scenario> scenarios = base == null ? Campaign.scenarios(family, code) : Map.of(base.name(), base);
         Search search = !hunt ? Search.MIXED : correct ? Search.VARIED : Search.WRITTEN;
         CampaignResult finding = Campaign.run(scenarios, search, code, range, jobs, progress);
         CampaignResult hunted = search == Search.WRITTEN && finding.complete()

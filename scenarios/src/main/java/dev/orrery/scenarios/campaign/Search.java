@@ -26,7 +26,7 @@ public enum Search {
         List<Turn> turns = new ArrayList<>();
         for (String scenario : scenarios) {
             boolean varied = this != WRITTEN && !ChosenHoles.isNeverVaried(scenario);
-            if (this != VARIED || !varied) {
+            if (!varied || (this != VARIED && !PlainScenarios.isPlain(scenario))) {
                 turns.add(new Turn(scenario, false));
             }
             if (varied) {

@@ -89,10 +89,12 @@ final class ChosenHolesTest {
         Catalog.onClassPath().workloads().values().stream()
                 .filter(workload -> !isExample(workload))
                 .forEach(workload -> unused.add(workload.name()));
-        all().forEach(scenario -> {
-            unused.remove(scenario.system().provider().name());
-            unused.remove(scenario.workload().provider().name());
-        });
+        Stream.of(MutantFamily.values())
+                .flatMap(family -> PlainScenarios.of(family).values().stream())
+                .forEach(scenario -> {
+                    unused.remove(scenario.system().provider().name());
+                    unused.remove(scenario.workload().provider().name());
+                });
         unused.removeIf(name -> ChosenHoles.isChosen(MutantFamily.RAFT, "systems", name));
         assertEquals(Set.of(), unused, "no scenario of a campaign uses them");
     }
